@@ -77,7 +77,7 @@ final class GroupCommit implements CommitPolicy {
   private final Runnable callCommitter = this::callCommitter;
 
   private void callCommitter() {
-    if (!reunion.isOpen()) {
+    if (reunion.alert() || !reunion.isOpen()) {
       committer.signal();
     }
   }
@@ -112,10 +112,17 @@ final class GroupCommit implements CommitPolicy {
   private void leadAfterListeners() {
     boolean may = inline && reunion.isOpen() && progress.completions().awaitsSyncsOnly();
     if (!may || !isWanted() || !leading.compareAndSet(false, true)) {
-      return; // the committer leads instead
+      alertCommitter(); // it leads instead
+      return;
     }
     try {
-      if (allReturned() || linger.budgetNs() == 0) {
+      boolean leads = allReturned() || linger.budgetNs() == 0;
+      if (leads && reunion.isAwaited() && progress.waiters().isEmpty()) {
+        reunion.relax(); // only a listener that blocks keeps this thread from coming here again
+      } else {
+        alertCommitter();
+      }
+      if (leads) {
         reunion.end();
         lead(Long.MAX_VALUE, core.options().groupCapBytes());
       }
@@ -126,6 +133,12 @@ final class GroupCommit implements CommitPolicy {
     }
     progress.announce();
     if (hasWork()) { // for commits that arrived meanwhile and could not lead
+      committer.signal();
+    }
+  }
+
+  private void alertCommitter() {
+    if (reunion.alert()) {
       committer.signal();
     }
   }

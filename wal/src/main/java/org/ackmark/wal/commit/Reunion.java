@@ -14,9 +14,16 @@ final class Reunion {
 
   private static final long LOOK_NS = 100_000;
 
+  /**
+   * Frequent checks keep a second processor awake. A virtual machine with a CPU quota is then
+   * stopped by its host: for 10 ms of each 100 ms, where this was measured.
+   */
+  private static final long RELAXED_LOOK_NS = 2_000_000;
+
   private volatile long expectedLsn; // 0: not waiting
   private volatile long deadlineNs;
   private volatile boolean watched;
+  private volatile boolean relaxed;
 
   /** Waits for {@code expectedLsn} to be appended, until {@code deadline}. */
   void begin(long lsn, long deadline) {
@@ -49,6 +56,20 @@ final class Reunion {
     return watched;
   }
 
+  /** Lets the committer check seldom, because another thread will call {@link #alert} in time. */
+  void relax() {
+    relaxed = true;
+  }
+
+  /** Ends {@link #relax}. Returns whether the committer may oversleep, and must be signalled. */
+  boolean alert() {
+    if (!relaxed) {
+      return false;
+    }
+    relaxed = false;
+    return true;
+  }
+
   /** How long the committer may sleep before it checks again; 0 to sleep until signalled. */
   long patienceNs() {
     long nowNs = System.nanoTime();
@@ -60,6 +81,6 @@ final class Reunion {
     if (!watched && isOpen()) {
       watched = true; // begun after the first check, by a thread that saw watched as true
     }
-    return watched ? Math.max(LOOK_NS, deadlineNs - nowNs) : 0;
+    return watched ? Math.max(relaxed ? RELAXED_LOOK_NS : LOOK_NS, deadlineNs - nowNs) : 0;
   }
 }

@@ -31,4 +31,25 @@ class ReunionTest {
     assertEquals(0, reunion.patienceNs());
     assertFalse(reunion.isWatched());
   }
+
+  @Test
+  void shouldBeCheckedSeldomOnlyUntilAnAlert() {
+    long millisecondNs = TimeUnit.MILLISECONDS.toNanos(1);
+    reunion.relax();
+    assertTrue(longestPatienceNs() > millisecondNs);
+
+    assertTrue(reunion.alert(), "the committer sleeps too long");
+    assertFalse(reunion.alert(), "one signal is enough");
+    assertTrue(longestPatienceNs() < millisecondNs);
+  }
+
+  /** Tries often, because a stall of this thread ends a reunion. */
+  private long longestPatienceNs() {
+    long longestNs = 0;
+    for (int i = 0; i < 100; i++) {
+      reunion.begin(7, System.nanoTime());
+      longestNs = Math.max(longestNs, reunion.patienceNs());
+    }
+    return longestNs;
+  }
 }
