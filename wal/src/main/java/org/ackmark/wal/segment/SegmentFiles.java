@@ -25,9 +25,10 @@ import org.ackmark.wal.io.WholeFile;
  * <p>Thread-safe. Calls block for the device.
  */
 final class SegmentFiles {
-  private static final int STEP_BYTES = 1 << 20;
-  private static final MemorySegment ZEROS =
-      Arena.global().allocate(STEP_BYTES, SegmentHeader.BYTES);
+  /** Size of a step of {@link #fill}. A commit may have to wait for one. */
+  static final int STEP_BYTES = 256 << 10;
+
+  private static final MemorySegment ZEROS = Arena.global().allocate(1 << 20, SegmentHeader.BYTES);
 
   final Disk disk;
   private final long segmentBytes;
@@ -135,9 +136,8 @@ final class SegmentFiles {
   private boolean fillsWithZeros() {
     return switch (preallocation) {
       case APPEND, SPARSE -> false;
-      // A log of direct writes to reserved blocks on btrfs once did not open after a power cut.
-      // That
-      // was never repeated, and reserved blocks are only suspected.
+      // Reserved blocks are suspected of one log of direct writes on btrfs that did not open after
+      // a power cut.
       case ZERO_FILLED, RECYCLED -> method.direct() || !disk.copiesOnWrite();
     };
   }
@@ -195,8 +195,8 @@ final class SegmentFiles {
 
   /** Extends a file with zeros and syncs it, so that later syncs commit only data. */
   static void fillWithZeros(LogFile file, long fromBytes, long toBytes) throws IOException {
-    for (long at = fromBytes; at < toBytes; at += STEP_BYTES) {
-      file.write(ZEROS, 0, Math.min(STEP_BYTES, toBytes - at), at);
+    for (long at = fromBytes; at < toBytes; at += ZEROS.byteSize()) {
+      file.write(ZEROS, 0, Math.min(ZEROS.byteSize(), toBytes - at), at);
     }
     if (toBytes > fromBytes) {
       file.sync();

@@ -16,7 +16,8 @@ import org.ackmark.wal.io.Uninterrupted;
  * <p>A sync waits until the device has written all that it was given before, also the zeros of the
  * next segment. So they are written slowly, in small steps that are synced. A log that is faster
  * than that gets the rest of its next segment reserved: then its groups are large, and for these
- * the first sync of reserved blocks costs no more than the zeros would.
+ * the first sync of reserved blocks costs no more than the zeros would. If it is much faster, it
+ * gets no zeros at all, since the few would only delay its commits.
  *
  * <p>A full disk matters only when the active segment is full; until then the thread tries again.
  * Any other failure is thrown when the next segment is taken. Used by one thread at a time: the
@@ -24,7 +25,13 @@ import org.ackmark.wal.io.Uninterrupted;
  */
 final class SegmentSupply implements Closeable {
   private static final long RETRY_MS = 100;
-  private static final long PAUSE_MS = 20; // between steps: 50 MB/s
+  private static final long FIRST_PAUSE_MS = 20;
+  private static final long PAUSE_MS = 4; // between steps: about 50 MB/s
+
+  /**
+   * On a slow device a pause is so many times as long as its step, to leave the most to commits.
+   */
+  private static final int PAUSE_PER_STEP = 2;
 
   private final SegmentFiles files;
   private final ScheduledThreadPoolExecutor background =
@@ -43,7 +50,15 @@ final class SegmentSupply implements Closeable {
   /** Returns at once; the segment is made in the background. */
   void prepare(SegmentHeader header) {
     wanted = header;
-    fillAfter(PAUSE_MS, header);
+    fillAfter(FIRST_PAUSE_MS, header);
+  }
+
+  /** Tells how long the log took for its last segment. Call it after {@link #prepare}. */
+  void lastFilledIn(long ns) {
+    long zerosMs = files.segmentBytes() / SegmentFiles.STEP_BYTES * PAUSE_MS;
+    if (ns < TimeUnit.MILLISECONDS.toNanos(zerosMs) * 2 / 3) {
+      hurry();
+    }
   }
 
   private void fillAfter(long pauseMs, SegmentHeader header) {
@@ -67,8 +82,10 @@ final class SegmentSupply implements Closeable {
     if (!header.equals(wanted)) {
       return; // it was taken or given up meanwhile
     }
+    long startNs = System.nanoTime();
     if (files.fill(header)) {
-      fillAfter(PAUSE_MS, header);
+      long stepMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
+      fillAfter(Math.max(PAUSE_MS, PAUSE_PER_STEP * stepMs), header);
     } else {
       ready = files.make(header, 0);
       wanted = null;

@@ -38,6 +38,7 @@ public final class SegmentWriter implements Closeable {
   private long position;
   private long sizeBytes;
   private long hurriesAt; // a position
+  private long activeSinceNs;
   private long lowWaterLsn;
   private Segment marked; // holds the newest low-water mark; null when a header holds it
 
@@ -61,6 +62,7 @@ public final class SegmentWriter implements Closeable {
     onlyFile = List.of(file);
     active = segment;
     active.use();
+    activeSinceNs = System.nanoTime();
     place = new Place(segment.header());
     position = EntryCursor.alignUp(segment.headBytes(), segment.header().runAlignmentBytes());
     sizeBytes = Math.max(file.sizeBytes(), files.segmentBytes());
@@ -102,10 +104,12 @@ public final class SegmentWriter implements Closeable {
 
   /** The present segment must be synced before anything in the next one counts as durable. */
   public void roll(long entryBytes) throws IOException {
+    long filledInNs = System.nanoTime() - activeSinceNs;
     Segment next = supply.take(entryBytes);
     unsynced.add(file);
     segments.add(next);
     activate(next);
+    supply.lastFilledIn(filledInNs);
   }
 
   /** Returns what makes all writes durable if synced in this order; then call {@link #synced}. */

@@ -23,8 +23,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** How the file of the next segment gets its blocks. */
 class SegmentFilesTest {
-  private static final long MIB = 1 << 20;
-  private static final long SEGMENT_BYTES = 4 * MIB;
+  private static final long STEP_BYTES = 256 << 10;
+  private static final long SEGMENT_BYTES = 4 * STEP_BYTES;
 
   private final SimDisk disk = new SimDisk("next segment");
   private final SegmentFiles files = files(Variant.GROUP);
@@ -98,7 +98,7 @@ class SegmentFilesTest {
 
     files.make(header(2), 0);
 
-    assertEquals(SEGMENT_BYTES - MIB + SegmentHeader.BYTES, writtenBytes());
+    assertEquals(SEGMENT_BYTES - STEP_BYTES + SegmentHeader.BYTES, writtenBytes());
     assertEquals(List.of(SegmentName.segment(2)), disk.list());
   }
 
@@ -115,7 +115,7 @@ class SegmentFilesTest {
   @Test
   void shouldFreeTheBlocksOfAHalfFilledFileWhenTheDiskIsFull() throws Exception {
     assertTrue(files.fill(header(1)));
-    disk.faults().capacity(MIB + MIB / 2);
+    disk.faults().capacity(STEP_BYTES + STEP_BYTES / 2);
 
     assertThrows(NoSpaceException.class, () -> files.fill(header(1)));
 
