@@ -6,7 +6,6 @@ import java.io.UncheckedIOException;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassTransform;
 import java.lang.classfile.CodeTransform;
-import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystem;
@@ -17,7 +16,6 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.ackmark.wal.Wal;
 
@@ -40,6 +38,15 @@ public final class CodeVersion {
   /** Computed once, because it reads about 150 classes. */
   private static final String OF_LOG = of(Wal.class, PACKAGE);
 
+  /** Computed once for each log, because the verdict on every crash state asks for it. */
+  private static final ClassValue<String> OF_FOREIGN =
+      new ClassValue<>() {
+        @Override
+        protected String computeValue(Class<?> provider) {
+          return of(provider, "");
+        }
+      };
+
   private CodeVersion() {}
 
   public static String ofLog() {
@@ -48,7 +55,7 @@ public final class CodeVersion {
 
   /** Returns the name for a foreign log: all classes in the folder or archive of that class. */
   public static String of(Class<?> provider) {
-    return of(provider, "");
+    return OF_FOREIGN.get(provider);
   }
 
   private static String of(Class<?> one, String folder) {
@@ -57,8 +64,7 @@ public final class CodeVersion {
       if (Files.isDirectory(at)) {
         return hash(at.resolve(folder));
       }
-      URI jar = URI.create("jar:" + at.toUri());
-      try (FileSystem files = FileSystems.newFileSystem(jar, Map.of())) {
+      try (FileSystem files = FileSystems.newFileSystem(at)) {
         return hash(files.getPath("/" + folder));
       }
     } catch (IOException e) {

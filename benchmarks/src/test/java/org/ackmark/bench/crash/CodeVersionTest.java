@@ -5,11 +5,16 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.net.URI;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.opentest4j.AssertionFailedError;
 
 class CodeVersionTest {
   private static final String SOURCE =
@@ -38,5 +43,15 @@ class CodeVersionTest {
             .run(null, null, null, "-proc:none", "-g", "-d", classes.toString(), file.toString());
     assertEquals(0, code);
     return CodeVersion.hash(classes);
+  }
+
+  /** The lanes of the crash lab ask at the same time. */
+  @Test
+  void shouldReadAJarThatIsOpenAlready() throws Exception {
+    Class<?> inAJar = AssertionFailedError.class;
+    URI jar = URI.create("jar:" + inAJar.getProtectionDomain().getCodeSource().getLocation());
+    try (FileSystem open = FileSystems.newFileSystem(jar, Map.of())) {
+      assertEquals(CodeVersion.hash(open.getPath("/")), CodeVersion.of(inAJar));
+    }
   }
 }
