@@ -44,7 +44,7 @@ record LoopDevice(Path path, int fd) implements AutoCloseable {
   /** Others look for a free device too, and may take the one that was free for this process. */
   private static final int TRIES = 100;
 
-  private static final int O_EXCL = 0x80;
+  static final int O_EXCL = 0x80;
   private static final int DETACH_MS = 10_000;
 
   private static final int RETRY_NS = 100_000;

@@ -5,12 +5,14 @@ import static java.util.Map.entry;
 
 import java.io.IOException;
 import java.lang.foreign.Arena;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.IntSupplier;
 
 /**
  * A mounted file system. Uses mount(2) and umount2(2) directly. For one thread at a time.
@@ -45,6 +47,8 @@ public final class MountedFileSystem implements AutoCloseable {
    *
    * @param options as after {@code mount -o}, or empty: {@code barrier=0} makes ext4 lose on power
    *     loss. Those that a crash image needs, such as xfs's {@code nouuid}, are added.
+   * @throws FileSystemException if the device stays busy or the folder can't be made, which says
+   *     nothing about the file system
    */
   public static MountedFileSystem mount(
       Path device, Path folder, FileSystemType type, String options) throws IOException {
@@ -61,10 +65,27 @@ public final class MountedFileSystem implements AutoCloseable {
 
   private static void mount(Path device, Path folder, String type, MountOptions options)
       throws IOException {
-    SystemCalls.checked(
-        SystemCalls.mount(
-            device.toString(), folder.toString(), type, options.flags(), options.data()),
-        "mount " + device + " with " + type + " at " + folder);
+    // A child process holds this one's descriptors until it has started its program, also the one
+    // with which LoopDevice.forget had the device to itself.
+    int result =
+        whileBusy(() ->
+            SystemCalls.mount(
+                device.toString(), folder.toString(), type, options.flags(), options.data()));
+    if (result == -SystemCalls.EBUSY) {
+      throw new FileSystemException(device.toString(), null, "another process uses the device");
+    }
+    SystemCalls.checked(result, "mount " + device + " with " + type + " at " + folder);
+  }
+
+  /** Repeats a system call that fails with EBUSY, for a limited time. Returns its last result. */
+  private static int whileBusy(IntSupplier call) {
+    long deadline = System.nanoTime() + BUSY_MS * 1_000_000L;
+    int result = call.getAsInt();
+    while (result == -SystemCalls.EBUSY && System.nanoTime() < deadline) {
+      LockSupport.parkNanos(RETRY_NS);
+      result = call.getAsInt();
+    }
+    return result;
   }
 
   public Path folder() {
@@ -96,12 +117,7 @@ public final class MountedFileSystem implements AutoCloseable {
    */
   @Override
   public void close() throws IOException {
-    long deadline = System.nanoTime() + BUSY_MS * 1_000_000L;
-    int result = SystemCalls.unmount(folder.toString(), 0);
-    while (result == -SystemCalls.EBUSY && System.nanoTime() < deadline) {
-      LockSupport.parkNanos(RETRY_NS);
-      result = SystemCalls.unmount(folder.toString(), 0);
-    }
+    int result = whileBusy(() -> SystemCalls.unmount(folder.toString(), 0));
     if (result == -SystemCalls.EBUSY) {
       SystemCalls.unmount(folder.toString(), MNT_DETACH);
     }

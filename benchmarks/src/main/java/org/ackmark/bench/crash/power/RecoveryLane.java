@@ -2,6 +2,7 @@ package org.ackmark.bench.crash.power;
 
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -94,7 +95,7 @@ final class RecoveryLane implements AutoCloseable {
   private MountedFileSystem mount() throws IOException {
     try {
       return ground.mount(device.path(), folder);
-    } catch (InterruptedIOException e) { // this process is ending, which is no fault of the state
+    } catch (InterruptedIOException | FileSystemException e) { // no fault of the state
       throw e;
     } catch (IOException e) {
       throw new UnmountableException(e);

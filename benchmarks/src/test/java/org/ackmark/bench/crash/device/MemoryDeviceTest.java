@@ -9,6 +9,8 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -68,6 +70,24 @@ class MemoryDeviceTest {
         volume.shutDown();
       }
       assertEquals("", Rig.recovered(device.contents(), type, work.resolve("r"), "file"));
+    }
+  }
+
+  /** A mount that fails counts against the system that is tested. */
+  @Test
+  void shouldBeMountedThoughAnotherProcessHoldsItForAMoment() throws IOException {
+    Rig.need(FileSystemType.EXT4);
+    PagedImage empty = Rig.empty(FileSystemType.EXT4);
+    try (MemoryDevice device = MemoryDevice.open("held", empty.sizeBytes())) {
+      device.load(empty);
+      int held = SystemCalls.open(device.path().toString(), LoopDevice.O_EXCL);
+      SystemCalls.checked(held, "hold the device");
+      CompletableFuture.delayedExecutor(200, TimeUnit.MILLISECONDS)
+          .execute(() -> SystemCalls.close(held));
+      try (MountedFileSystem volume =
+          MountedFileSystem.mount(device.path(), work.resolve("m"), FileSystemType.EXT4, "")) {
+        assertEquals(true, Files.exists(volume.folder().resolve("lost+found")));
+      }
     }
   }
 }
