@@ -7,10 +7,10 @@ import java.util.List;
 
 /** How the processes of a driver are kept together, and apart from others. */
 public enum Isolation {
-  /** In a PID and a network namespace, which needs root. */
-  FULL("--pid --net"),
-  /** In a PID namespace of a user without rights. The network is the machine's. */
-  PROCESSES("--user --map-current-user --pid"),
+  /** In a PID, an IPC and a network namespace, which needs root. */
+  FULL("--pid --ipc --net"),
+  /** In a PID and an IPC namespace of a user without rights. The network is the machine's. */
+  PROCESSES("--user --map-current-user --pid --ipc"),
   /** Not at all, where the kernel or a container refuses namespaces. */
   NONE("");
 

@@ -50,7 +50,7 @@ public final class VictimProcess implements AutoCloseable {
    * @param errors file for its standard error; replaced if it exists
    */
   static VictimProcess start(Path errors, List<String> moreFlags) throws IOException {
-    return run(errors, command(moreFlags));
+    return run(errors, command(errors, moreFlags));
   }
 
   /**
@@ -59,13 +59,15 @@ public final class VictimProcess implements AutoCloseable {
    */
   public static VictimProcess startPreferred(Path errors) throws IOException {
     List<String> command = new ArrayList<>(List.of("nice", "-n", "-20"));
-    command.addAll(command(List.of()));
+    command.addAll(command(errors, List.of()));
     return run(errors, command);
   }
 
-  private static List<String> command(List<String> moreFlags) {
+  private static List<String> command(Path errors, List<String> moreFlags) {
     List<String> flags = new ArrayList<>(JavaCommand.access());
     flags.addAll(FLAGS);
+    // A killed JVM leaves the native libraries that it has unpacked; the lab deletes this folder.
+    flags.add("-Djava.io.tmpdir=" + errors.toAbsolutePath().getParent());
     flags.addAll(moreFlags);
     return JavaCommand.of(flags, Victim.class.getName(), List.of());
   }
