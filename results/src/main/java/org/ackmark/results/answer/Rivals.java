@@ -13,8 +13,9 @@ import org.ackmark.results.table.Columns;
 import org.ackmark.results.table.TableStyle;
 
 /**
- * The fastest log of other projects under each load, beside the fastest variant of Ackmark that
- * promises as much. Only sound figures count, and logs that keep their promise. Immutable.
+ * The fastest log of other projects under each load, beside each variant of Ackmark that promises
+ * as much. Only sound figures count. A variant that broke its promise is left out; another log is
+ * not, which would flatter Ackmark. Immutable.
  */
 public final class Rivals {
   private final List<Pair> pairs;
@@ -38,7 +39,8 @@ public final class Rivals {
     List<Contender> sound =
         Contender.of(observations).stream()
             .filter(Contender::sound)
-            .filter(contender -> losses.broken(contender.variant()).isEmpty())
+            .filter(
+                each -> others.contains(each.variant()) || losses.broken(each.variant()).isEmpty())
             .toList();
     List<Pair> pairs = new ArrayList<>();
     Groups.by(sound, Contender::load)
@@ -51,8 +53,8 @@ public final class Rivals {
                   all.stream()
                       .filter(own -> !others.contains(own.variant()))
                       .filter(own -> own.guarantee().compareTo(other.guarantee()) >= 0)
-                      .max(pace)
-                      .ifPresent(own -> pairs.add(new Pair(load, other, own))));
+                      .sorted(pace.reversed())
+                      .forEach(own -> pairs.add(new Pair(load, other, own))));
         });
     pairs.sort(Comparator.comparing(Pair::load));
     return new Rivals(pairs);

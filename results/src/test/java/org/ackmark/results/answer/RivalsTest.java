@@ -44,6 +44,7 @@ class RivalsTest {
         writers  other    commits/s    p99.9  Ackmark  commits/s    p99.9  times
               1  artemis      5,000  2.00 ms  group        4,000  2.00 ms   0.80
              64  artemis    100,000  2.00 ms  group      150,000  2.00 ms   1.50
+             64  artemis    100,000  2.00 ms  sync         5,000  2.00 ms  0.050
         """,
         text("artemis", "rocksdb"));
   }
