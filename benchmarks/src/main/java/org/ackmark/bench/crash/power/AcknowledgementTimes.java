@@ -11,8 +11,7 @@ import org.ackmark.bench.crash.killed.VictimListener;
 
 /**
  * The records that a log acknowledged while its device was recorded, in one process or several
- * successive ones. Each process shows the records that it has found to its callers, who rely on
- * them from then on. Thread-safe.
+ * successive ones. Thread-safe.
  */
 final class AcknowledgementTimes implements VictimListener {
   /** Threads on any machine may wake this late. */
@@ -20,6 +19,7 @@ final class AcknowledgementTimes implements VictimListener {
 
   private record Life(long fromNs, long foundLsn, AcknowledgedRecords witness) {}
 
+  private final boolean keepsShown;
   private final List<Life> lives = new ArrayList<>(); // guarded by this, as is all below
   private RecordScript script;
   private String failure;
@@ -30,8 +30,11 @@ final class AcknowledgementTimes implements VictimListener {
    *
    * @param script the records in the log, if any
    * @param heldLsn last record in the log; it is durable, so no recovery may lose it
+   * @param keepsShown whether the log promises to keep what a recovery has shown to its callers, as
+   *     Ackmark's do; otherwise only acknowledgements count
    */
-  AcknowledgementTimes(RecordScript script, long heldLsn) {
+  AcknowledgementTimes(RecordScript script, long heldLsn, boolean keepsShown) {
+    this.keepsShown = keepsShown;
     this.script = script;
     add(heldLsn);
   }
@@ -88,9 +91,11 @@ final class AcknowledgementTimes implements VictimListener {
     return at(atNs).witness().ackedLsn(atNs);
   }
 
-  /** Returns the last record that a recovery had shown to its callers at that time. */
+  /**
+   * Returns the last record that no crash at that time may take, because a recovery had shown it.
+   */
   synchronized long servedLsn(long atNs) {
-    return at(atNs).foundLsn();
+    return (keepsShown ? at(atNs) : lives.getFirst()).foundLsn();
   }
 
   /**
@@ -108,6 +113,7 @@ final class AcknowledgementTimes implements VictimListener {
   private Life at(long atNs) {
     return lives.reversed().stream()
         .filter(life -> life.fromNs() - atNs <= 0)
+        .filter(life -> keepsShown || life.witness().ackedLsn(atNs) > life.foundLsn())
         .findFirst()
         .orElse(lives.getFirst());
   }

@@ -90,7 +90,8 @@ record ControlCrashes(PowerRig rig, SmallestFailures culprits, SplittableRandom 
     TestedLog subject = KillLab.small(TestedLog.of(WalOptions.of(variant)));
     TestedFileSystem ground = rig.ground();
     AcknowledgementTimes lives =
-        new AcknowledgementTimes(new RecordScript(random.nextLong(), VALUE_BYTES), 0);
+        new AcknowledgementTimes(
+            new RecordScript(random.nextLong(), VALUE_BYTES), 0, /* keepsShown= */ true);
     try (MemoryDevice device = MemoryDevice.open("stopped", ground.empty().sizeBytes())) {
       device.load(ground.empty());
       long stoppedNs;

@@ -2,7 +2,6 @@ package org.ackmark.bench.crash.power;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.ackmark.bench.crash.Loss;
@@ -28,7 +27,6 @@ record DriverRun(
     long lateNs,
     DeviceTape tape)
     implements CrashableRun {
-  private static final int MOST_SUSPICIOUS = 8;
   private static final long MOST_KEPT_BYTES = 256 << 20; // before it is compressed
 
   @Override
@@ -55,31 +53,9 @@ record DriverRun(
     return new StateVerdict(state.crashClass(), why, acknowledged, Loss.NONE);
   }
 
-  /**
-   * Returns crashes that lose all that was not flushed, each soon after an acknowledgement. They
-   * are spread over the run. The last two are at its end, because the data of a driver that never
-   * syncs may not have reached the device at all.
-   */
   @Override
   public List<CrashState> suspicious() {
-    List<CrashState> after = new ArrayList<>();
-    long before = 0;
-    for (FlushEpoch epoch : FlushEpoch.of(tape)) {
-      long acknowledged = history.acknowledged(tape.atNs(epoch.cut()));
-      if (acknowledged > before) {
-        after.add(epoch.dropped());
-      }
-      before = acknowledged;
-    }
-    int count = Math.min(MOST_SUSPICIOUS, after.size());
-    List<CrashState> chosen = new ArrayList<>();
-    for (int i = 0; i < count; i++) {
-      chosen.add(after.get(after.size() * i / count));
-    }
-    CrashState last = new FlushEpoch(tape, tape.events().size() - 1).dropped();
-    chosen.add(new CrashState(CrashState.Shape.KEPT, last.from(), last.cut(), List.of()));
-    chosen.add(last);
-    return chosen;
+    return StateSelection.afterAcknowledgements(tape, history::acknowledged);
   }
 
   /** Stores the whole recording, so that every state of it can be examined. */

@@ -2,7 +2,9 @@ package org.ackmark.bench.crash.power;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 import org.ackmark.bench.crash.RecoveryFinding;
 import org.ackmark.bench.crash.TestedLog;
 import org.ackmark.results.crash.CrashedLog;
@@ -33,9 +35,18 @@ record RecordedRun(
 
   @Override
   public List<CrashState> suspicious() {
-    return subject.guarantee() == Guarantee.POWER_LOSS
-        ? EarlyAcknowledgement.states(this)
-        : List.of();
+    List<CrashState> early =
+        subject.guarantee() == Guarantee.POWER_LOSS ? EarlyAcknowledgement.states(this) : List.of();
+    if (subject.isOurs()) {
+      return early;
+    }
+    // In an unknown format the records may not be recognized, and then all seem to be early.
+    return Stream.concat(
+            early.stream().limit(2),
+            StateSelection.afterAcknowledgements(tape, lives::ackedLsn).stream())
+        .distinct()
+        .sorted(Comparator.comparingInt(CrashState::cut))
+        .toList();
   }
 
   @Override

@@ -77,7 +77,7 @@ final class Recorder implements AutoCloseable {
   RecordedRun record(
       TestedLog subject, TestedFileSystem ground, RecordScript script, long heldLsn, Drive drive)
       throws IOException, InterruptedException {
-    AcknowledgementTimes lives = new AcknowledgementTimes(script, heldLsn);
+    AcknowledgementTimes lives = new AcknowledgementTimes(script, heldLsn, subject.isOurs());
     DeviceTape tape =
         record(
             ground,

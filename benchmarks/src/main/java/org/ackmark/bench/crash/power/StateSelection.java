@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.LongUnaryOperator;
 import org.ackmark.results.crash.CrashClass;
 
 /**
@@ -13,6 +14,8 @@ import org.ackmark.results.crash.CrashClass;
  * Pure.
  */
 final class StateSelection {
+  private static final int MOST_AFTER_ACKNOWLEDGEMENTS = 8;
+
   private StateSelection() {}
 
   record Chosen(CrashState state, long fingerprint) {}
@@ -45,6 +48,34 @@ final class StateSelection {
         }
       }
     }
+    return chosen;
+  }
+
+  /**
+   * Returns crashes that lose all that was not flushed, each soon after an acknowledgement. They
+   * are spread over the run. The last two are at its end, because the data of a subject that never
+   * syncs may not have reached the device at all.
+   *
+   * @param acknowledgedAt how much was acknowledged at a time
+   */
+  static List<CrashState> afterAcknowledgements(DeviceTape tape, LongUnaryOperator acknowledgedAt) {
+    List<CrashState> after = new ArrayList<>();
+    long before = 0;
+    for (FlushEpoch epoch : FlushEpoch.of(tape)) {
+      long acknowledged = acknowledgedAt.applyAsLong(tape.atNs(epoch.cut()));
+      if (acknowledged > before) {
+        after.add(epoch.dropped());
+      }
+      before = acknowledged;
+    }
+    int count = Math.min(MOST_AFTER_ACKNOWLEDGEMENTS, after.size());
+    List<CrashState> chosen = new ArrayList<>();
+    for (int i = 0; i < count; i++) {
+      chosen.add(after.get(after.size() * i / count));
+    }
+    CrashState last = new FlushEpoch(tape, tape.events().size() - 1).dropped();
+    chosen.add(new CrashState(CrashState.Shape.KEPT, last.from(), last.cut(), List.of()));
+    chosen.add(last);
     return chosen;
   }
 

@@ -16,7 +16,7 @@ class EarlyAcknowledgementTest {
   private static final int LARGE_BYTES = 20_000; // several pages
   private final Recording device = Tapes.recording();
   private final AcknowledgementTimes lives =
-      new AcknowledgementTimes(new RecordScript(5, LARGE_BYTES), 0);
+      new AcknowledgementTimes(new RecordScript(5, LARGE_BYTES), 0, true);
   private long offset;
 
   EarlyAcknowledgementTest() {
