@@ -18,7 +18,7 @@ public final class GroupedLog implements ReceiptedLog {
     /** Returns how many records it held when it was opened. */
     long records();
 
-    /** Appends records in this order. All are durable when it returns. */
+    /** Appends records in this order. All are as safe as the log promises when it returns. */
     void write(List<byte[]> records) throws Exception;
 
     /** Visits every record, as {@link ForeignLog#replay} does; nothing is written meanwhile. */

@@ -19,6 +19,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.ackmark.wal.AckListener;
 import org.ackmark.wal.Guarantee;
 import org.ackmark.wal.spi.ForeignLog;
@@ -39,6 +40,19 @@ class PeerContractTest {
     return ServiceLoader.load(LogProvider.class).stream().map(ServiceLoader.Provider::get).toList();
   }
 
+  static List<LogProvider> settings() {
+    return peers().stream()
+        .flatMap(peer -> Stream.concat(Stream.of(peer), peer.otherSettings().stream()))
+        .toList();
+  }
+
+  @ParameterizedTest
+  @MethodSource("peers")
+  void shouldBeDurableAndNameItsRelease(LogProvider peer) {
+    assertEquals(Guarantee.POWER_LOSS, peer.guarantee());
+    assertTrue(peer.version().orElseThrow().matches(".*\\d\\.\\d+"), peer.version().toString());
+  }
+
   private static ByteBuffer record(long number) {
     return ByteBuffer.allocate(RECORD_BYTES).putLong(number).putLong(992, ~number).rewind();
   }
@@ -56,9 +70,8 @@ class PeerContractTest {
   }
 
   @ParameterizedTest
-  @MethodSource("peers")
+  @MethodSource("settings")
   void shouldHoldWhatItAcknowledgedWhenItIsOpenedAgain(LogProvider peer) throws Exception {
-    assertEquals(Guarantee.POWER_LOSS, peer.guarantee());
     List<Long> expected = new ArrayList<>();
     for (int opening = 0; opening < 3; opening++) {
       try (ForeignLog log = peer.open(folder)) {

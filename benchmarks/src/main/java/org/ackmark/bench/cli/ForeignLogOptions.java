@@ -23,7 +23,7 @@ final class ForeignLogOptions {
   @Option(
       names = "--log",
       description =
-          "Also use this log of your own, by the name that its LogProvider returns; repeatable"
+          "Also use this log, your own or one of run peers, by its LogProvider's name; repeatable"
               + " (default: all that --log-path and the folders named plugins hold).")
   private List<String> names = new ArrayList<>();
 
@@ -83,9 +83,16 @@ final class ForeignLogOptions {
           "--log %s is a variant of Ackmark; use --variant for it".formatted(name));
     }
     List<String> known = OwnLogs.names();
-    if (!known.contains(name)) {
+    if (!known.contains(name) && !loadPeer(name)) {
       throw new UsageException("there is no log '%s'; %s".formatted(name, hint(name, known)));
     }
+  }
+
+  /** Loads the logs of {@code run peers} if they are built; returns whether one has that name. */
+  private boolean loadPeer(String name) {
+    Peers.built().map(Peers::logs).ifPresent(this::add);
+    load();
+    return OwnLogs.names().contains(name);
   }
 
   private String hint(String name, List<String> known) {

@@ -22,15 +22,20 @@ record Peers(String profile, Path logs) {
    * @throws UsageException if they are not there
    */
   static Optional<Peers> asked(String profile) {
-    return NAME.equals(profile) ? Optional.of(built()) : Optional.empty();
+    return NAME.equals(profile) ? Optional.of(required()) : Optional.empty();
   }
 
-  private static Peers built() {
+  /** Returns them if this is a checkout in which they were built. */
+  static Optional<Peers> built() {
     return Checkout.root()
         .map(root -> root.resolve("benchmarks").resolve(NAME))
         .map(part ->
             new Peers(part.resolve("peers.yaml").toString(), part.resolve("target/launcher/lib")))
-        .filter(peers -> Files.isDirectory(peers.logs))
+        .filter(peers -> Files.isDirectory(peers.logs));
+  }
+
+  private static Peers required() {
+    return built()
         .orElseThrow(() ->
             new UsageException(
                 "the logs of other projects are not built here: call ./ackmark run peers in a"

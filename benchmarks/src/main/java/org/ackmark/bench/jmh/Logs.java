@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
+import java.util.stream.Stream;
 import org.ackmark.bench.jvm.ClassPath;
 import org.ackmark.bench.replicas.Disks;
 import org.ackmark.wal.Wal;
@@ -18,16 +19,24 @@ import org.ackmark.wal.spi.LogProvider;
 public final class Logs {
   private Logs() {}
 
-  /** Returns the foreign logs whose classes this program can load. */
+  /** Returns the foreign logs whose classes this program can load, in all their settings. */
   public static List<LogProvider> foreign() {
-    return ServiceLoader.load(LogProvider.class, ClassPath.loader()).stream()
-        .map(ServiceLoader.Provider::get)
+    return providers()
+        .flatMap(log -> Stream.concat(Stream.of(log), log.otherSettings().stream()))
         .toList();
   }
 
-  /** Returns the foreign logs in the jars and folders that were added to the class path. */
+  private static Stream<LogProvider> providers() {
+    return ServiceLoader.load(LogProvider.class, ClassPath.loader()).stream()
+        .map(ServiceLoader.Provider::get);
+  }
+
+  /**
+   * Returns the foreign logs in the jars and folders that were added to the class path, without
+   * their other settings.
+   */
   public static List<LogProvider> added() {
-    return foreign().stream().filter(log -> ClassPath.isAdded(log.getClass())).toList();
+    return providers().filter(log -> ClassPath.isAdded(log.getClass())).toList();
   }
 
   public static Optional<LogProvider> foreign(String name) {

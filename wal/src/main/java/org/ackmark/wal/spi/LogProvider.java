@@ -2,6 +2,8 @@ package org.ackmark.wal.spi;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 import org.ackmark.wal.Guarantee;
 
 /**
@@ -28,4 +30,19 @@ public interface LogProvider {
    * the bytes of records that it will append at most.
    */
   ForeignLog open(Path directory) throws IOException;
+
+  /**
+   * The release of the log, such as {@code 2.57.0}. Without one, tables name a hash of its code.
+   */
+  default Optional<String> version() {
+    return Optional.empty();
+  }
+
+  /**
+   * The same log with other settings, each with a name and a guarantee of its own. They are
+   * measured only when {@code --log} names them.
+   */
+  default List<LogProvider> otherSettings() {
+    return List.of();
+  }
 }

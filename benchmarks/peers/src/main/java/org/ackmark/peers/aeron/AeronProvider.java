@@ -1,7 +1,10 @@
 package org.ackmark.peers.aeron;
 
+import io.aeron.archive.Archive;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
+import org.ackmark.peers.JarVersion;
 import org.ackmark.wal.Guarantee;
 import org.ackmark.wal.spi.ForeignLog;
 import org.ackmark.wal.spi.LogProvider;
@@ -18,6 +21,11 @@ public final class AeronProvider implements LogProvider {
   @Override
   public String name() {
     return "aeron";
+  }
+
+  @Override
+  public Optional<String> version() {
+    return JarVersion.of(Archive.class);
   }
 
   @Override

@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -92,10 +93,13 @@ final class EmbeddedArchive implements AutoCloseable {
 
   /**
    * Cuts off a torn last fragment. After a crash the archive refuses to start without that, and
-   * asks for {@code ArchiveTool verify}.
+   * asks for {@code ArchiveTool verify}. It also refuses a catalog whose creation was cut off.
+   * Without recordings that is removed, just as the {@code prepare} of a driver is not crashed.
    */
   private static void repair(File directory) throws IOException {
-    if (!new File(directory, "archive.catalog").exists()) {
+    String[] recordings = directory.list((_, name) -> name.endsWith(".rec"));
+    if (recordings == null || recordings.length == 0) {
+      Files.deleteIfExists(directory.toPath().resolve("archive.catalog"));
       return;
     }
     ByteArrayOutputStream findings = new ByteArrayOutputStream();

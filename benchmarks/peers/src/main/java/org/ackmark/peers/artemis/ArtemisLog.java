@@ -3,7 +3,6 @@ package org.ackmark.peers.artemis;
 import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.List;
 import org.ackmark.peers.LibraryCall;
 import org.ackmark.peers.Preallocation;
 import org.ackmark.peers.ReceiptedLog;
@@ -16,8 +15,6 @@ import org.apache.activemq.artemis.core.io.SequentialFileFactory;
 import org.apache.activemq.artemis.core.io.aio.AIOSequentialFileFactory;
 import org.apache.activemq.artemis.core.io.nio.NIOSequentialFileFactory;
 import org.apache.activemq.artemis.core.journal.IOCompletion;
-import org.apache.activemq.artemis.core.journal.LoaderCallback;
-import org.apache.activemq.artemis.core.journal.PreparedTransactionInfo;
 import org.apache.activemq.artemis.core.journal.RecordInfo;
 import org.apache.activemq.artemis.core.journal.impl.JournalFile;
 import org.apache.activemq.artemis.core.journal.impl.JournalImpl;
@@ -37,14 +34,14 @@ final class ArtemisLog implements ReceiptedLog {
   private final JournalImpl journal;
   private Receipts receipts;
 
-  private ArtemisLog(File directory, boolean asynchronous) {
+  private ArtemisLog(File directory, boolean synced) {
     int bufferBytes = ArtemisConstants.DEFAULT_JOURNAL_BUFFER_SIZE_AIO;
     files =
-        asynchronous
+        NativeLibrary.LOADED
             ? new AIOSequentialFileFactory(
                 directory, bufferBytes, FLUSH_AFTER_NS, MOST_WRITES, false)
             : new NIOSequentialFileFactory(directory, true, bufferBytes, FLUSH_AFTER_NS, 1, false);
-    files.setDatasync(true);
+    files.setDatasync(synced);
     journal =
         new JournalImpl(
             FILE_BYTES,
@@ -58,17 +55,16 @@ final class ArtemisLog implements ReceiptedLog {
             files.getMaxIO());
   }
 
-  static ForeignLog open(File directory, boolean asynchronous) throws IOException {
-    ArtemisLog log = new ArtemisLog(directory, asynchronous);
+  static ForeignLog open(File directory, boolean synced) throws IOException {
+    ArtemisLog log = new ArtemisLog(directory, synced);
     LibraryCall.attempt(log::load);
     return log;
   }
 
   private void load() throws Exception {
     journal.start();
-    LastRecord last = new LastRecord();
-    journal.load(last);
-    receipts = new Receipts(last.id);
+    journal.loadInternalOnly();
+    receipts = new Receipts(read((number, record) -> {}));
     journal.setCriticalErrorListener(
         (error, message, file) -> receipts.fail(new IOException(message, error)));
   }
@@ -91,12 +87,20 @@ final class ArtemisLog implements ReceiptedLog {
 
   @Override
   public void replay(RecordVisitor visitor) throws IOException {
-    LibraryCall.attempt(() -> {
-      Visit visit = new Visit(visitor);
-      for (JournalFile file : journal.orderFiles()) {
+    LibraryCall.attempt(() -> read(visitor));
+  }
+
+  /** Returns the number of records. */
+  private long read(RecordVisitor visitor) throws Exception {
+    Visit visit = new Visit(visitor);
+    for (JournalFile file : journal.orderFiles()) {
+      try {
         JournalImpl.readJournalFile(files, file, visit);
+      } catch (Exception e) { // Artemis wraps what the visitor throws
+        throw e.getCause() instanceof IOException cause ? cause : e;
       }
-    });
+    }
+    return visit.count;
   }
 
   @Override
@@ -124,6 +128,10 @@ final class ArtemisLog implements ReceiptedLog {
     }
   }
 
+  /**
+   * Ignores the records behind a missing one. Artemis has several writes in flight, and promises no
+   * order among records that it has not acknowledged.
+   */
   private static final class Visit implements JournalReaderCallback {
     private final RecordVisitor visitor;
     private long count;
@@ -134,37 +142,9 @@ final class ArtemisLog implements ReceiptedLog {
 
     @Override
     public void onReadAddRecord(RecordInfo record) throws IOException {
-      visitor.visit(++count, ByteBuffer.wrap(record.data).asReadOnlyBuffer());
-    }
-  }
-
-  private static final class LastRecord implements LoaderCallback {
-    private long id;
-
-    @Override
-    public void addRecord(RecordInfo record) {
-      id = Math.max(id, record.id);
-    }
-
-    @Override
-    public void addPreparedTransaction(PreparedTransactionInfo transaction) {
-      // there are none
-    }
-
-    @Override
-    public void deleteRecord(long record) {
-      // there are none
-    }
-
-    @Override
-    public void updateRecord(RecordInfo record) {
-      // there are none
-    }
-
-    @Override
-    public void failedTransaction(
-        long transaction, List<RecordInfo> records, List<RecordInfo> deleted) {
-      // there are none
+      if (record.id == count + 1) {
+        visitor.visit(++count, ByteBuffer.wrap(record.data).asReadOnlyBuffer());
+      }
     }
   }
 }

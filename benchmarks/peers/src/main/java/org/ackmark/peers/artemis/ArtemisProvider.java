@@ -2,9 +2,14 @@ package org.ackmark.peers.artemis;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.ackmark.peers.JarVersion;
+import org.ackmark.peers.WeakerSetting;
 import org.ackmark.wal.Guarantee;
 import org.ackmark.wal.spi.ForeignLog;
 import org.ackmark.wal.spi.LogProvider;
+import org.apache.activemq.artemis.core.journal.Journal;
 
 /**
  * The journal of Apache Artemis as type {@code ASYNCIO}, which its manual calls the fastest
@@ -23,12 +28,27 @@ public final class ArtemisProvider implements LogProvider {
   }
 
   @Override
+  public Optional<String> version() {
+    return JarVersion.of(Journal.class).map(release -> "journal " + release);
+  }
+
+  @Override
   public Guarantee guarantee() {
     return Guarantee.POWER_LOSS;
   }
 
   @Override
   public ForeignLog open(Path directory) throws IOException {
-    return ArtemisLog.open(directory.toFile(), NativeLibrary.LOADED);
+    return ArtemisLog.open(directory.toFile(), /* synced= */ true);
+  }
+
+  /** Without {@code journal-datasync}. */
+  @Override
+  public List<LogProvider> otherSettings() {
+    return List.of(
+        new WeakerSetting(
+            this,
+            "unsynced",
+            directory -> ArtemisLog.open(directory.toFile(), /* synced= */ false)));
   }
 }

@@ -2,9 +2,12 @@ package org.ackmark.peers.bookkeeper;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
+import org.ackmark.peers.JarVersion;
 import org.ackmark.wal.Guarantee;
 import org.ackmark.wal.spi.ForeignLog;
 import org.ackmark.wal.spi.LogProvider;
+import org.apache.bookkeeper.bookie.Journal;
 
 /**
  * The journal of Apache BookKeeper, without the bookie around it. {@code journalSyncData} is on, as
@@ -16,6 +19,11 @@ public final class BookKeeperProvider implements LogProvider {
   @Override
   public String name() {
     return "bookkeeper";
+  }
+
+  @Override
+  public Optional<String> version() {
+    return JarVersion.of(Journal.class).map(release -> "journal " + release);
   }
 
   @Override

@@ -1,7 +1,13 @@
 package org.ackmark.peers.chronicle;
 
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import net.openhft.chronicle.bytes.SyncMode;
+import net.openhft.chronicle.queue.ChronicleQueue;
 import org.ackmark.peers.GroupedLog;
+import org.ackmark.peers.JarVersion;
+import org.ackmark.peers.WeakerSetting;
 import org.ackmark.wal.Guarantee;
 import org.ackmark.wal.spi.ForeignLog;
 import org.ackmark.wal.spi.LogProvider;
@@ -27,12 +33,27 @@ public final class ChronicleProvider implements LogProvider {
   }
 
   @Override
+  public Optional<String> version() {
+    return JarVersion.of(ChronicleQueue.class);
+  }
+
+  @Override
   public Guarantee guarantee() {
     return Guarantee.POWER_LOSS;
   }
 
   @Override
   public ForeignLog open(Path directory) {
-    return new GroupedLog(new QueueOfRecords(directory));
+    return new GroupedLog(new QueueOfRecords(directory, SyncMode.SYNC));
+  }
+
+  /** With {@code SyncMode.ASYNC} and no {@code sync()}, as by default. */
+  @Override
+  public List<LogProvider> otherSettings() {
+    return List.of(
+        new WeakerSetting(
+            this,
+            "unsynced",
+            directory -> new GroupedLog(new QueueOfRecords(directory, SyncMode.ASYNC))));
   }
 }

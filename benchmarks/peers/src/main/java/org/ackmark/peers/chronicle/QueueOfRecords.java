@@ -19,11 +19,13 @@ import org.ackmark.wal.RecordVisitor;
 final class QueueOfRecords implements GroupedLog.Store {
   private final SingleChronicleQueue queue;
   private final ExcerptAppender appender;
+  private final SyncMode mode;
   private final long records;
   private final AtomicLong syncs = new AtomicLong();
 
-  QueueOfRecords(Path directory) {
-    queue = SingleChronicleQueueBuilder.binary(directory).syncMode(SyncMode.SYNC).build();
+  QueueOfRecords(Path directory, SyncMode mode) {
+    this.mode = mode;
+    queue = SingleChronicleQueueBuilder.binary(directory).syncMode(mode).build();
     records = queue.entryCount();
     appender = queue.createAppender();
     appender.singleThreadedCheckDisabled(true); // one thread writes, another closes
@@ -38,8 +40,10 @@ final class QueueOfRecords implements GroupedLog.Store {
   public void write(List<byte[]> group) {
     for (byte[] record : group) {
       appender.writeBytes(BytesStore.wrap(record));
-      appender.sync();
-      syncs.incrementAndGet();
+      if (mode == SyncMode.SYNC) {
+        appender.sync();
+        syncs.incrementAndGet();
+      }
     }
   }
 

@@ -1,10 +1,15 @@
 package org.ackmark.peers.h2;
 
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 import org.ackmark.peers.GroupedLog;
+import org.ackmark.peers.JarVersion;
+import org.ackmark.peers.WeakerSetting;
 import org.ackmark.wal.Guarantee;
 import org.ackmark.wal.spi.ForeignLog;
 import org.ackmark.wal.spi.LogProvider;
+import org.h2.mvstore.MVStore;
 
 /**
  * H2's MVStore, which writes a chunk for each {@code commit()}. Only {@code sync()} makes it
@@ -19,12 +24,27 @@ public final class H2Provider implements LogProvider {
   }
 
   @Override
+  public Optional<String> version() {
+    return JarVersion.of(MVStore.class).map(release -> "MVStore " + release);
+  }
+
+  @Override
   public Guarantee guarantee() {
     return Guarantee.POWER_LOSS;
   }
 
   @Override
   public ForeignLog open(Path directory) {
-    return new GroupedLog(new MapOfRecords(directory.resolve("log.mv")));
+    return new GroupedLog(new MapOfRecords(directory, /* synced= */ true));
+  }
+
+  /** With {@code commit()} alone. */
+  @Override
+  public List<LogProvider> otherSettings() {
+    return List.of(
+        new WeakerSetting(
+            this,
+            "unsynced",
+            directory -> new GroupedLog(new MapOfRecords(directory, /* synced= */ false))));
   }
 }

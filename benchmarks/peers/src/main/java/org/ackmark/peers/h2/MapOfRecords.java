@@ -17,14 +17,16 @@ import org.h2.mvstore.type.LongDataType;
 final class MapOfRecords implements GroupedLog.Store {
   private final MVStore store;
   private final MVMap<Long, byte[]> map;
+  private final boolean synced;
   private final long records;
   private long last; // changed by one thread
   private final AtomicLong syncs = new AtomicLong();
 
-  MapOfRecords(Path file) {
+  MapOfRecords(Path directory, boolean synced) {
+    this.synced = synced;
     store =
         new MVStore.Builder()
-            .fileName(file.toString())
+            .fileName(directory.resolve("log.mv").toString())
             .autoCommitDisabled()
             .autoCommitBufferSize(0) // else a large group is written in parts
             .open();
@@ -49,8 +51,10 @@ final class MapOfRecords implements GroupedLog.Store {
       map.append(++last, record);
     }
     store.commit();
-    store.sync();
-    syncs.incrementAndGet();
+    if (synced) {
+      store.sync();
+      syncs.incrementAndGet();
+    }
   }
 
   @Override

@@ -12,6 +12,7 @@ import org.lmdbjava.CursorIterable.KeyVal;
 import org.lmdbjava.Dbi;
 import org.lmdbjava.DbiFlags;
 import org.lmdbjava.Env;
+import org.lmdbjava.EnvFlags;
 import org.lmdbjava.PutFlags;
 import org.lmdbjava.Txn;
 
@@ -21,12 +22,15 @@ final class TableOfRecords implements GroupedLog.Store {
 
   private final Env<byte[]> environment;
   private final Dbi<byte[]> table;
+  private final boolean syncsRoot;
   private final long records;
   private long last; // changed by one thread
 
-  TableOfRecords(Path directory) {
+  TableOfRecords(Path directory, boolean syncsRoot) {
+    this.syncsRoot = syncsRoot;
+    EnvFlags[] flags = syncsRoot ? new EnvFlags[0] : new EnvFlags[] {EnvFlags.MDB_NOMETASYNC};
     environment =
-        Env.create(ByteArrayProxy.PROXY_BA).setMapSize(MOST_BYTES).open(directory.toFile());
+        Env.create(ByteArrayProxy.PROXY_BA).setMapSize(MOST_BYTES).open(directory.toFile(), flags);
     table = environment.openDbi("records", DbiFlags.MDB_CREATE);
     try (Txn<byte[]> transaction = environment.txnRead()) {
       records = table.stat(transaction).entries;
@@ -41,6 +45,14 @@ final class TableOfRecords implements GroupedLog.Store {
 
   @Override
   public void write(List<byte[]> group) {
+    if (syncsRoot) {
+      commit(group);
+    } else {
+      group.forEach(record -> commit(List.of(record)));
+    }
+  }
+
+  private void commit(List<byte[]> group) {
     try (Txn<byte[]> transaction = environment.txnWrite()) {
       for (byte[] record : group) {
         table.put(transaction, key(++last), record, PutFlags.MDB_APPEND);

@@ -2,10 +2,15 @@ package org.ackmark.peers.rocksdb;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 import org.ackmark.peers.GroupedLog;
+import org.ackmark.peers.JarVersion;
+import org.ackmark.peers.WeakerSetting;
 import org.ackmark.wal.Guarantee;
 import org.ackmark.wal.spi.ForeignLog;
 import org.ackmark.wal.spi.LogProvider;
+import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 
 /**
@@ -23,16 +28,32 @@ public final class RocksProvider implements LogProvider {
   }
 
   @Override
+  public Optional<String> version() {
+    return JarVersion.of(RocksDB.class);
+  }
+
+  @Override
   public Guarantee guarantee() {
     return Guarantee.POWER_LOSS;
   }
 
   @Override
   public ForeignLog open(Path directory) throws IOException {
+    return open(directory, /* synced= */ true);
+  }
+
+  private static ForeignLog open(Path directory, boolean synced) throws IOException {
     try {
-      return new GroupedLog(new RocksStore(directory));
+      return new GroupedLog(new RocksStore(directory, synced));
     } catch (RocksDBException e) {
       throw new IOException("RocksDB can't open " + directory + ": " + e.getMessage(), e);
     }
+  }
+
+  /** Without {@code WriteOptions.sync}, as by default. */
+  @Override
+  public List<LogProvider> otherSettings() {
+    return List.of(
+        new WeakerSetting(this, "unsynced", directory -> open(directory, /* synced= */ false)));
   }
 }

@@ -19,18 +19,22 @@ import org.rocksdb.WriteOptions;
 final class RocksStore implements GroupedLog.Store {
   private static final long MEMTABLE_BYTES = 1L << 30;
 
+  /**
+   * RocksDB reserves a memtable's size for each log file, which would fill the crash lab's disks.
+   */
+  private static final int MEMTABLES_ON_A_DISK = 16;
+
   private final Statistics statistics = new Statistics();
-  private final Options options =
-      new Options()
-          .setCreateIfMissing(true)
-          .setStatistics(statistics)
-          .setWriteBufferSize(MEMTABLE_BYTES);
-  private final WriteOptions synced = new WriteOptions().setSync(true);
+  private final Options options = new Options().setCreateIfMissing(true).setStatistics(statistics);
+  private final WriteOptions writes = new WriteOptions();
   private final RocksDB database;
   private final long recordsBefore;
   private long last;
 
-  RocksStore(Path directory) throws RocksDBException {
+  RocksStore(Path directory, boolean synced) throws RocksDBException {
+    long diskBytes = directory.toFile().getTotalSpace();
+    options.setWriteBufferSize(Math.min(MEMTABLE_BYTES, diskBytes / MEMTABLES_ON_A_DISK));
+    writes.setSync(synced);
     database = RocksDB.open(options, directory.toString());
     try (RocksIterator records = database.newIterator()) {
       records.seekToLast();
@@ -50,16 +54,17 @@ final class RocksStore implements GroupedLog.Store {
       for (byte[] record : records) {
         batch.put(ByteBuffer.allocate(Long.BYTES).putLong(++last).array(), record);
       }
-      database.write(synced, batch);
+      database.write(writes, batch);
     }
   }
 
   @Override
   public void replay(RecordVisitor visitor) throws IOException, RocksDBException {
-    long count = 0;
     try (RocksIterator records = database.newIterator()) {
       for (records.seekToFirst(); records.isValid(); records.next()) {
-        visitor.visit(++count, ByteBuffer.wrap(records.value()).asReadOnlyBuffer());
+        visitor.visit(
+            ByteBuffer.wrap(records.key()).getLong(),
+            ByteBuffer.wrap(records.value()).asReadOnlyBuffer());
       }
       records.status();
     }
@@ -73,7 +78,7 @@ final class RocksStore implements GroupedLog.Store {
   @Override
   public void close() {
     database.close();
-    synced.close();
+    writes.close();
     options.close();
     statistics.close();
   }

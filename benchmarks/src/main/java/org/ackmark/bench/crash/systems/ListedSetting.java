@@ -102,7 +102,8 @@ public record ListedSetting(
   /** Returns the version of the system here; empty if it is not installed. */
   public Optional<String> version() throws IOException, InterruptedException {
     if (kind == Kind.LOG) {
-      return Logs.foreign(command).map(log -> CodeVersion.of(log.getClass()));
+      return Logs.foreign(command)
+          .map(log -> log.version().orElseGet(() -> CodeVersion.of(log.getClass())));
     }
     if (kind == Kind.VARIANT) {
       return Optional.of(CodeVersion.ofLog());

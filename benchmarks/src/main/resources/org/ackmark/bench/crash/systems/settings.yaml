@@ -69,17 +69,17 @@ settings:
   set: {synchronous_commit: 'on'}
   exec: benchmarks/drivers/postgresql synchronous_commit=on
   user: postgres
-  version: initdb --version
+  version: initdb --version || $(ls /usr/lib/postgresql/*/bin/initdb | tail -n 1) --version
 - system: PostgreSQL
   set: {synchronous_commit: 'off'}
   exec: benchmarks/drivers/postgresql synchronous_commit=off
   user: postgres
-  version: initdb --version
+  version: initdb --version || $(ls /usr/lib/postgresql/*/bin/initdb | tail -n 1) --version
 - system: PostgreSQL
   set: {fsync: 'off'}
   exec: benchmarks/drivers/postgresql fsync=off
   user: postgres
-  version: initdb --version
+  version: initdb --version || $(ls /usr/lib/postgresql/*/bin/initdb | tail -n 1) --version
   damages: true
 
 - system: Redis
@@ -95,22 +95,50 @@ settings:
   exec: benchmarks/drivers/redis no
   version: redis-server --version
 
-# Logs of other projects need --log-path.
-- system: ActiveMQ Artemis
-  set: {journal-datasync: 'true'}
-  log: artemis
-  loses: none
-  source: https://activemq.apache.org/components/artemis/documentation/latest/persistence.html
+# The logs of benchmarks/peers.
+- system: RocksDB
+  set: {WriteOptions.sync: 'true'}
+  log: rocksdb
+- system: RocksDB
+  set: {WriteOptions.sync: 'false'}
+  log: rocksdb-unsynced
+
 - system: LMDB
-  set: {flags: none}
+  set: {(no flags): default}
   log: lmdb
-  loses: none
-  source: http://www.lmdb.tech/doc/group__mdb.html#ga32a193c6bf4d7d5c5d579e71f22e9340
+- system: LMDB
+  set: {MDB_NOMETASYNC: set}
+  log: lmdb-nometasync
+
 - system: H2
-  set: {'MVStore.sync()': after each group}
+  set: {'MVStore.sync()': each commit}
   log: h2
   loses: none
   source: https://h2database.com/javadoc/org/h2/mvstore/MVStore.html#sync()
+- system: H2
+  set: {'MVStore.sync()': never}
+  log: h2-unsynced
+  loses: writeback
+  source: https://h2database.com/javadoc/org/h2/mvstore/MVStore.html#sync()
+
+- system: ActiveMQ Artemis
+  set: {journal-datasync: 'true', journal-sync-transactional: 'true', journal-sync-non-transactional: 'true'}
+  log: artemis
+- system: ActiveMQ Artemis
+  set: {journal-datasync: 'false'}
+  log: artemis-unsynced
+
 - system: Chronicle Queue
   set: {syncMode: SYNC, 'ExcerptAppender.sync()': after each message}
   log: chronicle-queue
+- system: Chronicle Queue
+  set: {syncMode: ASYNC}
+  log: chronicle-queue-unsynced
+
+- system: Apache BookKeeper
+  set: {journalSyncData: 'true'}
+  log: bookkeeper
+
+- system: Aeron Archive
+  set: {aeron.archive.file.sync.level: '1'}
+  log: aeron
