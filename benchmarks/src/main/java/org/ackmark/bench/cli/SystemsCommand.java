@@ -18,6 +18,8 @@ import org.ackmark.bench.doctor.DoctorOptions;
 import org.ackmark.bench.doctor.DoctorText;
 import org.ackmark.bench.doctor.WorkDirectory;
 import org.ackmark.bench.env.KernelFiles;
+import org.ackmark.bench.explain.StorageSystem;
+import org.ackmark.bench.explain.Systems;
 import org.ackmark.bench.profile.NearestName;
 import org.ackmark.bench.session.Checkout;
 import org.ackmark.bench.session.Interruption;
@@ -111,6 +113,7 @@ final class SystemsCommand extends ResultCommand {
 
   @Override
   ExitCode run() throws IOException, InterruptedException {
+    systems = systems.stream().map(this::fullName).toList();
     List<ListedSetting> listed = listed();
     ExitCode code = measures() ? measure(listed) : ExitCode.OK;
     MeasuredSystems measured = MeasuredSystems.in(out == null ? folders() : List.of(out));
@@ -128,6 +131,10 @@ final class SystemsCommand extends ResultCommand {
         json
             ? JsonText.pretty(settings, Redactor.standard())
             : SystemsTable.render(settings, terminal.style()));
+    if (!json && !MeasuredSystems.in(List.of(folder())).settings(order).containsAll(settings)) {
+      terminal.note(
+          "figures that were not measured here are from results/recorded, of another machine");
+    }
     return code == ExitCode.OK && !measured.unreadable().isEmpty() ? ExitCode.USAGE : code;
   }
 
@@ -159,6 +166,13 @@ final class SystemsCommand extends ResultCommand {
     return all.stream().filter(each -> systems.isEmpty() || isNamed(each.system())).toList();
   }
 
+  /** Takes the short names that {@code explain} takes, unless a listed system has that name. */
+  private String fullName(String name) {
+    return settings().stream().anyMatch(each -> each.system().equalsIgnoreCase(name))
+        ? name
+        : Systems.embedded().named(name).map(StorageSystem::name).orElse(name);
+  }
+
   private boolean isNamed(String system) {
     return systems.stream().anyMatch(system::equalsIgnoreCase);
   }
@@ -174,6 +188,9 @@ final class SystemsCommand extends ResultCommand {
   }
 
   private ExitCode measure(List<ListedSetting> listed) throws IOException, InterruptedException {
+    if (listed.stream().anyMatch(each -> each.kind() == ListedSetting.Kind.LOG)) {
+      Peers.built().map(Peers::logs).ifPresent(logs::add);
+    }
     logs.load();
     List<FileSystemType> types =
         fileSystems.isEmpty() ? List.of(FileSystemType.values()) : fileSystems;
@@ -218,11 +235,6 @@ final class SystemsCommand extends ResultCommand {
       measurement.costs(COST_NS);
     }
     long endNs = System.nanoTime() + (measureNs == null ? 0 : measureNs);
-    for (FileSystemType type : types) {
-      if (!measurement.losses(type, endNs)) {
-        return ExitCode.INCONCLUSIVE;
-      }
-    }
-    return ExitCode.OK;
+    return measurement.losses(types, endNs) ? ExitCode.OK : ExitCode.INCONCLUSIVE;
   }
 }

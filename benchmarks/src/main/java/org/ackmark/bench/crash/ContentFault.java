@@ -6,10 +6,14 @@ public enum ContentFault {
   NONE,
   /** The log does not open, although only the crash affected its files. */
   REFUSED,
+  /** The recovery did not end within its time limit. */
+  LATE,
   /** A record is missing, but later ones exist. */
   HOLE,
   /** A record is in the wrong place: it has another LSN, or was cut off before. */
   PHANTOM,
   /** The log returns bytes that were never written. */
-  WRONG_BYTES
+  WRONG_BYTES,
+  /** The log returns a half-written record, but after all acknowledged ones, which are right. */
+  TORN_TAIL
 }

@@ -62,6 +62,8 @@ public final class CrashTally {
     if (tried == 0) {
       throw new IllegalStateException("no state was tried");
     }
+    long torn = faults.getOrDefault(ContentFault.TORN_TAIL, 0L);
+    long late = faults.getOrDefault(ContentFault.LATE, 0L);
     return new CrashOutcome(
         runs,
         tried,
@@ -74,8 +76,10 @@ public final class CrashTally {
         timed ? spread(state -> state.loss.ageNs()) : null,
         faults.getOrDefault(ContentFault.HOLE, 0L),
         faults.getOrDefault(ContentFault.PHANTOM, 0L),
-        faults.getOrDefault(ContentFault.WRONG_BYTES, 0L),
-        faults.getOrDefault(ContentFault.REFUSED, 0L),
+        faults.getOrDefault(ContentFault.WRONG_BYTES, 0L) + torn,
+        faults.getOrDefault(ContentFault.REFUSED, 0L) + late,
+        late,
+        torn,
         spread(State::recoveryNs));
   }
 

@@ -34,7 +34,8 @@ public final class Inspection {
       sequel.with(specimen);
       return RecoveryFinding.sound(lsn, recoveryNs);
     } catch (FaultException e) {
-      return new RecoveryFinding(0, e.fault(), e.getMessage(), System.nanoTime() - startNs);
+      return new RecoveryFinding(
+          e.soundLsn(), e.fault(), e.getMessage(), System.nanoTime() - startNs);
     } catch (IOException | RuntimeException | Error e) { // any error counts as a refusal
       return new RecoveryFinding(
           0, ContentFault.REFUSED, e.toString(), System.nanoTime() - startNs);

@@ -76,6 +76,8 @@ final class RecordCheck implements RecordVisitor {
       }
     }
     return new FaultException(
-        ContentFault.WRONG_BYTES, "lsn=" + lsn + " was never written: " + Bytes.of(record));
+        ContentFault.WRONG_BYTES,
+        lastLsn,
+        "lsn=" + lsn + " was never written: " + Bytes.of(record));
   }
 }

@@ -6,7 +6,7 @@ import java.util.function.Supplier;
  * The result of a recovery after a crash, compared only with the script. The {@link
  * AcknowledgedRecords} compares it with what was acknowledged.
  *
- * @param lsn last record of the unbroken log; meaningless if there is a fault
+ * @param lsn last record of the unbroken log; with a fault, one up to which all are right
  * @param detail description of the fault; empty without one
  * @param recoveryNs how long opening took
  */
@@ -22,6 +22,13 @@ public record RecoveryFinding(long lsn, ContentFault fault, String detail, long 
   /** Returns a result with a missing record instead, described by {@code detail}. */
   public RecoveryFinding withHole(String detail) {
     return new RecoveryFinding(lsn, ContentFault.HOLE, detail, recoveryNs);
+  }
+
+  /** Calls wrong bytes a torn tail if all records up to {@code acknowledgedLsn} are right. */
+  public RecoveryFinding after(long acknowledgedLsn) {
+    return fault == ContentFault.WRONG_BYTES && lsn >= acknowledgedLsn
+        ? new RecoveryFinding(lsn, ContentFault.TORN_TAIL, detail, recoveryNs)
+        : this;
   }
 
   /** Treats a log without faults that ends before {@code neededLsn} like one with a hole. */

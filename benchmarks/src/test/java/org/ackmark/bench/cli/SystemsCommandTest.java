@@ -20,7 +20,7 @@ class SystemsCommandTest {
 
   private void store(String system, String setting) {
     DocumentedLoss nothing = new DocumentedLoss("none", 0L, null, false, "manual");
-    RunLoss run = new RunLoss(Instant.EPOCH, 11, 0, 0, 0, 0);
+    RunLoss run = new RunLoss(Instant.EPOCH, 11, 0, 0, 0L, 0L, 0L, 0, 0);
     MeasuredSystems.write(
         folder,
         new SettingLoss(
@@ -68,5 +68,12 @@ class SystemsCommandTest {
     assertEquals(
         "ackmark: there is no system 'postgre' to measure; did you mean 'PostgreSQL'?\n",
         call.err());
+  }
+
+  @Test
+  void shouldTakeTheShortNameOfASystem() {
+    store("ActiveMQ Artemis", "journal-datasync = false");
+    Invocation call = Invocation.of("systems", "artemis", "--out", folder.toString());
+    assertTrue(call.out().contains("ActiveMQ Artemis"), call::err);
   }
 }

@@ -102,7 +102,22 @@ class TuneRecordsTest {
     Instant now = Instant.parse("2026-01-31T12:00:00Z");
     CrashOutcome outcome =
         new CrashOutcome(
-            3, 900, 800, new Spread(500, 500, 500), 30, lost, lost, null, null, 0, 0, 0, 0, lost);
+            3,
+            900,
+            800,
+            new Spread(500, 500, 500),
+            30,
+            lost,
+            lost,
+            null,
+            null,
+            0,
+            0,
+            0,
+            0,
+            0L,
+            0L,
+            lost);
     CrashRow row =
         CrashRow.of(
             TestedLog.of(WalOptions.of(variant)).log(),

@@ -22,6 +22,9 @@ import org.ackmark.results.Checks;
  * @param phantoms states with a record that had never been written, or had been cut off before
  * @param wrongBytes states with a record of other bytes than were written
  * @param refusedStarts states that recovery refused
+ * @param lateStarts those of the refused states whose recovery did not end in time; 0 if absent
+ * @param tornTails those of the states with wrong bytes in which all acknowledged records were
+ *     right; 0 if absent
  * @param recoveryNs time until the log served again
  */
 public record CrashOutcome(
@@ -38,6 +41,8 @@ public record CrashOutcome(
     long phantoms,
     long wrongBytes,
     long refusedStarts,
+    Long lateStarts,
+    Long tornTails,
     Spread recoveryNs) {
   /** With no event in n independent trials its probability is below 3/n, with 95 % confidence. */
   private static final double RULE_OF_THREE = 3;
@@ -58,8 +63,12 @@ public record CrashOutcome(
     Checks.present("lostBytes", lostBytes);
     Checks.atLeast(0, "holes", holes);
     Checks.atLeast(0, "phantoms", phantoms);
-    Checks.atLeast(0, "wrongBytes", wrongBytes);
-    Checks.atLeast(0, "refusedStarts", refusedStarts);
+    tornTails = tornTails == null ? 0 : tornTails;
+    Checks.atLeast(0, "tornTails", tornTails);
+    Checks.atLeast(tornTails, "wrongBytes", wrongBytes);
+    lateStarts = lateStarts == null ? 0 : lateStarts;
+    Checks.atLeast(0, "lateStarts", lateStarts);
+    Checks.atLeast(lateStarts, "refusedStarts", refusedStarts);
     Checks.present("recoveryNs", recoveryNs);
     if ((statesLosing == 0) != (lostRecords.max() == 0)) {
       throw new IllegalArgumentException(

@@ -129,8 +129,10 @@ public record CrashRow(
     }
     addStates(broken, outcome.holes(), "a hole");
     addStates(broken, outcome.phantoms(), "a record that should not be there");
-    addStates(broken, outcome.wrongBytes(), "a record of wrong bytes");
-    addStates(broken, outcome.refusedStarts(), "a refused start");
+    addStates(broken, outcome.wrongBytes() - outcome.tornTails(), "a record of wrong bytes");
+    addStates(broken, outcome.tornTails(), "a torn record after the acknowledged ones");
+    addStates(broken, outcome.refusedStarts() - outcome.lateStarts(), "a refused start");
+    addStates(broken, outcome.lateStarts(), "no recovery in time");
     return broken;
   }
 

@@ -33,6 +33,11 @@ public record DocumentedLoss(
     return mostNs == null ? "anything" : Quantities.exactTime(mostNs);
   }
 
+  /** Returns whether it names a limit in commits or in time. */
+  public boolean limits() {
+    return mostCommits != null || mostNs != null;
+  }
+
   /** Returns whether a run lost more than this. */
   boolean isExceededBy(RunLoss run) {
     return run.damaged() > 0 && !damages

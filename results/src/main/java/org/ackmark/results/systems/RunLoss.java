@@ -12,16 +12,34 @@ import org.ackmark.results.crash.CrashRow;
  * @param states distinct states, in which the kernel crashed or the power failed
  * @param losing states in which an acknowledged commit was missing
  * @param damaged states that could not be recovered, or held what was never written
+ * @param refused those of the damaged states that could not be recovered; 0 if absent
+ * @param late those of the refused states whose recovery did not end in time; 0 if absent
+ * @param torn those of the damaged states in which only an unacknowledged commit was wrong; 0 if
+ *     absent
  * @param lostCommits the most commits that a state lost
  * @param lostNs the longest time from the oldest lost commit to the newest
  */
 public record RunLoss(
-    Instant endedAt, long states, long losing, long damaged, long lostCommits, long lostNs) {
+    Instant endedAt,
+    long states,
+    long losing,
+    long damaged,
+    Long refused,
+    Long late,
+    Long torn,
+    long lostCommits,
+    long lostNs) {
   public RunLoss {
     Checks.present("endedAt", endedAt);
     Checks.atLeast(1, "states", states);
     Checks.atLeast(0, "losing", losing);
-    Checks.atLeast(0, "damaged", damaged);
+    refused = refused == null ? 0 : refused;
+    late = late == null ? 0 : late;
+    torn = torn == null ? 0 : torn;
+    Checks.atLeast(0, "torn", torn);
+    Checks.atLeast(0, "late", late);
+    Checks.atLeast(late, "refused", refused);
+    Checks.atLeast(refused + torn, "damaged", damaged);
     Checks.atLeast(0, "lostCommits", lostCommits);
     Checks.atLeast(0, "lostNs", lostNs);
     if ((losing == 0) != (lostCommits == 0)) {
@@ -47,6 +65,9 @@ public record RunLoss(
         outcome.statesDistinct(),
         outcome.statesLosing(),
         outcome.damaged(),
+        outcome.refusedStarts(),
+        outcome.lateStarts(),
+        outcome.tornTails(),
         outcome.lostRecords().max(),
         outcome.lossWindowNs() == null ? 0 : outcome.lossWindowNs().max());
   }
@@ -57,11 +78,19 @@ public record RunLoss(
         states + other.states,
         losing + other.losing,
         damaged + other.damaged,
+        refused + other.refused,
+        late + other.late,
+        torn + other.torn,
         Math.max(lostCommits, other.lostCommits),
         Math.max(lostNs, other.lostNs));
   }
 
   boolean lostNothing() {
     return losing == 0 && damaged == 0;
+  }
+
+  /** Returns the damaged states that were neither refused nor only torn. */
+  long wrong() {
+    return damaged - refused - torn;
   }
 }

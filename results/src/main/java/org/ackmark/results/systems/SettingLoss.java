@@ -43,6 +43,12 @@ public record SettingLoss(
 
   public static final String DAMAGED = "damaged";
 
+  public static final String NO_START = "no start";
+
+  public static final String TOO_SLOW = "too slow";
+
+  public static final String TORN = "torn";
+
   private static final int MOST_FAILURES = 2;
 
   public SettingLoss {
@@ -98,6 +104,11 @@ public record SettingLoss(
     return runs.stream().allMatch(RunLoss::lostNothing);
   }
 
+  /** Returns whether every acknowledged commit was there, and right, in every state. */
+  public boolean keptAcknowledged() {
+    return runs.stream().allMatch(run -> run.losing() == 0 && run.damaged() == run.torn());
+  }
+
   /** Returns whether it lost more than its documentation says. */
   @JsonIgnore
   public boolean isBeyondDocumented() {
@@ -109,9 +120,16 @@ public record SettingLoss(
     if (lostNothing()) {
       return isFull() ? "none" : TOO_FEW;
     }
-    if (most(RunLoss::damaged) > 0) {
+    if (most(RunLoss::wrong) > 0) {
       return DAMAGED;
     }
+    if (most(RunLoss::refused) > 0) {
+      return most(run -> run.refused() - run.late()) > 0 ? NO_START : TOO_SLOW;
+    }
+    return keptAcknowledged() ? TORN : amount();
+  }
+
+  private String amount() {
     long ns = most(RunLoss::lostNs);
     return ns > 0 ? Quantities.time(ns) : Quantities.count(most(RunLoss::lostCommits), "commit");
   }
@@ -125,14 +143,21 @@ public record SettingLoss(
     return runs.stream().mapToLong(value).max().orElse(0);
   }
 
-  /** Returns the worst loss, and how often something was lost. */
+  /** Returns each thing that went wrong, and in how many runs. */
   public String sentence() {
-    return "%s in %s of %s"
-        .formatted(
-            most(RunLoss::damaged) > 0
-                ? "could not be recovered, or held what was never written,"
-                : "lost up to " + words(),
-            Quantities.number(runs.stream().filter(run -> !run.lostNothing()).count()),
-            Quantities.count(runs.size(), "run"));
+    List<String> parts = new ArrayList<>();
+    addPart(parts, "lost up to " + amount(), RunLoss::losing);
+    addPart(parts, "was damaged", RunLoss::wrong);
+    addPart(parts, "did not start", run -> run.refused() - run.late());
+    addPart(parts, "did not recover in time", RunLoss::late);
+    addPart(parts, "returned a torn commit that it had not acknowledged", RunLoss::torn);
+    return String.join(", and ", parts) + " of " + Quantities.count(runs.size(), "run");
+  }
+
+  private void addPart(List<String> parts, String what, ToLongFunction<RunLoss> states) {
+    long count = runs.stream().filter(run -> states.applyAsLong(run) > 0).count();
+    if (count > 0) {
+      parts.add(what + " in " + Quantities.number(count));
+    }
   }
 }

@@ -2,7 +2,9 @@ package org.ackmark.results.table;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
@@ -248,7 +250,31 @@ public final class LossTable {
       }
       some.forEach(
           c -> columns.number(c.crashClass.label(), c.fileSystem, line -> line.cell.apply(c)));
+      addLate(columns, some);
       return columns.grid(MARK_WIDTH, style);
+    }
+
+    /** Adds a column if a recovery did not end in time: its data may all be there. */
+    private void addLate(Columns<Line> columns, List<Crash> some) {
+      Map<String, Long> states = new HashMap<>();
+      long limitNs = 0;
+      for (CrashRow row : rows) {
+        if (row.told()
+            && row.outcome().lateStarts() > 0
+            && some.stream().anyMatch(c -> c.of(row))) {
+          states.merge(row.log().variant(), row.outcome().lateStarts(), Long::sum);
+          limitNs = row.outcome().recoveryNs().max();
+        }
+      }
+      if (!states.isEmpty()) {
+        columns.number(
+            "not recovered",
+            "in " + Quantities.time(limitNs),
+            line ->
+                states.containsKey(line.name)
+                    ? Quantities.count(states.get(line.name), "state")
+                    : "");
+      }
     }
 
     private String rate(Observation cost) {

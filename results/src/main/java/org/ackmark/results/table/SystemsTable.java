@@ -20,6 +20,7 @@ public final class SystemsTable {
   private static final List<String> FILE_SYSTEMS = List.of("ext4", "xfs", "btrfs");
   private static final int MARK_WIDTH = 2;
   private static final int INDENT = 4;
+  private static final int LABEL_WIDTH = 14; // a longer setting gets lines of its own
   private static final int TERM_WIDTH = 9;
   private static final String MISSING = "-";
   private static final String UNFINISHED = "*";
@@ -55,7 +56,14 @@ public final class SystemsTable {
       List<MeasuredSetting> all = systems.get(setting.system());
       if (setting.equals(all.getFirst())) {
         String names = isAlike(all) ? " (" + String.join(", ", names(setting)) + ")" : "";
-        lines.add(style.faint("  " + style.rule(setting.system() + names, grid.length())));
+        String title = setting.system() + " " + version(setting) + names;
+        lines.add(style.faint("  " + style.rule(title, grid.length())));
+      }
+      if (label(setting, all).length() > LABEL_WIDTH) {
+        style
+            .withWidth(style.width() - MARK_WIDTH)
+            .wrapped(label(setting, all), MARK_WIDTH)
+            .forEach(line -> lines.add("  " + line));
       }
       lines.add(
           setting.isBeyondDocumented() ? style.warning("x " + body.get(i)) : "  " + body.get(i));
@@ -70,13 +78,22 @@ public final class SystemsTable {
       List<MeasuredSetting> sorted, Map<String, List<MeasuredSetting>> systems) {
     Columns<MeasuredSetting> columns =
         Columns.of(sorted)
-            .text("", each -> isAlike(systems.get(each.system())) ? values(each) : pairs(each))
+            .text("", each -> shortLabel(each, systems.get(each.system())))
             .number("commits", "/s", SystemsTable::rate)
             .number("p99", SystemsTable::p99)
             .number("may", "lose", SystemsTable::documented);
     FILE_SYSTEMS.forEach(name ->
         columns.number(name.equals("ext4") ? "lost on" : "", name, each -> lost(each, name)));
     return columns;
+  }
+
+  private static String label(MeasuredSetting setting, List<MeasuredSetting> ofItsSystem) {
+    return isAlike(ofItsSystem) ? values(setting) : pairs(setting);
+  }
+
+  private static String shortLabel(MeasuredSetting setting, List<MeasuredSetting> ofItsSystem) {
+    String label = label(setting, ofItsSystem);
+    return label.length() > LABEL_WIDTH ? "" : label;
   }
 
   /** Returns whether the settings of a system differ only in their values. */
@@ -159,18 +176,28 @@ public final class SystemsTable {
     List<String> legend = new ArrayList<>();
     define(legend, "commits/s", "Of one client" + disks() + "; p99 is the time of a commit.");
     define(legend, "may lose", "What a loss of power may take, according to the documentation.");
-    define(legend, "lost on", "The most that a loss of power took in any state of any run.");
+    define(
+        legend,
+        "lost on",
+        "The most that a loss of power took in any state of any run. Runs are short: where nothing"
+            + " limits the loss, a longer one may lose more.");
     define(
         legend,
         "none",
         "Nothing in at least %s runs of %s states: with 95 %% confidence, fewer than 3 in %s runs lose anything."
             .formatted(SettingLoss.RUNS, SettingLoss.STATES, SettingLoss.RUNS));
-    define(legend, SettingLoss.TOO_FEW, "Nothing yet, in fewer runs than that.");
-    define(
+    defineIfShown(legend, SettingLoss.TOO_FEW, "Nothing yet, in fewer runs than that.");
+    defineIfShown(
         legend,
-        SettingLoss.DAMAGED,
-        "It could not be recovered, or held what was never written, at least in one state.");
-    define(legend, UNFINISHED, "Fewer runs than that: more may show a larger loss.");
+        SettingLoss.TORN,
+        "All that was acknowledged was there, but so was half a commit that was not.");
+    defineIfShown(legend, SettingLoss.TOO_SLOW, "It did not recover within the time limit.");
+    defineIfShown(legend, SettingLoss.NO_START, "It refused its files; a repair was not tried.");
+    defineIfShown(legend, SettingLoss.DAMAGED, "It held what was never written, or had gaps.");
+    defineIfShown(
+        legend,
+        UNFINISHED,
+        "Fewer than %s runs: more may show a larger loss.".formatted(SettingLoss.RUNS));
     legend.forEach(line -> lines.add(style.faint(line)));
   }
 
@@ -182,6 +209,14 @@ public final class SystemsTable {
             .distinct()
             .collect(Collectors.joining(", "));
     return names.isEmpty() ? "" : " on the real disk (" + names + ")";
+  }
+
+  private void defineIfShown(List<String> lines, String term, String meaning) {
+    if (settings.stream()
+        .flatMap(each -> each.losses().stream())
+        .anyMatch(loss -> lost(loss).contains(term))) {
+      define(lines, term, meaning);
+    }
   }
 
   private void define(List<String> lines, String term, String meaning) {

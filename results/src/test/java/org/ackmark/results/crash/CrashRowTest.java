@@ -64,6 +64,8 @@ class CrashRowTest {
             1,
             0,
             2,
+            0L,
+            0L,
             good.recoveryNs());
     assertEquals(CrashVerdict.NO_PROMISE, power(BUFFERED, good).verdict());
     assertEquals(

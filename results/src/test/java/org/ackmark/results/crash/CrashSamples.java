@@ -46,6 +46,8 @@ public final class CrashSamples {
         0,
         0,
         0,
+        0L,
+        0L,
         new Spread(9 * MS, 14 * MS, 31 * MS));
   }
 
@@ -65,6 +67,8 @@ public final class CrashSamples {
         0,
         0,
         0,
+        0L,
+        0L,
         new Spread(9 * MS, 14 * MS, 31 * MS));
   }
 

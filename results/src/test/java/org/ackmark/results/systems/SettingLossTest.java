@@ -18,7 +18,7 @@ class SettingLossTest {
 
   @Test
   void shouldNotCountRunsWithFewStates() {
-    RunLoss small = new RunLoss(Instant.EPOCH, SettingLoss.STATES - 1, 0, 0, 0, 0);
+    RunLoss small = new RunLoss(Instant.EPOCH, SettingLoss.STATES - 1, 0, 0, 0L, 0L, 0L, 0, 0);
     SettingLoss loss =
         SystemsSamples.loss("a = b", SystemsSamples.NOTHING, Collections.nCopies(99, small));
     assertEquals("too few", loss.words());
@@ -42,5 +42,30 @@ class SettingLossTest {
     assertEquals("damaged", SystemsSamples.loss("a = b", warned, damaged).words());
     assertFalse(SystemsSamples.loss("a = b", warned, damaged).isBeyondDocumented());
     assertTrue(SystemsSamples.loss("a = b", late, damaged).isBeyondDocumented());
+  }
+
+  @Test
+  void shouldNotCallARefusedOrSlowStartDamageNorLetItHideALoss() {
+    RunLoss late = new RunLoss(Instant.EPOCH, 11, 0, 1, 1L, 1L, 0L, 0, 0);
+    RunLoss refused = new RunLoss(Instant.EPOCH, 11, 0, 1, 1L, 0L, 0L, 0, 0);
+    assertEquals(
+        "too slow", SystemsSamples.loss("a = b", SystemsSamples.NOTHING, List.of(late)).words());
+    SettingLoss loss =
+        SystemsSamples.loss(
+            "a = b", SystemsSamples.NOTHING, List.of(refused, refused, SystemsSamples.run(1, 0)));
+    assertEquals("no start", loss.words());
+    assertEquals("lost up to 1 commit in 1, and did not start in 2 of 3 runs", loss.sentence());
+  }
+
+  @Test
+  void shouldSayTornOnlyIfAllThatWasAcknowledgedIsRight() {
+    RunLoss torn = new RunLoss(Instant.EPOCH, 11, 0, 1, 0L, 0L, 1L, 0, 0);
+    assertEquals("torn", words(torn));
+    assertEquals("1 commit", words(torn, SystemsSamples.run(1, 0)));
+    assertEquals("damaged", words(torn, SystemsSamples.damaged()));
+  }
+
+  private static String words(RunLoss... runs) {
+    return SystemsSamples.loss("a = b", SystemsSamples.NOTHING, List.of(runs)).words();
   }
 }

@@ -15,11 +15,12 @@ public final class SystemsSamples {
 
   /** Returns a run in whose states so many commits were lost, over so many milliseconds. */
   public static RunLoss run(long lostCommits, long lostMs) {
-    return new RunLoss(AT, 11, Math.min(lostCommits, 1), 0, lostCommits, lostMs * 1_000_000);
+    return new RunLoss(
+        AT, 11, Math.min(lostCommits, 1), 0, 0L, 0L, 0L, lostCommits, lostMs * 1_000_000);
   }
 
   public static RunLoss damaged() {
-    return new RunLoss(AT, 11, 0, 1, 0, 0);
+    return new RunLoss(AT, 11, 0, 1, 0L, 0L, 0L, 0, 0);
   }
 
   public static SettingLoss loss(String setting, DocumentedLoss documented, List<RunLoss> runs) {

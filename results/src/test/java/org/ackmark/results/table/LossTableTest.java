@@ -16,12 +16,26 @@ import org.ackmark.results.crash.CrashRow;
 import org.ackmark.results.crash.CrashSamples;
 import org.ackmark.results.crash.CrashedLog;
 import org.ackmark.results.crash.Losses;
+import org.ackmark.results.crash.Spread;
 import org.junit.jupiter.api.Test;
 
 class LossTableTest {
   private static final CrashedLog SYNC = CrashSamples.log("sync", Guarantee.POWER_LOSS);
   private static final CrashedLog GROUP = CrashSamples.log("group", Guarantee.POWER_LOSS);
   private static final CrashedLog BUFFERED = CrashSamples.log("buffered", Guarantee.PROCESS_CRASH);
+
+  @Test
+  void shouldNotCallASlowRecoveryARefusedOne() {
+    Spread none = Spread.ZERO;
+    Spread recoveryNs = new Spread(1, 1, 30_000_000_000L);
+    CrashOutcome slow =
+        new CrashOutcome(
+            4, 40, 40, none, 0, none, none, none, none, 0, 0, 0, 3, 3L, 0L, recoveryNs);
+    CrashRow row = CrashRow.of(GROUP, CrashClass.POWER, "ext4", slow);
+    String text = LossTable.render(CrashSamples.result(row), TableStyle.plain());
+    assertTrue(text.matches("(?s).*not recovered\\n.* in 30.0 s\\n.*BROKEN +3 states\\n.*"), text);
+    assertFalse(text.contains("refused"), text);
+  }
 
   @Test
   void shouldReadLikeThis() {

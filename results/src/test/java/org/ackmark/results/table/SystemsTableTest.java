@@ -30,7 +30,7 @@ class SystemsTableTest {
                 SystemsSamples.without("journal_mode = DELETE, synchronous = FULL", 30),
                 SystemsSamples.without("journal_mode = WAL, synchronous = FULL", 3)),
             NARROW);
-    assertTrue(text.contains("Ledger (journal_mode, synchronous)"), text);
+    assertTrue(text.contains("Ledger 2.1 (journal_mode, synchronous)"), text);
     assertTrue(line(text, "  DELETE, FULL").matches(".* nothing +none +- +-"), text);
     assertTrue(line(text, "  WAL, FULL").matches(".* nothing +too few +- +-"), text);
     assertEquals(List.of(), text.lines().filter(line -> line.length() > 80).toList());
@@ -50,5 +50,18 @@ class SystemsTableTest {
   void shouldWriteMarkdownWithTheNumberOfRuns() {
     String text = SystemsTable.markdown(measured(SystemsSamples.without("flush = always", 3)));
     assertTrue(text.contains("| too few (3 runs) |"), text);
+  }
+
+  @Test
+  void shouldNotLetALongSettingPushOutTheFigures() {
+    String setting =
+        "journal-datasync = true, journal-sync-transactional = true, journal-sync-others = true";
+    String text =
+        SystemsTable.render(
+            measured(SystemsSamples.without(setting, 30), SystemsSamples.without("a = b", 3)),
+            NARROW);
+    assertTrue(
+        text.matches("(?s).*journal-sync-others=true\\n +- +- +nothing +none +- +-\\n.*"), text);
+    assertEquals(List.of(), text.lines().filter(line -> line.length() > 80).toList());
   }
 }

@@ -4,20 +4,27 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.ackmark.results.Quantities;
 
 /**
  * What {@code check} printed. Immutable.
  *
  * @param failure why the recovery failed; empty if it did not
+ * @param late whether it failed only because its time was over
  */
 public record CheckedContent(
-    Map<String, String> values, Optional<String> failure, long recoveryNs) {
+    Map<String, String> values, Optional<String> failure, boolean late, long recoveryNs) {
   public CheckedContent {
     values = Map.copyOf(values);
   }
 
-  static CheckedContent failed(String why, long recoveryNs) {
-    return new CheckedContent(Map.of(), Optional.of(why), recoveryNs);
+  static CheckedContent notWithin(long limitNs) {
+    String why = "check took longer than " + Quantities.exactTime(limitNs);
+    return new CheckedContent(Map.of(), Optional.of(why), true, limitNs);
+  }
+
+  private static CheckedContent failed(String why, long recoveryNs) {
+    return new CheckedContent(Map.of(), Optional.of(why), false, recoveryNs);
   }
 
   /**
@@ -34,7 +41,7 @@ public record CheckedContent(
         values.put(words[1], words[2]);
       } else if (words[0].equals("end") && words.length == 2) {
         return words[1].equals(Integer.toString(values.size()))
-            ? new CheckedContent(values, Optional.empty(), recoveryNs)
+            ? new CheckedContent(values, Optional.empty(), false, recoveryNs)
             : failed(
                 "check printed 'end %s' after %s keys".formatted(words[1], values.size()),
                 recoveryNs);

@@ -208,8 +208,7 @@ public record Driver(
       CheckedContent content =
           ended
               ? CheckedContent.parse(lines, process.complaint(), tookNs)
-              : CheckedContent.failed(
-                  "check took longer than %s s".formatted(recoveryNs / 1_000_000_000), tookNs);
+              : CheckedContent.notWithin(recoveryNs);
       if (content.failure().isPresent() && isJvmEnding()) { // which kills the driver, too
         throw new InterruptedIOException("this process ends while a driver recovers");
       }

@@ -14,7 +14,7 @@ import org.ackmark.bench.crash.RecoveryFinding;
 public record Judgement(RecoveryFinding found, Loss loss) {
   static Judgement refused(CheckedContent content) {
     String why = "recovery failed: " + content.failure().orElseThrow();
-    return new Judgement(
-        new RecoveryFinding(0, ContentFault.REFUSED, why, content.recoveryNs()), Loss.NONE);
+    ContentFault fault = content.late() ? ContentFault.LATE : ContentFault.REFUSED;
+    return new Judgement(new RecoveryFinding(0, fault, why, content.recoveryNs()), Loss.NONE);
   }
 }

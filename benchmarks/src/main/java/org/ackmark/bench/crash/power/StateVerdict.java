@@ -22,10 +22,11 @@ record StateVerdict(CrashClass crashClass, RecoveryFinding found, long ackedLsn,
             () ->
                 "it ends at lsn=%s, but an earlier recovery had shown lsn=%s"
                     .formatted(found.lsn(), servedLsn));
+    long ackedLsn = run.lives().ackedLsn(atNs);
     return new StateVerdict(
         state.crashClass(),
-        judged,
-        run.lives().ackedLsn(atNs),
+        judged.after(ackedLsn),
+        ackedLsn,
         judged.sound() ? run.lives().loss(judged.lsn(), atNs) : Loss.NONE);
   }
 

@@ -28,10 +28,11 @@ import org.ackmark.results.systems.SettingLoss;
  * Cuts the power of one setting after another on one file system, and stores what was lost after
  * each recorded run. For one thread, once.
  */
-public final class LossRuns implements PowerLab.Schedule {
+final class LossRuns implements PowerLab.Schedule {
   private static final StateBudget NO_BUDGET = StateBudget.ofStates(1); // each run has its own
 
   private final FileSystemType fileSystem;
+  private final Urgency urgency;
   private final Path folder;
   private final String kernel;
   private final String ackmark = Checkout.versionAndCommit();
@@ -45,13 +46,20 @@ public final class LossRuns implements PowerLab.Schedule {
   /**
    * Creates runs for the settings whose losses on a file system are not complete.
    *
+   * @param urgency settings that are less urgent are left out
    * @param folder folder of the results
    * @param kernel name and release of the kernel
    * @param endNs {@link System#nanoTime} after which no other run begins
    */
-  public LossRuns(
-      FileSystemType fileSystem, Path folder, String kernel, long endNs, CrashNotes notebook) {
+  LossRuns(
+      FileSystemType fileSystem,
+      Urgency urgency,
+      Path folder,
+      String kernel,
+      long endNs,
+      CrashNotes notebook) {
     this.fileSystem = fileSystem;
+    this.urgency = urgency;
     this.folder = folder;
     this.kernel = kernel;
     this.endNs = endNs;
@@ -64,14 +72,14 @@ public final class LossRuns implements PowerLab.Schedule {
    * @param version version of the installed system
    * @throws UsageException if another version was measured, or with another kernel
    */
-  public void add(ListedSetting setting, String version, MeasuredSystems measured) {
+  void add(ListedSetting setting, String version, MeasuredSystems measured) {
     Path file =
         MeasuredSystems.lossFile(folder, setting.system(), setting.setting(), fileSystem.text());
     SettingLoss loss =
         measured
             .loss(setting.system(), setting.setting(), fileSystem.text())
             .orElseGet(() -> empty(setting, version));
-    if (loss.isFull() || measured.unreadable().containsKey(file)) {
+    if (!isDue(loss) || measured.unreadable().containsKey(file)) {
       return;
     }
     if (!loss.version().equals(version) || !loss.kernel().equals(kernel)) {
@@ -83,7 +91,7 @@ public final class LossRuns implements PowerLab.Schedule {
   }
 
   /** Takes over the controls of this program on this kernel, which need not be repeated. */
-  public void addControls(MeasuredSystems measured) {
+  void addControls(MeasuredSystems measured) {
     measured.losses().stream()
         .filter(loss -> loss.fileSystem().equals(fileSystem.text()))
         .filter(loss -> loss.kernel().equals(kernel))
@@ -107,7 +115,7 @@ public final class LossRuns implements PowerLab.Schedule {
         List.of());
   }
 
-  public boolean isEmpty() {
+  boolean isEmpty() {
     return losses.isEmpty();
   }
 
@@ -117,7 +125,7 @@ public final class LossRuns implements PowerLab.Schedule {
    * @param work folder for the devices, which is created and deleted
    * @param failed folder for states with an undocumented loss; need not exist
    */
-  public void run(Path work, Path failed, long seed) throws IOException, InterruptedException {
+  void run(Path work, Path failed, long seed) throws IOException, InterruptedException {
     FileSystemLike ground =
         new FileSystemLike(fileSystem, List.of(), "", List.of())
             .ofSize(Quantity.bytes(ListedSetting.DISK_SIZE));
@@ -134,28 +142,21 @@ public final class LossRuns implements PowerLab.Schedule {
         System.nanoTime() - endNs >= 0 || failedControl().isPresent()
             ? null
             : losses.keySet().stream()
-                .filter(setting -> !losses.get(setting).isFull())
-                .min(Comparator.comparing(setting -> Urgency.of(losses.get(setting))))
+                .filter(setting -> isDue(losses.get(setting)))
+                .min(Comparator.comparingInt(setting -> losses.get(setting).runs().size()))
                 .orElse(null);
+    if (running != null) {
+      notebook.progress(
+          "%s on %s: run %s"
+              .formatted(
+                  running.title(), fileSystem.text(), losses.get(running).runs().size() + 1));
+    }
     return Optional.ofNullable(running)
         .map(next -> subjects.computeIfAbsent(next, ListedSetting::subject));
   }
 
-  /** Settings with few runs come first, so that each soon has a result. */
-  private enum Urgency {
-    HARDLY_TRIED,
-    /** Only many runs make "nothing" a result. */
-    LOST_NOTHING,
-    LOSING;
-
-    private static final int FEW_RUNS = 3;
-
-    static Urgency of(SettingLoss loss) {
-      if (loss.runs().size() < FEW_RUNS) {
-        return HARDLY_TRIED;
-      }
-      return loss.lostNothing() ? LOST_NOTHING : LOSING;
-    }
+  private boolean isDue(SettingLoss loss) {
+    return !loss.isFull() && Urgency.of(loss).compareTo(urgency) <= 0;
   }
 
   private void keep() {
@@ -184,12 +185,12 @@ public final class LossRuns implements PowerLab.Schedule {
    * Returns a crash whose known result did not show, so that nothing is measured; empty if there is
    * none.
    */
-  public Optional<CrashControl> failedControl() {
+  Optional<CrashControl> failedControl() {
     return notebook.controls().stream().filter(control -> !control.asIntended()).findFirst();
   }
 
   /** Returns the setting whose run has begun and not ended; empty if there is none. */
-  public Optional<ListedSetting> running() {
+  Optional<ListedSetting> running() {
     return Optional.ofNullable(running);
   }
 }

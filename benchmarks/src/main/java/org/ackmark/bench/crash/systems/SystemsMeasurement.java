@@ -58,7 +58,12 @@ public final class SystemsMeasurement {
     for (ListedSetting setting : settings) {
       Optional<String> version = setting.version();
       if (version.isEmpty()) {
-        skip(setting, "it is not installed");
+        skip(
+            setting,
+            setting.kind() == ListedSetting.Kind.LOG
+                ? "its log is not loaded; ./ackmark run peers builds those of other projects, and"
+                    + " --log-path names your own"
+                : "it is not installed");
       } else {
         versions.put(setting, version.get());
       }
@@ -97,16 +102,30 @@ public final class SystemsMeasurement {
   }
 
   /**
-   * Cuts the power of settings whose losses on a file system are not complete.
+   * Cuts the power of settings whose losses are not complete. The most urgent runs come first on
+   * all file systems, so that a short measurement leaves no column empty.
    *
    * @param endNs {@link System#nanoTime} after which no other run begins
    * @return false if a control failed, so that nothing was measured
    */
-  public boolean losses(FileSystemType type, long endNs) throws IOException, InterruptedException {
+  public boolean losses(List<FileSystemType> types, long endNs)
+      throws IOException, InterruptedException {
+    for (Urgency urgency : Urgency.values()) {
+      for (FileSystemType type : types) {
+        if (!losses(type, urgency, endNs)) {
+          return false;
+        }
+      }
+    }
+    return true;
+  }
+
+  private boolean losses(FileSystemType type, Urgency urgency, long endNs)
+      throws IOException, InterruptedException {
     String kernel = here.kernel().name() + " " + here.kernel().release();
     while (System.nanoTime() - endNs < 0) {
       CrashNotes notebook = new CrashNotes(stage -> {}, console::overwrite);
-      LossRuns runs = new LossRuns(type, folder, kernel, endNs, notebook);
+      LossRuns runs = new LossRuns(type, urgency, folder, kernel, endNs, notebook);
       MeasuredSystems before = measured();
       for (ListedSetting setting : List.copyOf(left)) {
         try {

@@ -11,9 +11,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.ackmark.bench.crash.CrashNotes;
+import org.ackmark.bench.crash.CrashTally;
 import org.ackmark.bench.crash.StateBudget;
 import org.ackmark.bench.session.UsageException;
 import org.ackmark.results.crash.CrashClass;
+import org.ackmark.results.crash.CrashOutcome;
 import org.ackmark.results.crash.CrashRow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -94,6 +96,18 @@ class DriverTest {
     Driver hasty =
         new Driver(patient.command(), "", patient.promise(), 1_000_000, patient.isolation());
     assertTrue(hasty.check(folder).failure().orElse("").contains("longer than"));
+    assertEquals(1, outcome(hasty).lateStarts());
+    CrashOutcome failed = outcome(driver("exit 1"));
+    assertEquals(1, failed.refusedStarts());
+    assertEquals(0, failed.lateStarts());
+  }
+
+  private CrashOutcome outcome(Driver driver) throws Exception {
+    Judgement judged = new OperationHistory(Map.of()).judge(driver.check(folder), 0, false);
+    CrashTally tally = new CrashTally();
+    tally.addRun();
+    tally.add(1, 0, judged.found(), judged.loss());
+    return tally.outcome(true);
   }
 
   @Test

@@ -145,7 +145,22 @@ class KnownLossesTest {
   private static CrashOutcome outcome() {
     Spread lost = new Spread(0, 10, 70);
     return new CrashOutcome(
-        3, 900, 800, new Spread(500, 500, 500), 30, lost, lost, null, null, 0, 0, 0, 0, lost);
+        3,
+        900,
+        800,
+        new Spread(500, 500, 500),
+        30,
+        lost,
+        lost,
+        null,
+        null,
+        0,
+        0,
+        0,
+        0,
+        0L,
+        0L,
+        lost);
   }
 
   private static Run run(String id) {

@@ -31,8 +31,13 @@ class LossRunsTest {
   private final CrashNotes notebook = new CrashNotes(stage -> {}, detail -> {});
 
   private LossRuns begin(long leftNs) {
+    return begin(Urgency.LOSING, leftNs);
+  }
+
+  private LossRuns begin(Urgency urgency, long leftNs) {
     long endNs = System.nanoTime() + leftNs;
-    LossRuns runs = new LossRuns(FileSystemType.EXT4, folder, "Linux 6.18", endNs, notebook);
+    LossRuns runs =
+        new LossRuns(FileSystemType.EXT4, urgency, folder, "Linux 6.18", endNs, notebook);
     runs.add(GROUP, "0.1.0", measured());
     return runs;
   }
@@ -87,7 +92,8 @@ class LossRunsTest {
 
   private int controlsOn(String kernel) {
     CrashNotes fresh = new CrashNotes(stage -> {}, detail -> {});
-    new LossRuns(FileSystemType.EXT4, folder, kernel, 0, fresh).addControls(measured());
+    new LossRuns(FileSystemType.EXT4, Urgency.LOSING, folder, kernel, 0, fresh)
+        .addControls(measured());
     return fresh.controls().size();
   }
 
@@ -98,5 +104,15 @@ class LossRunsTest {
     LossRuns runs = begin(Long.MAX_VALUE / 2);
     assertTrue(runs.next().isEmpty());
     assertEquals("lying flush", runs.failedControl().orElseThrow().name());
+  }
+
+  @Test
+  void shouldLeaveTimeForOtherFileSystemsAfterAFewRuns() {
+    LossRuns runs = begin(Urgency.HARDLY_TRIED, Long.MAX_VALUE / 2);
+    for (var next = runs.next(); next.isPresent(); next = runs.next()) {
+      crash(next.get());
+    }
+    assertEquals(3, measured().losses().getFirst().runs().size());
+    assertTrue(begin(Urgency.LOST_NOTHING, Long.MAX_VALUE / 2).next().isPresent());
   }
 }

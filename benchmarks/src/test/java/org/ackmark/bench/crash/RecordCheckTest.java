@@ -1,0 +1,25 @@
+package org.ackmark.bench.crash;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.nio.ByteBuffer;
+import org.junit.jupiter.api.Test;
+
+class RecordCheckTest {
+  private final RecordScript script = new RecordScript(1, 100);
+
+  @Test
+  void shouldNotCallWrongBytesOfAnAcknowledgedRecordATornTail() {
+    RecoveryFinding found = Inspection.of(this::readWrongThirdRecord, script);
+    assertEquals(ContentFault.TORN_TAIL, found.after(2).fault());
+    assertEquals(ContentFault.WRONG_BYTES, found.after(3).fault());
+  }
+
+  private OpenedLog readWrongThirdRecord() throws FaultException {
+    RecordCheck check = new RecordCheck(script, 1);
+    check.visit(1, script.record(1));
+    check.visit(2, script.record(2));
+    check.visit(3, ByteBuffer.allocate(100));
+    throw new AssertionError("zeros passed for a record");
+  }
+}
