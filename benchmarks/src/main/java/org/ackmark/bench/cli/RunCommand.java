@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.ackmark.bench.crash.lab.KnownLosses;
+import org.ackmark.bench.crash.systems.ListedLosses;
 import org.ackmark.bench.run.ArmChoice;
 import org.ackmark.bench.run.RunPlan;
 import org.ackmark.bench.run.RunSession;
@@ -22,7 +23,9 @@ import org.ackmark.results.crash.Losses;
 import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.files.StoredRun;
 import org.ackmark.results.json.JsonText;
+import org.ackmark.results.systems.MeasuredSystems;
 import org.ackmark.results.table.ResultTable;
+import org.ackmark.results.table.SystemsTable;
 import org.ackmark.results.table.WorkingVariants;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -124,7 +127,7 @@ class RunCommand extends RecordingCommand {
       print(JsonText.pretty(outcome));
     } else if (plan.profile().claimsFigures()) {
       print(ResultTable.of(observations, losses).render(terminal.style()));
-      print(Rivals.of(observations, plan.foreign().keySet(), losses).render(terminal.style()));
+      showOtherLogs(plan, observations, losses);
       RunDirectory directory = RunDirectory.open(results);
       Answers answers = Answers.of(directory.run(), observations, losses);
       print(answers.on(directory.findings()).render(terminal.style()));
@@ -136,6 +139,16 @@ class RunCommand extends RecordingCommand {
       compare(StoredRun.read(results), results);
     }
     return report(results, observations, ExitCode.of(status));
+  }
+
+  private void showOtherLogs(RunPlan plan, List<Observation> observations, Losses losses) {
+    if (!plan.foreign().isEmpty()) {
+      print(Rivals.of(observations, plan.foreign().keySet(), losses).render(terminal.style()));
+      MeasuredSystems measured = MeasuredSystems.in(SystemsCommand.folders());
+      print(
+          SystemsTable.losses(
+              ListedLosses.of(plan.foreign().values(), measured), terminal.style()));
+    }
   }
 
   private RunPlan plan() {

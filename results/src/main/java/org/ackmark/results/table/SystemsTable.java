@@ -40,6 +40,19 @@ public final class SystemsTable {
         : new SystemsTable(settings, style).text();
   }
 
+  /** Returns only what some logs lost, by their names; nothing if there is no log. */
+  public static String losses(Map<String, MeasuredSetting> logs, TableStyle style) {
+    if (logs.isEmpty()) {
+      return "";
+    }
+    Columns<String> columns = Columns.of(List.copyOf(logs.keySet())).text("log", name -> name);
+    FILE_SYSTEMS.forEach(type -> columns.number(type, name -> withRuns(logs.get(name), type)));
+    return "\n"
+        + style.strong("What power cuts took of the other logs; ackmark systems explains it")
+        + "\n"
+        + columns.render(style);
+  }
+
   private String text() {
     List<String> lines = new ArrayList<>();
     Map<String, List<MeasuredSetting>> systems =
@@ -142,32 +155,39 @@ public final class SystemsTable {
 
   /** Adds each loss that the documentation rules out, with the smallest example of it. */
   private void addBeyondDocumented(List<String> lines) {
-    for (SettingLoss loss : beyondDocumented(settings)) {
-      style.wrapped("x " + beyond(loss), INDENT).forEach(line -> lines.add(style.warning(line)));
-      lines.add(" ".repeat(INDENT) + style.printable(loss.repeat()));
+    for (List<SettingLoss> losses : beyondDocumented(settings)) {
+      style.wrapped("x " + beyond(losses), INDENT).forEach(line -> lines.add(style.warning(line)));
+      lines.add(" ".repeat(INDENT) + style.printable(losses.getFirst().repeat()));
       lines.add("");
     }
   }
 
-  private static List<SettingLoss> beyondDocumented(List<MeasuredSetting> settings) {
+  /** Returns such losses setting by setting, in the order of the columns. */
+  private static List<List<SettingLoss>> beyondDocumented(List<MeasuredSetting> settings) {
     return settings.stream()
-        .flatMap(setting -> setting.losses().stream())
-        .filter(SettingLoss::isBeyondDocumented)
+        .map(setting -> inOrder(setting).filter(SettingLoss::isBeyondDocumented).toList())
+        .filter(losses -> !losses.isEmpty())
         .toList();
   }
 
-  private static String beyond(SettingLoss loss) {
+  private static Stream<SettingLoss> inOrder(MeasuredSetting setting) {
+    return FILE_SYSTEMS.stream().flatMap(name -> setting.loss(name).stream());
+  }
+
+  private static String beyond(List<SettingLoss> losses) {
+    SettingLoss loss = losses.getFirst();
     String example =
         loss.failures().stream()
             .findFirst()
             .map(failure -> " For example, " + failure.found() + ".")
             .orElse("");
-    return "%s, %s on %s %s. Documented loss: %s.%s"
+    return "%s, %s. %s Documented loss: %s.%s"
         .formatted(
             loss.system(),
             loss.setting(),
-            loss.fileSystem(),
-            loss.sentence(),
+            losses.stream()
+                .map(each -> "On %s it %s.".formatted(each.fileSystem(), each.sentence()))
+                .collect(Collectors.joining(" ")),
             loss.documented().words(),
             example);
   }
@@ -245,14 +265,14 @@ public final class SystemsTable {
       FILE_SYSTEMS.forEach(name -> cells.add(withRuns(each, name)));
       row(text, cells.stream().map(Markdown::escaped).toArray(String[]::new));
     }
-    List<SettingLoss> beyond = beyondDocumented(settings);
+    List<List<SettingLoss>> beyond = beyondDocumented(settings);
     if (!beyond.isEmpty()) {
       text.append("\nBeyond what is documented:\n\n");
-      beyond.forEach(loss -> text.append("- " + Markdown.escaped(beyond(loss)) + "\n"));
+      beyond.forEach(each -> text.append("- " + Markdown.escaped(beyond(each)) + "\n"));
     }
     text.append("\nWhat may be lost, where that is stated, and the command that repeats it:\n\n");
     settings.stream()
-        .flatMap(each -> each.losses().stream().limit(1))
+        .flatMap(each -> inOrder(each).limit(1))
         .forEach(loss -> text.append(source(loss)));
     return text.toString();
   }
