@@ -62,6 +62,9 @@ public final class ExplainText {
             .formatted(system.name(), usual.title(), Words.survived(usual.guarantee())));
     boolean whole = shown.equals(system);
     text.settings(shown, whole, here, measured);
+    if (whole) {
+      text.measuredOtherwise(system, measured);
+    }
     text.remarks("Larger groups", shown.grouping());
     text.remarks("Mind", shown.traps());
     text.out.line("");
@@ -98,6 +101,17 @@ public final class ExplainText {
       if (!whole && !setting.lines().isEmpty()) {
         field("write in", system.configuredIn());
         setting.lines().forEach(line -> out.line(INDENT + INDENT + line));
+      }
+    }
+  }
+
+  /** Adds the measurements that belong to none of the system's settings. */
+  private void measuredOtherwise(StorageSystem system, List<MeasuredSetting> measured) {
+    for (MeasuredSetting each : measured) {
+      if (system.settings().stream().noneMatch(setting -> setting.isPartOf(each.setting()))) {
+        out.line("");
+        out.paragraph(each.setting());
+        field("measured", each.sentence());
       }
     }
   }

@@ -76,4 +76,15 @@ class SystemsCommandTest {
     Invocation call = Invocation.of("systems", "artemis", "--out", folder.toString());
     assertTrue(call.out().contains("ActiveMQ Artemis"), call::err);
   }
+
+  @Test
+  void shouldReadAResultThatDoesNotTellKindsOfDamageApart() throws IOException {
+    store("Redis", "appendfsync = always");
+    Path file = MeasuredSystems.lossFile(folder, "Redis", "appendfsync = always", "ext4");
+    String older = Files.readString(file).replaceAll("\"(refused|late|torn)\": 0,", "");
+    assertTrue(!older.contains("refused"), older);
+    Files.writeString(file, older);
+    Invocation call = Invocation.of("systems", "--out", folder.toString());
+    assertEquals(ExitCode.OK.code(), call.code(), call::err);
+  }
 }

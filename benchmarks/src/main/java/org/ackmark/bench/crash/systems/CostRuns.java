@@ -61,7 +61,7 @@ public record CostRuns(WorkDirectory work, Path folder, String fileSystem, long 
     String log = setting.command();
     String command =
         setting.kind() == ListedSetting.Kind.LOG
-            ? "ackmark run --log " + log
+            ? "ackmark run --variant group --log " + log
             : "ackmark run -p variants=" + log;
     Load one =
         Optional.ofNullable(new LocalCosts(Checkout.runs(), work.path()).of(List.of(log)).get(log))
