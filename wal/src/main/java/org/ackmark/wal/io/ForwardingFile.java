@@ -45,6 +45,11 @@ public class ForwardingFile implements LogFile {
   }
 
   @Override
+  public boolean extendWithDeviceZeros(long sizeBytes) throws IOException {
+    return below.extendWithDeviceZeros(sizeBytes);
+  }
+
+  @Override
   public void close() throws IOException {
     below.close();
   }

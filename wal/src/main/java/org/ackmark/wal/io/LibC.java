@@ -39,6 +39,9 @@ public final class LibC {
   static final int O_CLOEXEC = 0x80000;
   static final int MS_SYNC = 4;
 
+  /** Since Linux 6.17: linux/falloc.h. */
+  private static final int FALLOC_FL_WRITE_ZEROES = 0x80;
+
   private static final int FUTEX_WAIT_PRIVATE = 128;
   private static final int FUTEX_WAKE_PRIVATE = 129;
 
@@ -228,16 +231,33 @@ public final class LibC {
 
   /** Extends the file, and reserves its blocks if the file system supports that. */
   static void reserve(int fd, long sizeBytes, String path) throws IOException {
+    if (!fallocate(fd, 0, 0, sizeBytes, path)) {
+      ftruncate(fd, sizeBytes, path);
+    }
+  }
+
+  /** Lets the device zero a range, which may extend the file. Returns false if it can't. */
+  static boolean writeZeroes(int fd, long offset, long length, String path) throws IOException {
+    try {
+      return fallocate(fd, FALLOC_FL_WRITE_ZEROES, offset, length, path);
+    } catch (InvalidArgumentException e) {
+      return false; // how some file systems and sandboxes refuse a mode that they don't know
+    }
+  }
+
+  /** Returns false if the mode is not supported. */
+  private static boolean fallocate(int fd, int mode, long offset, long length, String path)
+      throws IOException {
     try {
       int result;
       do {
-        result = (int) FALLOCATE.invokeExact(CALL_STATE.get(), fd, 0, 0L, sizeBytes);
+        result = (int) FALLOCATE.invokeExact(CALL_STATE.get(), fd, mode, offset, length);
       } while (wasInterrupted(result));
       if (result != 0 && errno(CALL_STATE.get()) == EOPNOTSUPP) {
-        ftruncate(fd, sizeBytes, path);
-      } else {
-        check(result, "fallocate", path);
+        return false;
       }
+      check(result, "fallocate", path);
+      return true;
     } catch (Throwable t) {
       throw rethrown(t);
     }

@@ -62,4 +62,16 @@ public interface LogFile extends Closeable {
   default void reserve(long sizeBytes) throws IOException {
     resize(sizeBytes);
   }
+
+  /**
+   * Extends the file to {@code sizeBytes} with blocks that the device zeroes without being sent any
+   * bytes. Unlike reserved blocks they count as written, so a later sync commits only data. Durable
+   * only after a sync.
+   *
+   * @return false, with the file unchanged, if kernel, file system or device can't do that
+   * @throws NoSpaceException when the device has too little space
+   */
+  default boolean extendWithDeviceZeros(long sizeBytes) throws IOException {
+    return false;
+  }
 }

@@ -102,6 +102,13 @@ final class PosixFile implements LogFile {
   }
 
   @Override
+  public boolean extendWithDeviceZeros(long sizeBytes) throws IOException {
+    long presentBytes = sizeBytes();
+    return sizeBytes <= presentBytes
+        || LibC.writeZeroes(fd, presentBytes, sizeBytes - presentBytes, path);
+  }
+
+  @Override
   public synchronized void close() throws IOException {
     if (closed) {
       return;

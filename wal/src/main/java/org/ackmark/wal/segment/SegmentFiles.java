@@ -82,14 +82,23 @@ final class SegmentFiles {
   }
 
   /**
-   * Like {@link #make}, for a log that waits for the segment. Reserves the blocks that {@link
-   * #fill} has not reached, which takes no time; the first sync of each costs more instead.
+   * Like {@link #make}, for a log that waits for the segment. The blocks that {@link #fill} has not
+   * reached are zeroed by the device. If it can't do that they are reserved, which takes no time;
+   * the first sync of each costs more instead.
    */
   Segment makeAtOnce(SegmentHeader header, long entryBytes) throws IOException {
-    if (fillsWithZeros() && mayReserve()) {
-      extend(header, file -> file.reserve(segmentBytes));
+    if (fillsWithZeros()) {
+      extend(header, this::extendAtOnce);
     }
     return make(header, entryBytes);
+  }
+
+  // Not for a log that has time: written zeros stay in the page cache, while a write to a part of
+  // a page that the device has zeroed must read that page first.
+  private void extendAtOnce(LogFile file) throws IOException {
+    if (!file.extendWithDeviceZeros(segmentBytes) && mayReserve()) {
+      file.reserve(segmentBytes);
+    }
   }
 
   /**

@@ -15,7 +15,7 @@ import org.ackmark.wal.io.Uninterrupted;
  *
  * <p>A sync waits until the device has written all that it was given before, also the zeros of the
  * next segment. So they are written slowly, in small steps that are synced. A log that is faster
- * than that gets the rest of its next segment reserved: then its groups are large, and for these
+ * than that gets the rest of its next segment zeroed by the device, or else reserved: then its groups are large, and for these
  * the first sync of reserved blocks costs no more than the zeros would. If it is much faster, it
  * gets no zeros at all, since the few would only delay its commits.
  *

@@ -23,10 +23,11 @@
  *   <li><b>Create a directory.</b> Missing ones are created and synced from the top. The next
  *       opening creates what is missing.
  *   <li><b>Prepare a segment.</b> It is filled with zeros step by step, and what is missing when
- *       the log needs it is reserved; for a fast log that is all of it. {@code new-n} may have any
- *       length and content, and its header may be in the page cache only. It is never read and
- *       never gets a final name: the next opening deletes it, and takes over a spare. Reserved
- *       blocks read as zeros until they are written.
+ *       the log needs it is zeroed by the device, or else reserved; for a fast log that is all of
+ *       it. {@code new-n} may have any length and content, and its header may be in the page cache
+ *       only. It is never read and never gets a final name: the next opening deletes it, and takes
+ *       over a spare. Reserved blocks read as zeros until they are written. The device's zeros are
+ *       durable with the sync of the header, before the file has its name.
  *   <li><b>Name a segment.</b> The header is synced before the rename, the directory after it. So a
  *       new segment is whole, and a bad header under a final name is damage.
  *   <li><b>Append a group.</b> Any of its sectors are old or new. The torn record is e, D is below

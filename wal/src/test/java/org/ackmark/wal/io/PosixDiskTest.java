@@ -1,5 +1,6 @@
 package org.ackmark.wal.io;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -11,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.Wal;
@@ -87,6 +89,18 @@ class PosixDiskTest {
       assertThrows(ClosedChannelException.class, () -> closed.reserve(1 << 16));
       assertThrows(ClosedChannelException.class, closed::sizeBytes);
       assertEquals(8192, other.sizeBytes());
+    }
+  }
+
+  /** Which of the two happens depends on kernel and device. */
+  @Test
+  void shouldKeepTheBytesOfAFileWhetherOrNotTheDeviceCanZeroTheRest() throws IOException {
+    byte[] before = {1, 2, 3};
+    Path path = Files.write(existing.resolve("file"), before);
+    try (LogFile file = new PosixDisk(existing).open("file", FileMethod.FDATASYNC)) {
+      int sizeBytes = file.extendWithDeviceZeros(1 << 16) ? 1 << 16 : before.length;
+
+      assertArrayEquals(Arrays.copyOf(before, sizeBytes), Files.readAllBytes(path));
     }
   }
 

@@ -5,6 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
+import org.ackmark.wal.io.Disk;
+import org.ackmark.wal.io.ForwardingDisk;
+import org.ackmark.wal.io.ForwardingFile;
+import org.ackmark.wal.sim.CrashClass;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -89,6 +94,41 @@ class SegmentFilesTest {
     files(variant).makeAtOnce(header(1), 0);
 
     assertEquals(SEGMENT_BYTES + SegmentHeader.BYTES, writtenBytes());
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"GROUP", "DIRECT_UNSYNCED", "MMAP_GROUP"})
+  void shouldNeitherWriteNorReserveWhatTheDeviceCanZero(Variant variant) throws Exception {
+    WalOptions options = WalOptions.of(variant).withSegmentBytes(SEGMENT_BYTES);
+    disk.hook(operations::add);
+
+    Segment made = new SegmentFiles(zeroing(), options, Long.BYTES).makeAtOnce(header(1), 0);
+
+    assertEquals(SegmentHeader.BYTES, writtenBytes());
+    try (LogFile file = disk.crash(CrashClass.POWER, 1).open(made.name(), FileMethod.FDATASYNC)) {
+      assertEquals(SEGMENT_BYTES, file.sizeBytes());
+    }
+  }
+
+  /** Returns the disk as if its device could zero blocks. */
+  private Disk zeroing() {
+    return new ForwardingDisk(disk) {
+      @Override
+      public LogFile open(String name, FileMethod method) throws IOException {
+        return new ForwardingFile(super.open(name, method)) {
+          @Override
+          public boolean extendWithDeviceZeros(long sizeBytes) throws IOException {
+            resize(sizeBytes);
+            return true;
+          }
+
+          @Override
+          public void reserve(long sizeBytes) {
+            throw new AssertionError("each sync would commit reserved blocks");
+          }
+        };
+      }
+    };
   }
 
   @Test
