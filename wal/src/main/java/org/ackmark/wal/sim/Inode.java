@@ -20,6 +20,7 @@ final class Inode {
   private final BitSet allocated;
   private final BitSet settledBlocks; // allocated, and the allocation is durable
   private volatile Place place; // the latest; for messages and counts; null for the top directory
+  private int reservedBlocks; // the first so many hold their space, though they may be unwritten
   private int handles;
 
   /** Creates an empty file or directory; {@code id} is its own for as long as it exists. */
@@ -81,7 +82,19 @@ final class Inode {
   }
 
   int allocatedBlocks() {
-    return allocated.cardinality();
+    return blocksWith(reservedBlocks);
+  }
+
+  private int blocksWith(int reserved) {
+    return reserved + allocated.get(reserved, Integer.MAX_VALUE).cardinality();
+  }
+
+  /** Takes the space for a size; returns false, and takes none, if too few blocks are free. */
+  boolean reserve(long sizeBytes, long freeBlocks) {
+    int blocks = Math.max(reservedBlocks, blocksTo(sizeBytes));
+    boolean fits = blocksWith(blocks) - allocatedBlocks() <= Math.max(0, freeBlocks);
+    reservedBlocks = fits ? blocks : reservedBlocks;
+    return fits;
   }
 
   LongStream issues() {
@@ -110,7 +123,7 @@ final class Inode {
   int fitting(long fileOffset, int length, long freeBlocks) {
     long free = freeBlocks;
     for (int block = block(fileOffset); block < blocksTo(fileOffset + length); block++) {
-      if (!allocated.get(block) && free-- <= 0) {
+      if (block >= reservedBlocks && !allocated.get(block) && free-- <= 0) {
         return (int) Math.max(0, (long) block * BLOCK_BYTES - fileOffset);
       }
     }
@@ -200,12 +213,15 @@ final class Inode {
     BitSet blocks = (BitSet) allocated.clone();
     BitSet settled = (BitSet) settledBlocks.clone();
     if (draw.crashClass() == CrashClass.PROCESS) {
-      return new Inode(id, directory, sectors.copy(), size.copy(), blocks, settled);
+      Inode copy = new Inode(id, directory, sectors.copy(), size.copy(), blocks, settled);
+      copy.reservedBlocks = reservedBlocks;
+      return copy;
     }
     int survivors = size.survivors(draw, Long.MAX_VALUE);
     Sectors foundSectors = sectors.after(draw, size.issueOf(survivors));
     History<Long> foundSize = size.after(draw.crashClass(), survivors);
     Inode found = new Inode(id, directory, foundSectors, foundSize, blocks, settled);
+    found.reservedBlocks = reservedBlocks;
     found.trim(found.sizeBytes());
     return found;
   }
@@ -216,6 +232,7 @@ final class Inode {
   }
 
   private void freeBeyond(long sizeBytes) {
+    reservedBlocks = Math.min(reservedBlocks, blocksTo(sizeBytes));
     allocated.clear(blocksTo(sizeBytes), Integer.MAX_VALUE);
     settledBlocks.clear(blocksTo(sizeBytes), Integer.MAX_VALUE);
   }

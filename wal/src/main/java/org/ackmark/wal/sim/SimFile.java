@@ -103,6 +103,15 @@ final class SimFile implements LogFile {
 
   @Override
   public void resize(long sizeBytes) throws IOException {
+    volume.resize(enterResize(sizeBytes), inode);
+  }
+
+  @Override
+  public void reserve(long sizeBytes) throws IOException {
+    volume.reserve(enterResize(sizeBytes), inode);
+  }
+
+  private Operation enterResize(long sizeBytes) throws IOException {
     checkIsFile();
     if (method == FileMethod.MAPPED) {
       throw new IOException("resize " + this + ": a mapped file keeps its size");
@@ -110,7 +119,7 @@ final class SimFile implements LogFile {
     if (sizeBytes < 0) {
       throw new InvalidArgumentException("resize " + this + ": sizeBytes=" + sizeBytes);
     }
-    volume.resize(enter(Operation.Kind.RESIZE, 0, sizeBytes), inode);
+    return enter(Operation.Kind.RESIZE, 0, sizeBytes);
   }
 
   /** Closes the handle, also after a crash. Makes nothing durable and loses nothing. */

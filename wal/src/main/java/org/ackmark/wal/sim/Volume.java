@@ -197,6 +197,18 @@ final class Volume {
     verdict.conclude(operation);
   }
 
+  synchronized void reserve(Operation operation, Inode inode) throws IOException {
+    Gate.Verdict verdict = gate.verdict(operation);
+    boolean fits = verdict.happens() && inode.reserve(operation.lengthBytes(), freeBlocks());
+    if (fits) {
+      inode.resize(Math.max(inode.sizeBytes(), operation.lengthBytes()), ++issue);
+    }
+    verdict.conclude(operation);
+    if (!fits) {
+      throw new NoSpaceException("RESIZE " + operation.name() + ": No space left on device");
+    }
+  }
+
   /** Writes bytes; returns when they have reached the layer that the file's method requires. */
   void write(Operation operation, Inode inode, byte[] source) throws IOException {
     FileMethod method = operation.method();

@@ -126,6 +126,22 @@ class FaultsTest {
   }
 
   @Test
+  void shouldGiveReservedSpaceToNoOtherFile() throws IOException {
+    disk.faults().capacity(2 * Native.BLOCK);
+    LogFile file = disk.create("a", FileMethod.FDATASYNC);
+    LogFile other = disk.create("b", FileMethod.FDATASYNC);
+    assertThrows(NoSpaceException.class, () -> file.reserve(3 * Native.BLOCK));
+    Native.write(file, new byte[] {1}, 0);
+
+    file.reserve(2 * Native.BLOCK);
+
+    assertThrows(NoSpaceException.class, () -> Native.write(other, new byte[] {1}, 0));
+    Native.write(file, new byte[] {1}, Native.BLOCK);
+    file.resize(Native.BLOCK);
+    Native.write(other, new byte[] {1}, 0);
+  }
+
+  @Test
   void shouldFailReadsOfABadByteAlone() throws IOException {
     LogFile file = Native.durableFile(disk, "f", Native.filled(100, 1), FileMethod.FSYNC);
     disk.faults().failReads("f", 50);
