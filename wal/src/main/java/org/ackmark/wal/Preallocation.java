@@ -11,7 +11,8 @@ public enum Preallocation {
   SPARSE,
   /**
    * The file is filled with zeros and synced before use. A log that fills its segments faster than
-   * about 50 MB/s finds the rest of the next one zeroed by the device. If that can't do it, the rest is reserved, and each sync commits its new blocks.
+   * about 100 MB/s finds the rest of the next one zeroed by the device. If that can't do it, the
+   * rest is reserved, and each sync commits its new blocks.
    */
   ZERO_FILLED,
   /** Like {@link #ZERO_FILLED}, but segments below the low-water mark are reused. */

@@ -1,6 +1,7 @@
 package org.ackmark.wal.io;
 
 import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
 
 /**
  * Writes files that are whole whenever they have their name. The bytes are synced before the file
@@ -32,10 +33,12 @@ public final class WholeFile {
 
   /** Creates an empty file. Deletes the one that a crash may have left under this name. */
   public static void begin(Disk disk, String temporary) throws IOException {
-    if (disk.list().contains(temporary)) {
+    try { // a list of the directory would take longer with each segment of a growing log
+      disk.create(temporary, FileMethod.FDATASYNC).close();
+    } catch (FileAlreadyExistsException e) {
       disk.delete(temporary);
+      disk.create(temporary, FileMethod.FDATASYNC).close();
     }
-    disk.create(temporary, FileMethod.FDATASYNC).close();
   }
 
   /** Like {@link #write}, but writes to the file that has the temporary name already. */

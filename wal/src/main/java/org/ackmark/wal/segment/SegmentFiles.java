@@ -36,6 +36,7 @@ final class SegmentFiles {
   private final FileMethod method;
   private final Preallocation preallocation;
   private final int maxSpares;
+  private final boolean copiesOnWrite; // asked once, because the answer takes a look at all mounts
   private final Deque<String> spares = new ArrayDeque<>(); // guarded by this, as is the next
   private String begun; // the unfinished file of the next segment, or null
 
@@ -47,6 +48,7 @@ final class SegmentFiles {
     this.method = options.variant().fileMethod();
     this.preallocation = options.preallocation();
     this.maxSpares = options.spareSegments();
+    this.copiesOnWrite = disk.copiesOnWrite();
   }
 
   interface Head {
@@ -138,7 +140,7 @@ final class SegmentFiles {
     return switch (method) {
       case DIRECT -> false; // without a sync, a crash of the kernel takes what reserved blocks hold
       case MAPPED -> false; // where nothing can be reserved, a store to a full disk ends the JVM
-      default -> !disk.copiesOnWrite();
+      default -> !copiesOnWrite;
     };
   }
 
@@ -147,7 +149,7 @@ final class SegmentFiles {
       case APPEND, SPARSE -> false;
       // Reserved blocks are suspected of one log of direct writes on btrfs that did not open after
       // a power cut.
-      case ZERO_FILLED, RECYCLED -> method.direct() || !disk.copiesOnWrite();
+      case ZERO_FILLED, RECYCLED -> method.direct() || !copiesOnWrite;
     };
   }
 

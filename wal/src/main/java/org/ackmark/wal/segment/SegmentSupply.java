@@ -14,19 +14,20 @@ import org.ackmark.wal.io.Uninterrupted;
  * Prepares the next segment in the background, and retires old segments. Uses one thread.
  *
  * <p>A sync waits until the device has written all that it was given before, also the zeros of the
- * next segment. So they are written slowly, in small steps that are synced. A log that is faster
- * than that gets the rest of its next segment zeroed by the device, or else reserved: then its groups are large, and for these
- * the first sync of reserved blocks costs no more than the zeros would. If it is much faster, it
- * gets no zeros at all, since the few would only delay its commits.
+ * next segment. So they are written in small steps that are synced, at about 50 MB/s, or faster to
+ * keep ahead of the log. A log above about 100 MB/s gets no such zeros: they would take the device
+ * from its commits. Its segments are zeroed by the device, or else reserved, as is the rest of a
+ * segment that is needed sooner than expected.
  *
  * <p>A full disk matters only when the active segment is full; until then the thread tries again.
  * Any other failure is thrown when the next segment is taken. Used by one thread at a time: the
  * holder of the log's I/O lock.
  */
 final class SegmentSupply implements Closeable {
-  private static final long RETRY_MS = 100;
-  private static final long FIRST_PAUSE_MS = 20;
-  private static final long PAUSE_MS = 4; // between steps: about 50 MB/s
+  private static final long RETRY_NS = 100_000_000;
+  private static final long FIRST_PAUSE_NS = 20_000_000;
+  private static final long LONGEST_PAUSE_NS = 4_000_000; // between steps
+  private static final long SHORTEST_PAUSE_NS = 1_300_000;
 
   /**
    * On a slow device a pause is so many times as long as its step, to leave the most to commits.
@@ -39,6 +40,7 @@ final class SegmentSupply implements Closeable {
           1, Thread.ofPlatform().daemon().name("ackmark-segments").factory());
   private volatile SegmentHeader wanted; // the header of the next segment, unless ready
   private volatile Segment ready; // written under this, which is held while a segment is made
+  private volatile long pauseNs = LONGEST_PAUSE_NS;
   private volatile IOException failure; // the first one; written in the background
 
   SegmentSupply(SegmentFiles files) {
@@ -50,25 +52,32 @@ final class SegmentSupply implements Closeable {
   /** Returns at once; the segment is made in the background. */
   void prepare(SegmentHeader header) {
     wanted = header;
-    fillAfter(FIRST_PAUSE_MS, header);
+    fillAfter(FIRST_PAUSE_NS, header);
   }
 
   /** Tells how long the log took for its last segment. Call it after {@link #prepare}. */
   void lastFilledIn(long ns) {
-    long zerosMs = files.segmentBytes() / SegmentFiles.STEP_BYTES * PAUSE_MS;
-    if (ns < TimeUnit.MILLISECONDS.toNanos(zerosMs) * 2 / 3) {
-      hurry();
+    long steps = Math.ceilDiv(files.segmentBytes(), SegmentFiles.STEP_BYTES);
+    long neededPauseNs = ns / 2 / steps;
+    pauseNs = Math.clamp(neededPauseNs, SHORTEST_PAUSE_NS, LONGEST_PAUSE_NS);
+    if (neededPauseNs < SHORTEST_PAUSE_NS) {
+      // Not at once: the group that changes segments is the slowest, because it syncs both.
+      finishAfter(Math.min(ns / 4, FIRST_PAUSE_NS / 2));
     }
   }
 
-  private void fillAfter(long pauseMs, SegmentHeader header) {
-    var _ = background.schedule(() -> attempt(() -> fill(header)), pauseMs, TimeUnit.MILLISECONDS);
+  private void fillAfter(long ns, SegmentHeader header) {
+    var _ = background.schedule(() -> attempt(() -> fill(header)), ns, TimeUnit.NANOSECONDS);
   }
 
   /** Makes the next segment without filling the rest, because the log needs it soon. */
   void hurry() {
+    finishAfter(0);
+  }
+
+  private void finishAfter(long ns) {
     SegmentHeader header = wanted; // when this runs, another one may be wanted
-    background.execute(() -> attempt(() -> finish(header)));
+    var _ = background.schedule(() -> attempt(() -> finish(header)), ns, TimeUnit.NANOSECONDS);
   }
 
   private synchronized void finish(SegmentHeader header) throws IOException {
@@ -84,8 +93,7 @@ final class SegmentSupply implements Closeable {
     }
     long startNs = System.nanoTime();
     if (files.fill(header)) {
-      long stepMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
-      fillAfter(Math.max(PAUSE_MS, PAUSE_PER_STEP * stepMs), header);
+      fillAfter(Math.max(pauseNs, PAUSE_PER_STEP * (System.nanoTime() - startNs)), header);
     } else {
       ready = files.make(header, 0);
       wanted = null;
@@ -107,7 +115,7 @@ final class SegmentSupply implements Closeable {
     } catch (NoSpaceException e) {
       SegmentHeader header = wanted;
       if (header != null) {
-        fillAfter(RETRY_MS, header);
+        fillAfter(RETRY_NS, header);
       }
     } catch (IOException e) {
       fail(e);

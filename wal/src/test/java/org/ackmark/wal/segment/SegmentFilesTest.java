@@ -6,10 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
-import org.ackmark.wal.io.Disk;
-import org.ackmark.wal.io.ForwardingDisk;
-import org.ackmark.wal.io.ForwardingFile;
-import org.ackmark.wal.sim.CrashClass;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -17,9 +13,13 @@ import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.format.SegmentHeader;
 import org.ackmark.wal.format.SegmentName;
+import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.io.FileMethod;
+import org.ackmark.wal.io.ForwardingDisk;
+import org.ackmark.wal.io.ForwardingFile;
 import org.ackmark.wal.io.LogFile;
 import org.ackmark.wal.io.NoSpaceException;
+import org.ackmark.wal.sim.CrashClass;
 import org.ackmark.wal.sim.Operation;
 import org.ackmark.wal.sim.SimDisk;
 import org.junit.jupiter.api.Test;
@@ -129,6 +129,43 @@ class SegmentFilesTest {
         };
       }
     };
+  }
+
+  /** A list takes longer with each segment, and the type of a file system with each mount. */
+  @Test
+  void shouldNotLookAroundForEachSegment() throws Exception {
+    List<String> asked = new ArrayList<>();
+    Disk watched =
+        new ForwardingDisk(disk) {
+          @Override
+          public List<String> list() throws IOException {
+            asked.add("list");
+            return super.list();
+          }
+
+          @Override
+          public boolean copiesOnWrite() {
+            asked.add("type");
+            return false;
+          }
+        };
+    WalOptions options = WalOptions.of(Variant.GROUP).withSegmentBytes(SEGMENT_BYTES);
+    SegmentFiles growing = new SegmentFiles(watched, options, Long.BYTES);
+
+    growing.fill(header(1));
+    growing.make(header(1), 0);
+    growing.makeAtOnce(header(2), 0);
+
+    assertEquals(List.of("type"), asked);
+  }
+
+  @Test
+  void shouldKeepNothingOfAnUnfinishedFileThatItDidNotBegin() throws Exception {
+    try (LogFile left = disk.create(SegmentName.unfinished(1), FileMethod.FDATASYNC)) {
+      left.resize(2 * SEGMENT_BYTES);
+    }
+
+    assertEquals(SEGMENT_BYTES, sizeBytes(files.make(header(1), 0).name()));
   }
 
   @Test
