@@ -9,7 +9,7 @@ log:
 # The logs of other projects join by themselves.
 variants:
   - group
-  - {variant: group, label: group-growing, log: {preallocation: zero-filled}} # new files, none made beforehand
+  - {variant: group, label: group-growing, log: {preallocation: zero-filled}} # new files, none made beforehand or deleted
 workloads:
   - benchmark: commit
     threadKind: callbacks

@@ -18,6 +18,7 @@ import org.ackmark.bench.profile.Fault;
 import org.ackmark.bench.profile.Replication;
 import org.ackmark.bench.replicas.Outage;
 import org.ackmark.bench.replicas.Replicas;
+import org.ackmark.wal.Preallocation;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.WalCounters;
 import org.ackmark.wal.spi.ForeignWal;
@@ -39,7 +40,13 @@ final class Rig implements AutoCloseable {
   private final Assignment assignment;
   private final OpenedLog opened;
   private final Meter meter;
-  private final Recycler recycler; // null for a store, whose snapshots let the log recycle
+
+  /**
+   * Null for a store, whose snapshots let the log recycle, and for a log that reuses no segment: it
+   * would delete them, and the device's discards would be charged to its commits.
+   */
+  private final Recycler recycler;
+
   private final BackgroundWriter backgroundWriter; // null for none
   private Outage outage; // null if no fault is planned
 
@@ -59,7 +66,8 @@ final class Rig implements AutoCloseable {
                 : () -> replicas.roughlyWrittenBytes(measured.recordBytes()),
             replicas == null ? () -> 0 : replicas::requests,
             flushes(directory));
-    this.recycler = opened.log() == null ? null : new Recycler(opened.log());
+    boolean recycles = measured.options().preallocation() == Preallocation.RECYCLED;
+    this.recycler = opened.log() != null && recycles ? new Recycler(opened.log()) : null;
     this.backgroundWriter =
         assignment.backgroundBytesPerSecond() == 0
             ? null

@@ -22,7 +22,9 @@ import org.ackmark.bench.profile.Replication;
 import org.ackmark.bench.profile.VariantSetup;
 import org.ackmark.results.Metric;
 import org.ackmark.results.ThreadKind;
+import org.ackmark.wal.Preallocation;
 import org.ackmark.wal.Variant;
+import org.ackmark.wal.Wal;
 import org.ackmark.wal.WalOptions;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
@@ -59,6 +61,22 @@ class JmhForkTest {
     ForkResult result =
         run(point(Variant.BUFFERED, Benchmark.COMMIT, ThreadKind.PLATFORM, 1), TINY);
     assertEquals(0, result.count(Figure.SYNCS), result::toString);
+  }
+
+  @Test
+  void growingLogThatIsChargedForDeletingItsSegments() throws IOException {
+    WalOptions options =
+        WalOptions.of(Variant.GROUP)
+            .withSegmentBytes(16 << 10)
+            .withPreallocation(Preallocation.ZERO_FILLED, 0);
+    VariantSetup setup = new VariantSetup("growing", Metric.COMMITS_PER_SECOND, options);
+    Point point = point(setup, Benchmark.COMMIT, ThreadKind.CALLBACKS, 8, Optional.empty());
+    try (DiskFolder folder = new DiskFolder()) {
+      run(folder, folder.path().resolve("jmh.json"), point, LIMITS);
+      try (Wal wal = Wal.open(folder.path().resolve("data/log"), options)) {
+        assertEquals(1, wal.firstLsn());
+      }
+    }
   }
 
   @Test
