@@ -83,24 +83,30 @@ final class SegmentFiles {
     }
   }
 
-  /**
-   * Like {@link #make}, for a log that waits for the segment. The blocks that {@link #fill} has not
-   * reached are zeroed by the device. If it can't do that they are reserved, which takes no time;
-   * the first sync of each costs more instead.
-   */
+  /** Like {@link #make} after {@link #extendAtOnce}, for a log that waits for the segment. */
   Segment makeAtOnce(SegmentHeader header, long entryBytes) throws IOException {
-    if (fillsWithZeros()) {
-      extend(header, this::extendAtOnce);
-    }
+    extendAtOnce(header);
     return make(header, entryBytes);
+  }
+
+  /**
+   * Lets the device zero the blocks of the next segment that {@link #fill} has not reached. If it
+   * can't, they are reserved, which takes no time; the first sync of each costs more instead.
+   *
+   * @return whether blocks were reserved that will be written through the page cache
+   */
+  boolean extendAtOnce(SegmentHeader header) throws IOException {
+    return fillsWithZeros() && extend(header, this::zeroOrReserve) && !method.direct();
   }
 
   // Not for a log that has time: written zeros stay in the page cache, while a write to a part of
   // a page that the device has zeroed must read that page first.
-  private void extendAtOnce(LogFile file) throws IOException {
-    if (!file.extendWithDeviceZeros(segmentBytes) && mayReserve()) {
+  private boolean zeroOrReserve(LogFile file) throws IOException {
+    boolean reserves = !file.extendWithDeviceZeros(segmentBytes) && mayReserve();
+    if (reserves) {
       file.reserve(segmentBytes);
     }
+    return reserves;
   }
 
   /**
@@ -108,28 +114,33 @@ final class SegmentFiles {
    * nothing is left to do before {@link #make}.
    */
   boolean fill(SegmentHeader header) throws IOException {
-    return fillsWithZeros() && extend(header, this::fillNext) < segmentBytes;
+    return fillsWithZeros() && extend(header, this::fillNext);
   }
 
-  private void fillNext(LogFile file) throws IOException {
+  private boolean fillNext(LogFile file) throws IOException {
     long presentBytes = file.sizeBytes();
     fillWithZeros(file, presentBytes, Math.min(segmentBytes, presentBytes + STEP_BYTES));
+    return presentBytes + STEP_BYTES < segmentBytes;
   }
 
-  /** Returns the size of the next segment's file; that of a spare does not change. */
-  private synchronized long extend(SegmentHeader header, WholeFile.Content change)
+  private interface Extension {
+    boolean of(LogFile file) throws IOException;
+  }
+
+  /** Extends the next segment's file, and returns the result; false if a spare will be used. */
+  private synchronized boolean extend(SegmentHeader header, Extension extension)
       throws IOException {
     if (begun == null && !spares.isEmpty()) {
-      return segmentBytes;
+      return false;
     }
     String name = SegmentName.unfinished(header.number());
     if (!takeSpare(name)) {
       WholeFile.begin(disk, name);
     }
     try (LogFile file = disk.open(name, FileMethod.FDATASYNC)) {
-      change.writeTo(file);
+      boolean result = extension.of(file);
       begun = name;
-      return file.sizeBytes();
+      return result;
     } catch (IOException e) {
       WholeFile.deleteAfter(e, disk, name); // what it holds is unknown
       throw e;

@@ -2,11 +2,15 @@ package org.ackmark.wal.segment;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.ackmark.wal.format.SegmentHeader;
+import org.ackmark.wal.io.FileMethod;
+import org.ackmark.wal.io.LogFile;
 import org.ackmark.wal.io.NoSpaceException;
 import org.ackmark.wal.io.Uninterrupted;
 
@@ -24,6 +28,7 @@ import org.ackmark.wal.io.Uninterrupted;
  * holder of the log's I/O lock.
  */
 final class SegmentSupply implements Closeable {
+  private static final int READ_BYTES = 32 << 10;
   private static final long RETRY_NS = 100_000_000;
   private static final long FIRST_PAUSE_NS = 20_000_000;
   private static final long LONGEST_PAUSE_NS = 4_000_000; // between steps
@@ -80,10 +85,37 @@ final class SegmentSupply implements Closeable {
     var _ = background.schedule(() -> attempt(() -> finish(header)), ns, TimeUnit.NANOSECONDS);
   }
 
-  private synchronized void finish(SegmentHeader header) throws IOException {
-    if (header != null && header.equals(wanted)) {
-      ready = files.makeAtOnce(header, 0);
+  private void finish(SegmentHeader header) throws IOException {
+    LogFile reserved;
+    synchronized (this) {
+      if (header == null || !header.equals(wanted)) {
+        return;
+      }
+      boolean uncached = files.extendAtOnce(header);
+      ready = files.make(header, 0);
       wanted = null;
+      if (!uncached) {
+        return;
+      }
+      reserved = files.disk.open(ready.name(), FileMethod.FDATASYNC);
+    }
+    try (reserved) {
+      cacheWhileReady(reserved);
+    }
+  }
+
+  /**
+   * Reads reserved blocks, which takes no I/O, so that commits need not allocate their pages.
+   * Reading ahead also makes larger pages than their writes would, and these serve as long as the
+   * segment is recycled.
+   */
+  private void cacheWhileReady(LogFile file) throws IOException {
+    try (Arena arena = Arena.ofConfined()) {
+      MemorySegment chunk = arena.allocate(READ_BYTES);
+      for (long at = 0; at < files.segmentBytes() && ready != null; at += READ_BYTES) {
+        file.read(chunk, 0, READ_BYTES, at);
+        Thread.yield(); // else the end of a commit's write may wait for this processor
+      }
     }
   }
 

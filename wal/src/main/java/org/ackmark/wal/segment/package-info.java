@@ -26,8 +26,9 @@
  *       the log needs it is zeroed by the device, or else reserved; for a fast log that is all of
  *       it. {@code new-n} may have any length and content, and its header may be in the page cache
  *       only. It is never read and never gets a final name: the next opening deletes it, and takes
- *       over a spare. Reserved blocks read as zeros until they are written. The device's zeros are
- *       durable with the sync of the header, before the file has its name.
+ *       over a spare. Reserved blocks read as zeros until they are written; reading them into the
+ *       page cache changes nothing. The device's zeros are durable with the sync of the header,
+ *       before the file has its name.
  *   <li><b>Name a segment.</b> The header is synced before the rename, the directory after it. So a
  *       new segment is whole, and a bad header under a final name is damage.
  *   <li><b>Append a group.</b> Any of its sectors are old or new. The torn record is e, D is below

@@ -168,6 +168,16 @@ class SegmentFilesTest {
     assertEquals(SEGMENT_BYTES, sizeBytes(files.make(header(1), 0).name()));
   }
 
+  /** Reading a spare would take I/O, and direct writes pass the cache. */
+  @Test
+  void shouldAskForCachingOnlyWhereReservedBlocksWillNeedPages() throws Exception {
+    assertTrue(files.extendAtOnce(header(1)));
+    files.retire(files.make(header(1), 0));
+
+    assertFalse(files.extendAtOnce(header(2)));
+    assertFalse(files(Variant.GROUP_DIRECT).extendAtOnce(header(3)));
+  }
+
   @Test
   void shouldGoOnWithTheFileThatWasBegunForAnotherNumber() throws Exception {
     assertTrue(files.fill(header(1)));

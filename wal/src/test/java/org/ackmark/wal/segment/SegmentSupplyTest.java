@@ -47,6 +47,25 @@ class SegmentSupplyTest {
   }
 
   @Test
+  void shouldNotLeaveThePagesOfReservedBlocksToCommits() throws Exception {
+    SimDisk disk = new SimDisk("next segment");
+    CountDownLatch readToItsEnd = new CountDownLatch(1);
+    disk.hook(operation -> {
+      if (operation.kind() == Operation.Kind.READ
+          && operation.offset() + operation.lengthBytes() == SEGMENT_BYTES) {
+        readToItsEnd.countDown();
+      }
+    });
+    WalOptions options = WalOptions.of(Variant.GROUP).withSegmentBytes(SEGMENT_BYTES);
+    try (SegmentSupply supply = new SegmentSupply(new SegmentFiles(disk, options, Long.BYTES))) {
+      supply.prepare(new SegmentHeader(new UUID(1, 2), 1, 0, 1, 0, 1, Long.BYTES));
+      supply.hurry();
+
+      assertTrue(readToItsEnd.await(50, TimeUnit.SECONDS));
+    }
+  }
+
+  @Test
   void shouldFillTheWholeSegmentOfASlowLog() throws Exception {
     assertEquals(SEGMENT_BYTES, zerosAfter(TimeUnit.SECONDS.toNanos(10)));
   }
