@@ -95,26 +95,44 @@ class DriverPowerTest {
       }
     },
 
-    /** SQLite, whose setting decides. */
+    /** The published driver, whose arguments say what it syncs. */
     PYTHON {
+      private static final String SYNC_FOLDER = "        if \"directory\" in synced:\n";
+      private static final String ACKNOWLEDGE = "        print(\"ack\", i, flush=True)\n";
+
       @Override
       String driver(Mistake mistake) throws Exception {
-        // a manager of versions takes seconds to start Python, so the system's own is better
-        String python =
-            Files.isExecutable(Path.of("/usr/bin/python3")) ? "/usr/bin/python3" : "python3";
-        assumeSucceeds("Python 3 with sqlite3", python + " -c 'import sqlite3'");
-        return "%s %s wal %s"
-            .formatted(python, DRIVERS.resolve("sqlite"), mistake == Mistake.NONE ? "full" : "off");
+        Path published = DRIVERS.resolve("renamed-files");
+        return switch (mistake) {
+          case NONE -> python(published, "file directory");
+          case NEVER_SYNCS -> python(published, "");
+          case FORGETS_DIRECTORY -> python(published, "file");
+          case ACKNOWLEDGES_FIRST -> {
+            String text = Files.readString(published);
+            assertTrue(text.contains(SYNC_FOLDER) && text.contains(ACKNOWLEDGE), "other lines");
+            String hasty =
+                text.replace(ACKNOWLEDGE, "").replace(SYNC_FOLDER, ACKNOWLEDGE + SYNC_FOLDER);
+            yield python(Files.writeString(folder.resolve("hasty.py"), hasty), "file directory");
+          }
+        };
       }
     };
 
     /** Returns the command of a driver that makes this mistake. */
     abstract String driver(Mistake mistake) throws Exception;
+  }
 
-    private static void assumeSucceeds(String needed, String command) throws Exception {
-      Process process = new ProcessBuilder("sh", "-c", command).inheritIO().start();
-      assumeTrue(process.waitFor() == 0, "SKIPPED: it needs " + needed);
-    }
+  private static String python(Path driver, String arguments) throws Exception {
+    // a manager of versions takes seconds to start Python, so the system's own is better
+    String python =
+        Files.isExecutable(Path.of("/usr/bin/python3")) ? "/usr/bin/python3" : "python3";
+    assumeSucceeds("Python 3 with sqlite3", python + " -c 'import sqlite3'");
+    return "%s %s %s".formatted(python, driver, arguments);
+  }
+
+  private static void assumeSucceeds(String needed, String command) throws Exception {
+    Process process = new ProcessBuilder("sh", "-c", command).inheritIO().start();
+    assumeTrue(process.waitFor() == 0, "SKIPPED: it needs " + needed);
   }
 
   @BeforeAll
@@ -134,9 +152,13 @@ class DriverPowerTest {
 
   /** Cuts the power of a driver, and returns what it lost; fails if nothing was tested. */
   private static CrashNotes crash(Language language, Mistake mistake) throws Exception {
-    Driver driver = Driver.of(language.driver(mistake), "", DriverPromise.POWER, 60_000_000_000L);
+    return crash(language.driver(mistake));
+  }
+
+  private static CrashNotes crash(String command) throws Exception {
+    Driver driver = Driver.of(command, "", DriverPromise.POWER, 60_000_000_000L);
     CrashNotes notebook = new CrashNotes(stage -> {}, detail -> {});
-    Path failed = folder.resolve("failed-" + language + "-" + mistake);
+    Path failed = Files.createTempDirectory(folder, "failed");
     new PowerTrial(rig, new SmallestFailures(failed), new SplittableRandom(SEED))
         .run(DriverRuns.of(driver, rig), StateBudget.ofStates(STATES), notebook);
     CrashRow power = notebook.rows().getLast();
@@ -165,16 +187,22 @@ class DriverPowerTest {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"SHELL", "C"})
+  @EnumSource
   void shouldCatchADriverThatAcknowledgesBeforeItsSync(Language language) throws Exception {
     assertCaught(crash(language, Mistake.ACKNOWLEDGES_FIRST));
   }
 
   /** Neither ext4 nor xfs writes a new name before somebody syncs it. */
   @ParameterizedTest
-  @EnumSource(names = {"SHELL", "C"})
+  @EnumSource
   void shouldCatchADriverThatForgetsToSyncTheDirectory(Language language) throws Exception {
     assertCaught(crash(language, Mistake.FORGETS_DIRECTORY));
+  }
+
+  @Test
+  void shouldTellASettingOfSqliteThatLosesFromOneThatDoesNot() throws Exception {
+    assertEquals(List.of(), crash(python(DRIVERS.resolve("sqlite"), "wal full")).failures());
+    assertCaught(crash(python(DRIVERS.resolve("sqlite"), "wal off")));
   }
 
   @Test
