@@ -37,7 +37,8 @@ final class SegmentFiles {
   private final Preallocation preallocation;
   private final int maxSpares;
   private final boolean copiesOnWrite; // asked once, because the answer takes a look at all mounts
-  private final Deque<String> spares = new ArrayDeque<>(); // guarded by this, as is the next
+  private final Deque<String> spares = new ArrayDeque<>(); // guarded by this, as are the next
+  private long reservations;
   private String begun; // the unfinished file of the next segment, or null
 
   /** Each write, the first entry and the end are at multiples of {@code runAlignmentBytes}. */
@@ -93,10 +94,15 @@ final class SegmentFiles {
    * Lets the device zero the blocks of the next segment that {@link #fill} has not reached. If it
    * can't, they are reserved, which takes no time; the first sync of each costs more instead.
    *
-   * @return whether blocks were reserved that will be written through the page cache
+   * @return whether blocks were reserved that may be written through the page cache again and again
    */
-  boolean extendAtOnce(SegmentHeader header) throws IOException {
-    return fillsWithZeros() && extend(header, this::zeroOrReserve) && !method.direct();
+  synchronized boolean extendAtOnce(SegmentHeader header) throws IOException {
+    if (!fillsWithZeros() || !extend(header, this::zeroOrReserve)) {
+      return false;
+    }
+    // A log that is cleaned needs its spares, the active segment and the next; one with more grows.
+    boolean recycled = preallocation == Preallocation.RECYCLED && ++reservations <= maxSpares + 2L;
+    return recycled && !method.direct();
   }
 
   // Not for a log that has time: written zeros stay in the page cache, while a write to a part of

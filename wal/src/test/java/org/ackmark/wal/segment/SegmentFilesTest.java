@@ -179,6 +179,17 @@ class SegmentFilesTest {
   }
 
   @Test
+  void shouldStopAskingForCachingWhenTheLogOnlyGrows() throws Exception {
+    List<Boolean> asked = new ArrayList<>();
+    for (int number = 1; number <= 6; number++) {
+      asked.add(files.extendAtOnce(header(number)));
+      files.make(header(number), 0);
+    }
+
+    assertEquals(List.of(true, true, true, true, false, false), asked, "two spares by default");
+  }
+
+  @Test
   void shouldGoOnWithTheFileThatWasBegunForAnotherNumber() throws Exception {
     assertTrue(files.fill(header(1)));
     disk.hook(operations::add);
