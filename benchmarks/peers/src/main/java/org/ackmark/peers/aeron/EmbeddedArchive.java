@@ -97,6 +97,7 @@ final class EmbeddedArchive implements AutoCloseable {
    * Without recordings that is removed, just as the {@code prepare} of a driver is not crashed.
    */
   private static void repair(File directory) throws IOException {
+    removeEmptyRecordings(directory);
     String[] recordings = directory.list((_, name) -> name.endsWith(".rec"));
     if (recordings == null || recordings.length == 0) {
       Files.deleteIfExists(directory.toPath().resolve("archive.catalog"));
@@ -107,6 +108,15 @@ final class EmbeddedArchive implements AutoCloseable {
       if (!ArchiveTool.verify(out, directory, Set.of(), CHECKSUM, file -> true)) {
         throw new IOException("Aeron can't repair " + directory + ": " + findings);
       }
+    }
+  }
+
+  /** The tool fails on a file that a crash has left empty, though it holds no record. */
+  private static void removeEmptyRecordings(File directory) throws IOException {
+    File[] empty =
+        directory.listFiles(file -> file.getName().endsWith(".rec") && file.length() == 0);
+    for (File file : empty == null ? new File[0] : empty) {
+      Files.delete(file.toPath());
     }
   }
 
