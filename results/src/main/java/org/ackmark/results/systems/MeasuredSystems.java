@@ -82,16 +82,21 @@ public record MeasuredSystems(
 
   /** Replaces the file as a whole. It is synced when this returns. */
   public static void write(Path folder, SettingLoss loss) {
-    replace(lossFile(folder, loss.system(), loss.setting(), loss.fileSystem()), loss);
+    write(folder, loss, Redactor.standard());
+  }
+
+  /** Like {@link #write(Path, SettingLoss)}, and also hides what {@code redactor} does. */
+  public static void write(Path folder, SettingLoss loss, Redactor redactor) {
+    replace(lossFile(folder, loss.system(), loss.setting(), loss.fileSystem()), loss, redactor);
   }
 
   public static void write(Path folder, SettingCost cost) {
-    replace(costFile(folder, cost.system(), cost.setting()), cost);
+    replace(costFile(folder, cost.system(), cost.setting()), cost, Redactor.standard());
   }
 
-  private static void replace(Path file, Object value) {
+  private static void replace(Path file, Object value, Redactor redactor) {
     Path folder = file.toAbsolutePath().getParent();
-    String text = JsonText.pretty(value, Redactor.standard().hiding(folder, "out"));
+    String text = JsonText.pretty(value, redactor.hiding(folder, "out"));
     DurableFile.replace(file, text.getBytes(StandardCharsets.UTF_8));
   }
 

@@ -20,6 +20,7 @@ import org.ackmark.bench.session.Checkout;
 import org.ackmark.bench.session.UsageException;
 import org.ackmark.results.crash.CrashControl;
 import org.ackmark.results.crash.CrashRow;
+import org.ackmark.results.json.Redactor;
 import org.ackmark.results.systems.MeasuredSystems;
 import org.ackmark.results.systems.RunLoss;
 import org.ackmark.results.systems.SettingLoss;
@@ -34,6 +35,7 @@ final class LossRuns implements PowerLab.Schedule {
   private final FileSystemType fileSystem;
   private final Urgency urgency;
   private final Path folder;
+  private final Path work;
   private final String kernel;
   private final String ackmark = Checkout.versionAndCommit();
   private final long endNs;
@@ -48,6 +50,7 @@ final class LossRuns implements PowerLab.Schedule {
    *
    * @param urgency settings that are less urgent are left out
    * @param folder folder of the results
+   * @param work folder for the devices, which is created and deleted
    * @param kernel name and release of the kernel
    * @param endNs {@link System#nanoTime} after which no other run begins
    */
@@ -55,12 +58,14 @@ final class LossRuns implements PowerLab.Schedule {
       FileSystemType fileSystem,
       Urgency urgency,
       Path folder,
+      Path work,
       String kernel,
       long endNs,
       CrashNotes notebook) {
     this.fileSystem = fileSystem;
     this.urgency = urgency;
     this.folder = folder;
+    this.work = work;
     this.kernel = kernel;
     this.endNs = endNs;
     this.notebook = notebook;
@@ -122,10 +127,9 @@ final class LossRuns implements PowerLab.Schedule {
   /**
    * Runs the settings until all are complete or the time is over. Blocks until then.
    *
-   * @param work folder for the devices, which is created and deleted
    * @param failed folder for states with an undocumented loss; need not exist
    */
-  void run(Path work, Path failed, long seed) throws IOException, InterruptedException {
+  void run(Path failed, long seed) throws IOException, InterruptedException {
     FileSystemLike ground =
         new FileSystemLike(fileSystem, List.of(), "", List.of())
             .ofSize(Quantity.bytes(ListedSetting.DISK_SIZE));
@@ -171,7 +175,8 @@ final class LossRuns implements PowerLab.Schedule {
                 .filter(each -> each.variant().equals(subjects.get(running).label()))
                 .filter(each -> !before.failures().contains(each))
                 .toList());
-    MeasuredSystems.write(folder, after);
+    // A system that fails names its files.
+    MeasuredSystems.write(folder, after, Redactor.standard().hiding(work, "target"));
     losses.put(running, after);
   }
 

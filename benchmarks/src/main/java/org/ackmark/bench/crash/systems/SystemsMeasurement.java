@@ -125,7 +125,8 @@ public final class SystemsMeasurement {
     String kernel = here.kernel().name() + " " + here.kernel().release();
     while (System.nanoTime() - endNs < 0) {
       CrashNotes notebook = new CrashNotes(stage -> {}, console::overwrite);
-      LossRuns runs = new LossRuns(type, urgency, folder, kernel, endNs, notebook);
+      LossRuns runs =
+          new LossRuns(type, urgency, folder, scratch.resolve("lab"), kernel, endNs, notebook);
       MeasuredSystems before = measured();
       for (ListedSetting setting : List.copyOf(left)) {
         try {
@@ -139,10 +140,7 @@ public final class SystemsMeasurement {
       }
       runs.addControls(before);
       try {
-        runs.run(
-            scratch.resolve("lab"),
-            folder.resolve("failed"),
-            ThreadLocalRandom.current().nextLong());
+        runs.run(folder.resolve("failed"), ThreadLocalRandom.current().nextLong());
         runs.failedControl()
             .ifPresent(control ->
                 say(

@@ -15,6 +15,7 @@ import org.ackmark.bench.crash.device.FileSystemType;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashControl;
 import org.ackmark.results.crash.CrashRow;
+import org.ackmark.results.crash.FailingState;
 import org.ackmark.results.systems.MeasuredSystems;
 import org.ackmark.results.systems.SettingLoss;
 import org.junit.jupiter.api.Test;
@@ -27,6 +28,8 @@ class LossRunsTest {
           .findFirst()
           .orElseThrow();
 
+  private static final Path WORK = Path.of("/mnt/disk/lab");
+
   @TempDir private Path folder;
   private final CrashNotes notebook = new CrashNotes(stage -> {}, detail -> {});
 
@@ -37,7 +40,7 @@ class LossRunsTest {
   private LossRuns begin(Urgency urgency, long leftNs) {
     long endNs = System.nanoTime() + leftNs;
     LossRuns runs =
-        new LossRuns(FileSystemType.EXT4, urgency, folder, "Linux 6.18", endNs, notebook);
+        new LossRuns(FileSystemType.EXT4, urgency, folder, WORK, "Linux 6.18", endNs, notebook);
     runs.add(GROUP, "0.1.0", measured());
     return runs;
   }
@@ -75,6 +78,26 @@ class LossRunsTest {
   }
 
   @Test
+  void shouldNotStoreWhereTheFilesOfAFailureWere() {
+    LossRuns runs = begin(Long.MAX_VALUE / 2);
+    crash(runs.next().orElseThrow());
+    String found = "can't open " + WORK + "/log";
+    notebook.add(
+        new FailingState(
+            "group",
+            CrashClass.POWER,
+            "ext4",
+            found,
+            "at the end",
+            "all",
+            "nothing",
+            "ackmark crash"));
+    runs.next();
+    assertEquals(
+        "can't open <target>/log", measured().losses().getFirst().failures().getFirst().found());
+  }
+
+  @Test
   void shouldBeginNoRunAfterItsTime() {
     assertTrue(begin(0).next().isEmpty());
   }
@@ -92,7 +115,7 @@ class LossRunsTest {
 
   private int controlsOn(String kernel) {
     CrashNotes fresh = new CrashNotes(stage -> {}, detail -> {});
-    new LossRuns(FileSystemType.EXT4, Urgency.LOSING, folder, kernel, 0, fresh)
+    new LossRuns(FileSystemType.EXT4, Urgency.LOSING, folder, WORK, kernel, 0, fresh)
         .addControls(measured());
     return fresh.controls().size();
   }
