@@ -88,6 +88,7 @@ class LossRunsTest {
             CrashClass.POWER,
             "ext4",
             found,
+            null,
             "at the end",
             "all",
             "nothing",
