@@ -100,9 +100,11 @@ final class GroupCommit implements CommitPolicy {
     return !leading.get() && isWanted() && !reunion.isAwaited();
   }
 
+  // Also counts records that another thread is writing: that thread may want no sync, and signals
+  // nobody afterwards.
   private boolean isWanted() {
     return progress.isWorking()
-        && (core.ring().hasClaimed() || progress.writtenLsn() > progress.durableLsn())
+        && progress.appendedLsn() > progress.durableLsn()
         && (!progress.waiters().isEmpty()
             || progress.completions().awaits(Level.SYNCED)
             || progress.completions().awaits(Level.WRITTEN));

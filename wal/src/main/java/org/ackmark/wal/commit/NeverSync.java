@@ -38,6 +38,7 @@ class NeverSync implements CommitPolicy {
   public void await(long lsn, Level level) throws IOException, InterruptedException {
     if (level == Level.SYNCED) {
       core.writeTo(lsn);
+      progress.announceWritten(); // now, because an interrupt may end the next call
       core.syncTo(lsn);
       progress.announce();
     } else if (progress.acknowledgedLsn() < lsn) {
@@ -57,10 +58,11 @@ class NeverSync implements CommitPolicy {
   }
 
   private boolean hasWork() {
-    return progress.isWorking()
-        && (progress.completions().awaits(Level.WRITTEN) && core.ring().hasClaimed()
-            || progress.completions().awaits(Level.SYNCED)
-                && progress.durableLsn() < progress.appendedLsn());
+    return progress.isWorking() && (isAwaited(Level.WRITTEN) || isAwaited(Level.SYNCED));
+  }
+
+  private boolean isAwaited(Level level) {
+    return progress.completions().awaits(level) && progress.lsnAt(level) < progress.appendedLsn();
   }
 
   private void round() throws IOException {
