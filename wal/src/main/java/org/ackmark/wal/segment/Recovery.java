@@ -198,19 +198,20 @@ public final class Recovery {
     }
   }
 
+  // Includes the marks before those records: a lost mark would hide the records that follow it.
   private void rewriteAbove(Segment segment, long durableLsn, long lastLsn) throws IOException {
-    long from = 0;
+    long from = SegmentHeader.BYTES;
     long to = 0;
     try (EntryCursor cursor = new EntryCursor(disk, segment.name(), segment.header())) {
       cursor.moveTo(segment.offsetBefore(segment.firstLsn()));
       while (cursor.next() && cursor.lsn() <= lastLsn) {
-        if (cursor.type() == EntryType.RECORD && cursor.lsn() > durableLsn) {
-          from = from == 0 ? cursor.offset() : from;
+        if (cursor.type() == EntryType.RECORD) {
+          from = cursor.lsn() <= durableLsn ? cursor.endOffset() : from;
           to = cursor.endOffset();
         }
       }
     }
-    if (from != 0) {
+    if (to > from) {
       rewrite(segment.name(), from, to);
     }
   }

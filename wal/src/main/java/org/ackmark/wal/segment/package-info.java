@@ -37,7 +37,7 @@
  *       order, so records in n+1 carry a durable LSN below e, and both are cut. A record that is
  *       too large for n+1 leaves it empty; n+2 names it as the segment before.
  *   <li><b>Open: rewrite the prefix above D.</b> The same bytes are written again over the same
- *       bytes.
+ *       bytes: the records, and the marks between record D and them.
  *   <li><b>Open: take over spares.</b> A retired segment gets its old name, then its spare name
  *       again, and the directory is synced. Under its old name it is above the bound of a later
  *       epoch or below the low-water mark, and is retired again. A last segment that was never used
