@@ -203,7 +203,7 @@ public final class Recovery {
     long from = SegmentHeader.BYTES;
     long to = 0;
     try (EntryCursor cursor = new EntryCursor(disk, segment.name(), segment.header())) {
-      cursor.moveTo(segment.offsetBefore(segment.firstLsn()));
+      cursor.moveTo(segment.offsetBefore(Math.max(segment.firstLsn(), durableLsn)));
       while (cursor.next() && cursor.lsn() <= lastLsn) {
         if (cursor.type() == EntryType.RECORD) {
           from = cursor.lsn() <= durableLsn ? cursor.endOffset() : from;
