@@ -3,11 +3,12 @@ package org.ackmark.bench.crash;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import java.util.zip.CRC32;
 import java.util.zip.CRC32C;
+import java.util.zip.Checksum;
 import org.ackmark.wal.sim.SimDisk;
 
 /** The bytes of all files of a log after a crash, before recovery. Immutable. */
@@ -37,12 +38,16 @@ public record Contents(Map<String, byte[]> files) {
   public long hash() {
     long hash = files.size();
     for (Map.Entry<String, byte[]> file : files.entrySet()) {
-      CRC32C crc = new CRC32C();
-      crc.update(file.getValue());
-      long bytes = crc.getValue() << Integer.SIZE ^ Arrays.hashCode(file.getValue());
+      long bytes =
+          sum(new CRC32C(), file.getValue()) << Integer.SIZE ^ sum(new CRC32(), file.getValue());
       hash = (hash ^ file.getKey().hashCode()) * MIX;
       hash = (hash ^ hash >>> Integer.SIZE ^ bytes) * MIX;
     }
     return hash;
+  }
+
+  private static long sum(Checksum checksum, byte[] bytes) {
+    checksum.update(bytes);
+    return checksum.getValue();
   }
 }

@@ -1,6 +1,5 @@
 package org.ackmark.wal.format;
 
-import java.util.Locale;
 import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -12,9 +11,11 @@ import java.util.regex.Pattern;
  * be only in the page cache.
  */
 public final class SegmentName {
-  private static final Pattern SEGMENT = Pattern.compile("segment-(\\d{12})");
-  private static final Pattern UNFINISHED = Pattern.compile("new-(\\d{12})");
-  private static final Pattern SPARE = Pattern.compile("spare-(\\d{12})");
+  private static final int DIGITS = 12;
+  private static final String NUMBER = "(\\d{" + DIGITS + "})";
+  private static final Pattern SEGMENT = Pattern.compile("segment-" + NUMBER);
+  private static final Pattern UNFINISHED = Pattern.compile("new-" + NUMBER);
+  private static final Pattern SPARE = Pattern.compile("spare-" + NUMBER);
 
   private SegmentName() {}
 
@@ -52,7 +53,8 @@ public final class SegmentName {
    * Uses ASCII digits in every locale; with other digits, the next opening would find no segment.
    */
   private static String name(String prefix, long number) {
-    return String.format(Locale.ROOT, "%s%012d", prefix, number);
+    String digits = Long.toString(number);
+    return prefix + "0".repeat(Math.max(0, DIGITS - digits.length())) + digits;
   }
 
   private static OptionalLong number(Pattern pattern, String name) {
