@@ -12,7 +12,8 @@ import org.ackmark.wal.Guarantee;
 
 /**
  * The runs of a log. Every second run continues from a crash state of the one before, and in every
- * third a process is killed. For one thread.
+ * third a process is killed. Every second pair of runs has some records that are larger than a
+ * segment; its states hold several times as many bytes, and take longer. For one thread.
  */
 final class LogRuns implements PowerTrial.Runs {
   private static final int VALUE_BYTES = 200;
@@ -47,7 +48,8 @@ final class LogRuns implements PowerTrial.Runs {
   }
 
   private RecordedRun fresh() throws IOException, InterruptedException {
-    RecordScript script = new RecordScript(random.nextLong(), VALUE_BYTES, KillLab.LARGE_BYTES);
+    int largeBytes = runs / 2 % 2 == 1 ? KillLab.LARGE_BYTES : 0;
+    RecordScript script = new RecordScript(random.nextLong(), VALUE_BYTES, largeBytes);
     return rig.recorder().record(subject, rig.ground(), script, 0, drive());
   }
 
