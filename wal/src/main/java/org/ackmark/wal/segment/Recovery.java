@@ -205,13 +205,16 @@ public final class Recovery {
     try (EntryCursor cursor = new EntryCursor(disk, segment.name(), segment.header())) {
       cursor.moveTo(segment.offsetBefore(Math.max(segment.firstLsn(), durableLsn)));
       while (cursor.next() && cursor.lsn() <= lastLsn) {
-        if (cursor.type() == EntryType.RECORD) {
-          from = cursor.lsn() <= durableLsn ? cursor.endOffset() : from;
-          to = cursor.endOffset();
+        boolean isRecord = cursor.type() == EntryType.RECORD;
+        if (isRecord && cursor.lsn() <= durableLsn) {
+          from = 0; // the next entry; the padding before it shares a block with this record
+        } else {
+          from = from == 0 ? cursor.offset() : from;
+          to = isRecord ? cursor.endOffset() : to;
         }
       }
     }
-    if (to > from) {
+    if (to != 0) {
       rewrite(segment.name(), from, to);
     }
   }
