@@ -10,12 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.ackmark.bench.crash.ContentFault;
-import org.ackmark.bench.crash.Contents;
 import org.ackmark.bench.crash.LogFailedException;
 import org.ackmark.bench.crash.device.PagedImage;
-import org.ackmark.bench.dump.Dump;
-import org.ackmark.bench.dump.DumpText;
-import org.ackmark.bench.dump.NotASegmentException;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.FailingState;
 
@@ -77,28 +73,11 @@ final class SmallestFailures {
     kept.add(failing(run, least, shown, replay));
   }
 
-  /** Dumps all segments before the recovery, and names the other files with their sizes. */
   private static String files(PagedImage state, RecoveryLane lane) throws IOException {
     try {
-      return lane.visit(
-          state,
-          directory -> {
-            StringBuilder text = new StringBuilder();
-            for (String name : Contents.of(directory).files().keySet()) {
-              text.append(segment(directory.resolve(name))).append('\n');
-            }
-            return text.toString();
-          });
+      return lane.visit(state, StateFiles::describe);
     } catch (RecoveryLane.UnmountableException e) {
       return e.getMessage() + "\n";
-    }
-  }
-
-  private static String segment(Path file) throws IOException {
-    try {
-      return DumpText.render(Dump.of(file));
-    } catch (NotASegmentException e) {
-      return "%s: %s bytes\n".formatted(file.getFileName(), Files.size(file));
     }
   }
 

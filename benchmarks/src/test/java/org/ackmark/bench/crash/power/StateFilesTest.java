@@ -1,0 +1,35 @@
+package org.ackmark.bench.crash.power;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class StateFilesTest {
+  /** Has the size of a page, and not even root may read it. */
+  private static final Path UNREADABLE = Path.of("/sys/bus/cpu/uevent");
+
+  @TempDir private Path folder;
+
+  @Test
+  void shouldDescribeTheOtherFilesIfOneCantBeRead() throws Exception {
+    assumeTrue(Files.exists(UNREADABLE), "SKIPPED: there is no " + UNREADABLE);
+    Files.createSymbolicLink(folder.resolve("segment-000000000001"), UNREADABLE);
+    Files.writeString(folder.resolve("snapshot"), "four");
+
+    String text = StateFiles.describe(folder);
+
+    assertTrue(text.startsWith("segment-000000000001 can't be read: "), text);
+    assertTrue(text.contains("snapshot: 4 bytes"), text);
+  }
+
+  @Test
+  void shouldSayThatTheCrashHasTakenTheDirectory() {
+    String text = StateFiles.describe(folder.resolve("log"));
+
+    assertTrue(text.startsWith("log can't be read: "), text);
+  }
+}
