@@ -30,7 +30,8 @@ import org.ackmark.wal.format.SegmentHeader;
  *     0, the default, for natural batching
  * @param groupSiblings the delay applies only when at least this many commits wait (default: 5)
  * @param groupsInFlight the most writes under way at the same time, for the pipelined policy, which
- *     writes one at a time while it finds that records wait less then (default: 4)
+ *     writes one at a time while it finds that records wait less then, and always on a file system
+ *     that copies on write (default: 4)
  * @param intervalNs how long the interval policy delays a sync after the first unsynced record; it
  *     syncs earlier when half of {@code lagNs} or {@code lagBytes} is reached (default: 10 ms)
  * @param lagNs while the oldest acknowledged and unsynced record is older than this, no further

@@ -1,9 +1,13 @@
 package org.ackmark.wal;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.io.FileMethod;
+import org.ackmark.wal.io.ForwardingDisk;
 import org.ackmark.wal.sim.Operation;
 import org.ackmark.wal.sim.Operation.Kind;
 import org.ackmark.wal.sim.SimDisk;
@@ -57,11 +61,36 @@ class GroupsInFlightTest {
     Harness.await("several groups at a time", () -> togetherInARow.get() >= WRITES_IN_A_ROW);
   }
 
-  /** Each listener commits the next record. */
+  @Test
+  void shouldNeverOverlapWritesOnAFileSystemThatCopiesOnWrite() throws Exception {
+    Disk copying =
+        new ForwardingDisk(disk) {
+          @Override
+          public boolean copiesOnWrite() {
+            return true;
+          }
+        };
+    AtomicInteger writes = new AtomicInteger();
+    run(
+        copying,
+        () -> {
+          writes.incrementAndGet();
+          LockSupport.parkNanos(5 * WRITE_NS);
+        });
+
+    Harness.await("writes", () -> writes.get() > WRITES_IN_A_ROW);
+    assertTrue(aloneInARow.get() >= WRITES_IN_A_ROW, "alone=" + aloneInARow);
+  }
+
   private void run(Runnable write) throws IOException {
+    run(disk, write);
+  }
+
+  /** Each listener commits the next record. */
+  private void run(Disk home, Runnable write) throws IOException {
     wal =
         Wal.open(
-            disk,
+            home,
             WalOptions.of(Variant.GROUP_DIRECT)
                 .withSegmentBytes(8 << 20)
                 .withGroup(GROUP_BYTES, 0, 5));

@@ -36,7 +36,7 @@ final class SegmentFiles {
   private final FileMethod method;
   private final Preallocation preallocation;
   private final int maxSpares;
-  private final boolean copiesOnWrite; // asked once, because the answer takes a look at all mounts
+  final boolean copiesOnWrite; // asked once, because the answer takes a look at all mounts
   private final Deque<String> spares = new ArrayDeque<>(); // guarded by this, as are the next
   private long reservations;
   private String begun; // the unfinished file of the next segment, or null

@@ -59,6 +59,9 @@ public final class SegmentWriter implements Closeable {
 
   private void activate(Segment segment) throws IOException {
     file = files.disk.open(segment.name(), method);
+    if (method == FileMethod.DIRECT_DSYNC && files.copiesOnWrite) {
+      file = new OneWriterFile(file);
+    }
     onlyFile = List.of(file);
     active = segment;
     active.use();

@@ -6,6 +6,7 @@
  *   SegmentFiles    creates, names, recycles and deletes segment files
  *   SegmentSupply   prepares the next segment in the background
  *   SegmentWriter   holds the position of the next entry, changes segments, syncs in order
+ *   OneWriterFile   lets direct writes take turns on a file system that copies on write
  *   EntryCursor     reads and searches the entries of one segment
  *   LogScan         finds the valid prefix, its end and the durable LSN in a directory
  *   Takeover        chooses the records that the next epoch begins with

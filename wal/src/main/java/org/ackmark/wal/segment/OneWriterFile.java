@@ -1,0 +1,32 @@
+package org.ackmark.wal.segment;
+
+import java.io.IOException;
+import java.lang.foreign.MemorySegment;
+import java.util.concurrent.locks.ReentrantLock;
+import org.ackmark.wal.io.ForwardingFile;
+import org.ackmark.wal.io.LogFile;
+
+/**
+ * A file whose writes take turns. Thread-safe.
+ *
+ * <p>If direct writes that sync overlap in time, a crash can leave a block of btrfs without its
+ * checksum (seen with Linux 7.3). Reading that block fails with EIO, and the log does not open.
+ */
+final class OneWriterFile extends ForwardingFile {
+  private final ReentrantLock turn = new ReentrantLock(true); // groups stay in their order
+
+  OneWriterFile(LogFile below) {
+    super(below);
+  }
+
+  @Override
+  public void write(MemorySegment source, long sourceOffset, long lengthBytes, long fileOffset)
+      throws IOException {
+    turn.lock();
+    try {
+      super.write(source, sourceOffset, lengthBytes, fileOffset);
+    } finally {
+      turn.unlock();
+    }
+  }
+}
