@@ -132,6 +132,7 @@ final class IntervalSync extends NeverSync {
   private void work() {
     while (awaitTurn()) {
       try {
+        core().awaitWrite(); // else the sync may miss a write that is counted in syncingBytes
         core().sync();
       } catch (IOException e) {
         wakeAll(); // the log has failed: threads that wait at a limit must learn of it

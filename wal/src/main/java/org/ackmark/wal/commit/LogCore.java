@@ -162,6 +162,11 @@ final class LogCore {
     }
   }
 
+  /** Waits for a write under way, which counts its bytes before it publishes its LSN. */
+  void awaitWrite() throws IOException {
+    locked(() -> {});
+  }
+
   /** Syncs what is written when this call begins, unless it is durable; others may write on. */
   void sync() throws IOException {
     syncLock.lock();
