@@ -6,6 +6,7 @@ import java.lang.foreign.MemorySegment;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
+import org.ackmark.wal.Level;
 import org.ackmark.wal.Preallocation;
 import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.format.BadHeaderException;
@@ -36,6 +37,7 @@ final class SegmentFiles {
   private final FileMethod method;
   private final Preallocation preallocation;
   private final int maxSpares;
+  private final boolean commitsSync;
   final boolean copiesOnWrite; // asked once, because the answer takes a look at all mounts
   private final Deque<String> spares = new ArrayDeque<>(); // guarded by this, as are the next
   private long reservations;
@@ -49,6 +51,7 @@ final class SegmentFiles {
     this.method = options.variant().fileMethod();
     this.preallocation = options.preallocation();
     this.maxSpares = options.spareSegments();
+    this.commitsSync = options.variant().level() == Level.SYNCED;
     this.copiesOnWrite = disk.copiesOnWrite();
   }
 
@@ -94,7 +97,9 @@ final class SegmentFiles {
    * Lets the device zero the blocks of the next segment that {@link #fill} has not reached. If it
    * can't, they are reserved, which takes no time; the first sync of each costs more instead.
    *
-   * @return whether blocks were reserved that may be written through the page cache again and again
+   * @return whether blocks were reserved that should be read into the page cache. That delays some
+   *     syncs, so where commits wait for one it pays only for a segment that is recycled. Other
+   *     commits spend most of their time on getting new pages.
    */
   synchronized boolean extendAtOnce(SegmentHeader header) throws IOException {
     if (!fillsWithZeros() || !extend(header, this::zeroOrReserve)) {
@@ -102,7 +107,7 @@ final class SegmentFiles {
     }
     // A log that is cleaned needs its spares, the active segment and the next; one with more grows.
     boolean recycled = preallocation == Preallocation.RECYCLED && ++reservations <= maxSpares + 2L;
-    return recycled && !method.direct();
+    return (recycled || !commitsSync) && !method.direct();
   }
 
   // Not for a log that has time: written zeros stay in the page cache, while a write to a part of

@@ -105,9 +105,9 @@ final class SegmentSupply implements Closeable {
   }
 
   /**
-   * Reads reserved blocks, which takes no I/O. Reading ahead makes larger pages than the writes of
-   * commits would, and these are faster for as long as the segment is recycled. It delays some
-   * commits meanwhile, so it is not done for a segment that is written only once.
+   * Reads reserved blocks, which takes no I/O, so that commits need not allocate their pages.
+   * Reading ahead also makes larger pages than their writes would, and these are faster for as long
+   * as the segment is recycled.
    */
   private void cacheWhileReady(LogFile file) throws IOException {
     try (Arena arena = Arena.ofConfined()) {

@@ -180,13 +180,25 @@ class SegmentFilesTest {
 
   @Test
   void shouldStopAskingForCachingWhenTheLogOnlyGrows() throws Exception {
+    assertEquals(
+        List.of(true, true, true, true, false, false),
+        cachingOfSixSegments(files),
+        "two spares by default");
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"BUFFERED", "ASYNC"})
+  void shouldNotLeaveNewPagesToCommitsThatWaitForNoSync(Variant variant) throws Exception {
+    assertEquals(List.of(true, true, true, true, true, true), cachingOfSixSegments(files(variant)));
+  }
+
+  private static List<Boolean> cachingOfSixSegments(SegmentFiles growing) throws Exception {
     List<Boolean> asked = new ArrayList<>();
     for (int number = 1; number <= 6; number++) {
-      asked.add(files.extendAtOnce(header(number)));
-      files.make(header(number), 0);
+      asked.add(growing.extendAtOnce(header(number)));
+      growing.make(header(number), 0);
     }
-
-    assertEquals(List.of(true, true, true, true, false, false), asked, "two spares by default");
+    return asked;
   }
 
   @Test
