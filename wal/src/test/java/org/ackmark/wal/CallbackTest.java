@@ -2,27 +2,21 @@ package org.ackmark.wal;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
-import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
 import org.ackmark.wal.Harness.Background;
 import org.ackmark.wal.Harness.Hold;
@@ -50,37 +44,6 @@ class CallbackTest {
   private final Calls calls = new Calls();
   private final AckListener.Brief brief = calls::completed;
   private Wal wal;
-
-  /** Notes every call. */
-  private static final class Calls implements AckListener {
-    private record Call(long lsn, IOException failure, Thread thread) {}
-
-    private final Queue<Call> calls = new ConcurrentLinkedQueue<>();
-    private final AtomicInteger count = new AtomicInteger();
-
-    @Override
-    public void completed(long lsn, IOException failure) {
-      calls.add(new Call(lsn, failure, Thread.currentThread()));
-      count.incrementAndGet();
-    }
-
-    List<Long> lsns() {
-      return calls.stream().map(Call::lsn).toList();
-    }
-
-    List<IOException> failures() {
-      return calls.stream().map(Call::failure).toList();
-    }
-
-    void await(int expected) throws InterruptedException {
-      Harness.await("calls=" + count + " of " + expected, () -> count.get() >= expected);
-      assertEquals(expected, count.get(), "each listener is called once");
-    }
-
-    void requireSuccess() {
-      calls.forEach(call -> assertNull(call.failure, "lsn=" + call.lsn));
-    }
-  }
 
   private static List<Long> range(long from, long to) {
     return LongStream.rangeClosed(from, to).boxed().toList();
@@ -115,8 +78,7 @@ class CallbackTest {
 
     calls.requireSuccess();
     assertEquals(range(1, 300), calls.lsns());
-    Set<Thread> told = ConcurrentHashMap.newKeySet();
-    calls.calls.forEach(call -> told.add(call.thread));
+    Set<Thread> told = Set.copyOf(calls.threads());
     assertEquals(1, told.size());
     assertFalse(told.contains(Thread.currentThread()));
     assertTrue(io.stream().noneMatch(told::contains), "it neither writes nor syncs");
@@ -323,10 +285,10 @@ class CallbackTest {
     hold.release();
     closer.join();
 
-    assertEquals(1000, calls.count.get());
+    assertEquals(1000, calls.count());
     calls.requireSuccess();
     assertThrows(WalClosedException.class, () -> wal.commit(1, calls));
-    assertEquals(1000, calls.count.get(), "a refused listener is not called");
+    assertEquals(1000, calls.count(), "a refused listener is not called");
   }
 
   @Test
@@ -345,7 +307,7 @@ class CallbackTest {
     for (int i = 0; i < count; i++) {
       wal.commit(wal.append(Harness.record(seed, i, 8)), calls);
     }
-    assertTrue(variant == Variant.MEMORY || calls.count.get() == 0, "all of them outstand");
+    assertTrue(variant == Variant.MEMORY || calls.count() == 0, "all of them outstand");
     hold.release();
     calls.await(count);
 
@@ -363,66 +325,5 @@ class CallbackTest {
     hold.release();
     calls.await(MANY);
     calls.requireSuccess();
-  }
-
-  @Test
-  void shouldFailWhoWaitsForWhatIsCutOff() throws Exception {
-    assumeTrue(variant != Variant.MEMORY, "memory: can't be cut");
-    wal.await(Harness.append(wal, seed, 10, 100), Level.SYNCED);
-    Harness.append(wal, seed, 10, 100); // not written
-    Hold hold =
-        new Hold(op ->
-            op.kind() == Operation.Kind.SYNC_DIRECTORY
-                && !Thread.currentThread().getName().startsWith("ackmark-"));
-    disk.hook(hold);
-    Background<Void> cut =
-        Background.start(() -> {
-          wal.truncateAfter(10);
-          return null;
-        });
-    hold.awaitArrivals(1); // the cut has begun
-    List<Background<Void>> waiters = new ArrayList<>();
-    for (long lsn = 11; lsn <= 20; lsn++) {
-      wal.await(lsn, Level.SYNCED, calls);
-      wal.await(lsn, Level.WRITTEN, brief);
-      waiters.add(Background.await(wal, lsn, Level.SYNCED));
-      waiters.add(Background.await(wal, lsn, Level.WRITTEN));
-    }
-    for (Background<Void> waiter : waiters) {
-      waiter.awaitBlocked();
-    }
-    hold.release();
-    cut.join();
-
-    calls.await(20);
-    calls.failures().forEach(failure -> assertNotNull(failure, "acknowledged, though cut off"));
-    for (Background<Void> waiter : waiters) {
-      assertInstanceOf(IOException.class, waiter.failure(), "acknowledged, though cut off");
-    }
-    assertEquals(11, Harness.append(wal, seed + 1, 1, 100));
-    Background.commit(wal, 11).join();
-  }
-
-  @Test
-  void shouldTellEachListenerOnceWhenACutRacesWithItsRecord() throws Exception {
-    assumeTrue(variant != Variant.MEMORY, "memory: can't be cut");
-    long kept = 0;
-    int registered = 0;
-    for (int round = 1; round <= 10; round++) {
-      long last = Harness.append(wal, seed, 40, 100);
-      for (long lsn = kept + 1; lsn <= last; lsn++, registered++) {
-        wal.await(lsn, Level.SYNCED, lsn % 3 == 0 ? brief : calls);
-      }
-      kept += 20;
-      wal.truncateAfter(kept);
-      calls.await(registered);
-      assertEquals(kept, wal.appendedLsn());
-      assertEquals(kept, wal.durableLsn());
-    }
-    long failed = calls.failures().stream().filter(Objects::nonNull).count();
-    assertTrue(failed <= registered / 2, "failed=" + failed + ", and half of them were kept");
-    Harness.close(wal);
-    wal = Wal.open(disk, Harness.lazy(variant));
-    Harness.requireAppended(wal, seed, 1, kept, 100);
   }
 }

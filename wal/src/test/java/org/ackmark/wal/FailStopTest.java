@@ -14,7 +14,6 @@ import java.lang.Thread.State;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.EnumSet;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +31,6 @@ import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.io.FileMethod;
 import org.ackmark.wal.io.ForwardingDisk;
 import org.ackmark.wal.io.LogFile;
-import org.ackmark.wal.io.NoSpaceException;
 import org.ackmark.wal.sim.CrashClass;
 import org.ackmark.wal.sim.Operation;
 import org.ackmark.wal.sim.SimDisk;
@@ -157,19 +155,6 @@ class FailStopTest {
     return operation.kind() == Operation.Kind.SYNC;
   }
 
-  private void open(WalOptions options) throws Exception {
-    wal = Wal.open(disk, options);
-    Harness.await("the next segment is ready", () -> segments(disk) == 2);
-  }
-
-  private static long segments(SimDisk disk) {
-    try {
-      return disk.list().stream().filter(name -> name.startsWith("segment-")).count();
-    } catch (IOException e) {
-      throw new AssertionError(e);
-    }
-  }
-
   /** W13: after one failed write or sync nothing is acknowledged, and no sync is tried again. */
   @ParameterizedTest(name = "{0} {1} {2}")
   @MethodSource("failures")
@@ -177,7 +162,7 @@ class FailStopTest {
       throws Exception {
     boolean synced = variant.level() == Level.SYNCED;
     WalOptions options = synced ? Harness.lazy(variant) : Harness.small(variant);
-    open(options.withSegmentBytes(1 << 20));
+    wal = QuietLog.open(disk, options.withSegmentBytes(1 << 20));
     Watch watch = new Watch(kind, nth);
     List<Background<Void>> writers = new ArrayList<>();
     for (long thread = 0; thread < THREADS; thread++) {
@@ -288,7 +273,10 @@ class FailStopTest {
   @ParameterizedTest
   @MethodSource("withFile")
   void shouldAcknowledgeNothingThatWaitedBehindTheFailedWrite(Variant variant) throws Exception {
-    open(Harness.lazy(variant).withGroupsInFlight(1)); // else another may be the one that fails
+    wal =
+        QuietLog.open(
+            disk,
+            Harness.lazy(variant).withGroupsInFlight(1)); // else another may be the one that fails
     Hold hold = Hold.of(Operation.Kind.WRITE);
     disk.hook(hold);
     disk.faults().fail(Operation.Kind.WRITE, 1);
@@ -315,7 +303,7 @@ class FailStopTest {
   @ParameterizedTest
   @MethodSource("withFile")
   void shouldAcknowledgeAgainOnlyWhatIsDurable(Variant variant) throws Exception {
-    open(Harness.lazy(variant));
+    wal = QuietLog.open(disk, Harness.lazy(variant));
     wal.await(Harness.append(wal, seed, 3, RECORD_BYTES), Level.SYNCED);
     wal.commit(Harness.append(wal, seed, 3, RECORD_BYTES));
     long durable = wal.durableLsn();
@@ -333,100 +321,6 @@ class FailStopTest {
   }
 
   @ParameterizedTest
-  @MethodSource("withFile")
-  void shouldFailWhenTheFullDiskRefusesAGrowingFile(Variant variant) throws Exception {
-    if (variant.fileMethod() == FileMethod.MAPPED) {
-      return; // a mapped file can't grow: KnobTest
-    }
-    open(Harness.lazy(variant).withPreallocation(Preallocation.APPEND, 0));
-    disk.faults().capacity(2 * 4096 + 5 * 4096); // two headers, and five blocks
-    WalFailedException failure = assertThrows(WalFailedException.class, () -> fill(100));
-
-    assertTrue(isCausedByFullDisk(failure), () -> "cause=" + failure.getCause());
-    assertTrue(acknowledged.size() >= 3, () -> "acknowledged=" + acknowledged);
-    assertThrows(WalFailedException.class, () -> wal.append(Harness.record(seed, 1, 10)));
-    requireFound(disk.crash(CrashClass.PROCESS, seed), variant, 0);
-    Harness.close(wal);
-    disk.faults().capacity(Long.MAX_VALUE);
-    requireFound(disk, variant, 0);
-  }
-
-  private static boolean isCausedByFullDisk(Throwable failure) {
-    return Stream.iterate(failure, t -> t != null, Throwable::getCause)
-        .anyMatch(NoSpaceException.class::isInstance);
-  }
-
-  private void fill(int count) throws Exception {
-    for (int i = 0; i < count; i++) {
-      long lsn = Harness.append(wal, seed, 1, 1000);
-      wal.commit(lsn);
-      acknowledged.add(lsn);
-    }
-  }
-
-  /** Checks that every acknowledged record above {@code below} is there. */
-  private void requireFound(SimDisk crashed, Variant variant, long below) throws Exception {
-    crashed.faults().capacity(Long.MAX_VALUE);
-    try (Wal found = Wal.open(crashed, Harness.small(variant))) {
-      Map<Long, byte[]> records = new HashMap<>(Harness.replay(found, found.firstLsn()));
-      Set<Long> expected = new TreeSet<>(acknowledged);
-      expected.removeIf(lsn -> lsn <= below);
-      assertEquals(Set.of(), missing(records, expected));
-      records.forEach((lsn, b) -> assertArrayEquals(Harness.bytes(seed, lsn, 1000), b));
-    }
-  }
-
-  /** How many records of 1000 bytes fill a segment. */
-  private static int perSegment(Variant variant) {
-    int entryBytes = variant.fileMethod().direct() ? 4096 : 1040;
-    return (Harness.SEGMENT_BYTES - 4096) / entryBytes;
-  }
-
-  @ParameterizedTest
-  @MethodSource("withFile")
-  void shouldFailForLackOfSpaceOnlyWhenTheLastReadySegmentIsFull(Variant variant) throws Exception {
-    open(Harness.lazy(variant));
-    disk.faults().capacity(2L * Harness.SEGMENT_BYTES);
-    int perSegment = perSegment(variant);
-    fill(2 * perSegment - 1);
-    assertEquals(1, wal.counters().rolls(), "it works in the last segment that it has");
-    WalFailedException failure = assertThrows(WalFailedException.class, () -> fill(perSegment));
-
-    assertTrue(isCausedByFullDisk(failure), () -> "cause=" + failure.getCause());
-    assertTrue(acknowledged.size() >= 2 * perSegment - 1);
-    if (variant.guarantee() == Guarantee.POWER_LOSS) {
-      requireFound(disk.crash(CrashClass.POWER, seed), variant, 0);
-    }
-    requireFound(disk.crash(CrashClass.PROCESS, seed), variant, 0);
-    Harness.close(wal);
-  }
-
-  @ParameterizedTest
-  @MethodSource("withFile")
-  void shouldGoOnWhenTruncatingFreesAFullDisk(Variant variant) throws Exception {
-    for (Preallocation preallocation : List.of(Preallocation.RECYCLED, Preallocation.ZERO_FILLED)) {
-      SimDisk full = new SimDisk("full");
-      acknowledged.clear();
-      wal = Wal.open(full, Harness.lazy(variant).withPreallocation(preallocation, 1));
-      Harness.await("the next segment is ready", () -> segments(full) == 2);
-      full.faults().capacity(2L * Harness.SEGMENT_BYTES);
-      int perSegment = perSegment(variant);
-      for (int segment = 0; segment < 6; segment++) {
-        fill(perSegment - 3);
-        long last = wal.appendedLsn();
-        wal.await(last, Level.SYNCED);
-        if (segment > 0) {
-          wal.truncateBefore(last);
-        }
-      }
-      assertTrue(wal.counters().rolls() >= 4, "it would have needed more space");
-      long below = wal.firstLsn() - 1;
-      requireFound(full.crash(CrashClass.PROCESS, seed), variant, below);
-      Harness.close(wal);
-    }
-  }
-
-  @ParameterizedTest
   @EnumSource(names = {"SYNC", "SYNC_FULL", "DSYNC", "DIRECT", "GROUP", "GROUP_DIRECT"})
   void shouldBeSeenToLoseRecordsOnADeviceThatLies(Variant variant) throws Exception {
     assertFalse(lossOnPowerFailure(variant, false), "the control of the control");
@@ -438,7 +332,11 @@ class FailStopTest {
     acknowledged.clear();
     wal = Wal.open(device, Harness.small(variant));
     device.faults().syncsLie(lies);
-    fill(50);
+    for (int i = 0; i < 50; i++) {
+      long lsn = Harness.append(wal, seed, 1, 1000);
+      wal.commit(lsn);
+      acknowledged.add(lsn);
+    }
     SimDisk found = device.crashLosingAll(CrashClass.POWER);
     Harness.close(wal);
     try (Wal reopened = Wal.open(found, Harness.small(variant))) {
