@@ -1,14 +1,26 @@
 package org.ackmark.bench.crash.device;
 
+import static java.nio.file.StandardOpenOption.READ;
+import static java.nio.file.StandardOpenOption.WRITE;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Checks whether this machine can test real file systems. */
 public final class LabRequirements {
   private static final String PREFIX = "real file systems need ";
+  private static final Path LOOP_CONTROL = Path.of("/dev/loop-control");
+  private static final Path FUSE = Path.of("/dev/fuse");
+
+  // Major and minor, from the kernel's Documentation/admin-guide/devices.txt.
+  private static final long LOOP_CONTROL_NUMBER = 10 << 8 | 237;
+  private static final long FUSE_NUMBER = 10 << 8 | 229;
 
   private LabRequirements() {}
 
@@ -28,7 +40,12 @@ public final class LabRequirements {
       return List.of("root (in a container: --privileged)");
     }
     List<String> lacking = new ArrayList<>();
-    Stream.of("/dev/loop-control", "/dev/fuse").filter(d -> !opens(d)).forEach(lacking::add);
+    if (!isDevice(LOOP_CONTROL, LOOP_CONTROL_NUMBER)) {
+      lacking.add(LOOP_CONTROL.toString());
+    }
+    if (!isDevice(FUSE, FUSE_NUMBER)) {
+      lacking.add(FUSE.toString());
+    }
     for (FileSystemType type : types) {
       if (mountOfNoDisk(type.text()) == -SystemCalls.ENODEV) {
         lacking.add(type.text() + " in the kernel");
@@ -59,9 +76,12 @@ public final class LabRequirements {
     return SystemCalls.mount("/dev/null", "/", type, 0, "");
   }
 
-  private static boolean opens(String device) {
-    int fd = SystemCalls.open(device, SystemCalls.O_RDWR);
-    SystemCalls.close(fd);
-    return fd >= 0;
+  /** Opening is not enough: containers hide a device by mounting {@code /dev/null} over it. */
+  static boolean isDevice(Path device, long number) {
+    try (FileChannel _ = FileChannel.open(device, READ, WRITE)) {
+      return Files.getAttribute(device, "unix:rdev").equals(number);
+    } catch (IOException e) {
+      return false; // missing or forbidden; the caller names the device
+    }
   }
 }
