@@ -7,6 +7,9 @@ import java.util.function.IntConsumer;
 import org.ackmark.bench.jmh.Recycler;
 import org.ackmark.bench.paired.Pairing.CommitParts;
 import org.ackmark.bench.probe.Slice;
+import org.ackmark.wal.Level;
+import org.ackmark.wal.Variant;
+import org.ackmark.wal.Wal;
 import org.ackmark.wal.WalCounters;
 
 /**
@@ -63,6 +66,7 @@ public final class PairedRun {
       List<CommitParts> parts = new ArrayList<>();
       for (int i = 0; i < warmUpSlices(contest); i++) {
         loop.slice(sliceNs);
+        cleanIfUnsynced(sides.log());
         requireGoingOn();
       }
       for (int i = -WARM_UP_PAIRS; i < pairs; i++) {
@@ -73,6 +77,7 @@ public final class PairedRun {
             parts.add(part);
           }
         }
+        cleanIfUnsynced(sides.log());
         requireGoingOn();
         if (i >= 0) {
           measured.add(beside.pair);
@@ -80,6 +85,18 @@ public final class PairedRun {
         progress.accept(i + 1);
       }
       return new Pairing(measured, parts);
+    }
+  }
+
+  /**
+   * Syncs and empties a log that never syncs by itself, between slices. The recycler frees only
+   * what is durable, so the log would fill the disk, and its write-back would slow the floor.
+   */
+  private void cleanIfUnsynced(Wal log) throws IOException, InterruptedException {
+    long lastLsn = log.appendedLsn();
+    if (contest.variant().policy() == Variant.Policy.NEVER && log.durableLsn() < lastLsn) {
+      log.await(lastLsn, Level.SYNCED);
+      log.truncateBefore(lastLsn + 1);
     }
   }
 

@@ -18,6 +18,9 @@ public record SingleLog(Wal log, Floor floor) implements Sides {
   private static final long FLOOR_FILE_BYTES = 64L << 20;
   private static final int SPARES = 4;
 
+  /** A log that never syncs is cleaned only between slices, and may write 1 GiB in one. */
+  private static final int SPARES_FOR_A_SLICE = 16;
+
   /** The current segment, the next one, and those above the low-water mark. */
   private static final int SEGMENTS_IN_USE = 8;
 
@@ -37,12 +40,13 @@ public record SingleLog(Wal log, Floor floor) implements Sides {
 
   /** Returns the size of all files that exist at the same time, in bytes. */
   public static long occupiedBytes(Contest contest) {
-    return FLOOR_FILE_BYTES
-        + (SPARES + SEGMENTS_IN_USE) * options(contest.variant()).segmentBytes();
+    WalOptions options = options(contest.variant());
+    return FLOOR_FILE_BYTES + (options.spareSegments() + SEGMENTS_IN_USE) * options.segmentBytes();
   }
 
   static WalOptions options(Variant variant) {
-    return WalOptions.of(variant).withPreallocation(Preallocation.RECYCLED, SPARES);
+    int spares = variant.policy() == Variant.Policy.NEVER ? SPARES_FOR_A_SLICE : SPARES;
+    return WalOptions.of(variant).withPreallocation(Preallocation.RECYCLED, spares);
   }
 
   private static int floorBytes(Disk disk, Contest contest) {

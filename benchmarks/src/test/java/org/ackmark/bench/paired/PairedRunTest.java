@@ -24,6 +24,7 @@ import org.ackmark.quorum.Quorum;
 import org.ackmark.results.ThreadKind;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Variant;
+import org.ackmark.wal.Wal;
 import org.ackmark.wal.io.PosixDisk;
 import org.junit.jupiter.api.Test;
 
@@ -71,6 +72,25 @@ class PairedRunTest {
       assertTrue(pair.commitsPerSecond() > 0, pair::toString);
       assertEquals(0, pair.syncsPerCommit(), pair::toString);
     }
+  }
+
+  @Test
+  void logThatNeverSyncsAndGrowsWithEachPair() throws Exception {
+    Contest contest = new Contest(Variant.BUFFERED, ThreadKind.PLATFORM, 1, 100, Optional.empty());
+    List<Long> keptRecords = new ArrayList<>();
+    try (DiskFolder folder = new DiskFolder()) {
+      PosixDisk disk = new PosixDisk(Files.createDirectory(folder.path().resolve("log")));
+      SingleLog sides = SingleLog.open(new PosixDisk(folder.path()), disk, contest);
+      Wal log = sides.log();
+      Pairing pairing =
+          new PairedRun(contest, _ -> sides)
+              .run(PAIRS, SLICE_NS, _ -> keptRecords.add(log.appendedLsn() + 1 - log.firstLsn()));
+      for (Pair pair : pairing.pairs()) {
+        assertTrue(pair.commitsPerSecond() > 0, pair::toString);
+        assertEquals(0, pair.syncsPerCommit(), "the cleaning is not measured");
+      }
+    }
+    assertEquals(List.of(0L), keptRecords.stream().distinct().toList());
   }
 
   @Test
