@@ -147,7 +147,6 @@ final class EntryWriter {
       pass(memory, offset, entryBytes, durable, group.nextFileOffset());
       group.add(memory, offset, entryBytes);
     } while (ring.nextLsn() <= limitLsn && ring.hasNext());
-    group.copyRun();
     ring.release();
     written(group.paddedBytes(), durable);
   }

@@ -19,12 +19,6 @@ final class StagedGroup {
   private long firstLsn;
   private long lastLsn;
 
-  // Entries that stand one after the other in the source, not copied yet. One copy of a whole run
-  // takes much less time than one for each entry.
-  private MemorySegment run;
-  private long runOffset;
-  private long runBytes;
-
   StagedGroup(int capBytes, int blockBytes) {
     this.blockBytes = blockBytes;
     this.zeros = Arena.ofAuto().allocate(blockBytes);
@@ -57,28 +51,13 @@ final class StagedGroup {
     return fileOffset + bytes;
   }
 
-  /** Adds an entry; {@link #copyRun} must be called while the source still holds it. */
   void add(MemorySegment source, long offset, long entryBytes) {
     if (entryBytes > memory.byteSize()) {
       memory = allocate(entryBytes); // one record larger than a group
     }
-    if (!source.equals(run) || offset != runOffset + runBytes) {
-      copyRun();
-      run = source;
-      runOffset = offset;
-    }
-    runBytes += entryBytes;
+    MemorySegment.copy(source, offset, memory, bytes, entryBytes);
     bytes += entryBytes;
     lastLsn++;
-  }
-
-  /** Copies the entries that were added and not copied yet. */
-  void copyRun() {
-    if (run != null) {
-      MemorySegment.copy(run, runOffset, memory, bytes - runBytes, runBytes);
-      run = null; // may be the memory of one large record, which is then free
-      runBytes = 0;
-    }
   }
 
   long bytes() {
