@@ -19,6 +19,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.ackmark.wal.Harness.Background;
 import org.ackmark.wal.Harness.Home;
+import org.ackmark.wal.format.SegmentName;
 import org.ackmark.wal.io.Disk;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -69,10 +70,6 @@ public abstract class WalContract {
   private void reopen() throws Exception {
     Harness.close(wal);
     open();
-  }
-
-  private long segmentFiles() throws IOException {
-    return disk.list().stream().filter(name -> name.startsWith("segment-")).count();
   }
 
   /** W4: segments are not seen: from every LSN a replay reads as if there were one file. */
@@ -297,14 +294,14 @@ public abstract class WalContract {
   void shouldForgetWhatIsBelowTheLowWaterMark() throws Exception {
     long last = Harness.append(wal, seed, 300, 1000);
     wal.await(last, Level.SYNCED);
-    long filesBefore = segmentFiles();
+    long oldest = oldestSegment();
     wal.truncateBefore(250);
     wal.truncateBefore(100);
 
     assertEquals(250, wal.firstLsn());
     assertThrows(IllegalArgumentException.class, () -> wal.replay(249, (_, _) -> {}));
     Harness.requireAppended(wal, seed, 250, last, 1000);
-    Harness.await("segments are retired", () -> countSegments() <= filesBefore - 3);
+    Harness.await("segments are retired", () -> oldestSegment() >= oldest + 3);
     reopen();
     assertEquals(250, wal.firstLsn());
     assertThrows(IllegalArgumentException.class, () -> wal.replay(249, (_, _) -> {}));
@@ -314,9 +311,13 @@ public abstract class WalContract {
     Harness.requireAppended(wal, seed, 250, last, 1000);
   }
 
-  private long countSegments() {
+  /** Not the number of files: new ones appear meanwhile, while a replica's own log is behind. */
+  private long oldestSegment() {
     try {
-      return segmentFiles();
+      return disk.list().stream()
+          .flatMapToLong(name -> SegmentName.segmentNumber(name).stream())
+          .min()
+          .orElseThrow();
     } catch (IOException e) {
       throw new AssertionError(e);
     }
