@@ -51,6 +51,10 @@ final class StagedGroup {
     return fileOffset + bytes;
   }
 
+  /**
+   * Copies one entry now. Records that arrive meanwhile still join the group; one copy of all
+   * entries at the end would leave them out, and smaller groups cost more than it saves.
+   */
   void add(MemorySegment source, long offset, long entryBytes) {
     if (entryBytes > memory.byteSize()) {
       memory = allocate(entryBytes); // one record larger than a group
