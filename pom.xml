@@ -37,6 +37,10 @@
     <ackmark.commit/>
     <!-- Of the JVMs that run tests, and of the processes that these start: the optimising compiler costs them more than it earns. -->
     <ackmark.test-flags>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</ackmark.test-flags>
+    <!-- jvm.options holds the flags that the launcher uses too. -->
+    <ackmark.test-jvm>@"${maven.multiModuleProjectDirectory}/jvm.options" -Xmx2g ${ackmark.test-flags}</ackmark.test-jvm>
+    <!-- A gate that is tested must not write into the summary of the job that tests it. -->
+    <ackmark.hidden-from-tests>GITHUB_ACTIONS,GITHUB_STEP_SUMMARY</ackmark.hidden-from-tests>
 
     <chronicle-bytes.version>2026.4</chronicle-bytes.version>
     <commons-statistics.version>1.2</commons-statistics.version>
@@ -49,6 +53,7 @@
     <picocli.version>4.7.7</picocli.version>
     <ratis.version>3.3.0</ratis.version>
     <slf4j.version>2.0.18</slf4j.version>
+    <surefire.version>3.6.1</surefire.version>
 
     <!-- Logs of other projects that `ackmark run peers` measures; only the profile peers needs them. -->
     <aeron.version>1.51.0</aeron.version>
@@ -286,6 +291,22 @@
           <artifactId>maven-enforcer-plugin</artifactId>
           <version>3.7.0</version>
         </plugin>
+        <!-- Integration tests, *IT: processes, sockets, mounts, whole runs and long searches. `mvn verify` adds them. -->
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-failsafe-plugin</artifactId>
+          <version>${surefire.version}</version>
+          <configuration>
+            <argLine>${ackmark.test-jvm}</argLine>
+            <!-- Fewer than for unit tests: these start JVMs of their own, which have deadlines to keep. -->
+            <forkCount>2</forkCount>
+            <trimStackTrace>false</trimStackTrace>
+            <excludedEnvironmentVariables>${ackmark.hidden-from-tests}</excludedEnvironmentVariables>
+            <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
+            <!-- Not the jar: its manifest would put every library on the class path a second time. -->
+            <classesDirectory>${project.build.outputDirectory}</classesDirectory>
+          </configuration>
+        </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-install-plugin</artifactId>
@@ -316,22 +337,19 @@
           <artifactId>maven-source-plugin</artifactId>
           <version>3.4.0</version>
         </plugin>
+        <!-- Unit tests, *Test: `mvn test`. -->
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>${surefire.version}</version>
           <configuration>
-            <!-- jvm.options holds the flags that the launcher uses too. -->
-            <argLine>@"${maven.multiModuleProjectDirectory}/jvm.options" -Xmx2g ${ackmark.test-flags}</argLine>
-            <!-- More than two cores can run at once: many tests wait, for an election, a process, a disk. -->
+            <argLine>${ackmark.test-jvm}</argLine>
+            <!-- More than two cores can run at once: many tests wait, for a thread or a disk. -->
             <forkCount>3</forkCount>
             <trimStackTrace>false</trimStackTrace>
-            <!-- A gate that is tested must not write into the summary of the job that tests it. -->
-            <excludedEnvironmentVariables>
-              <excludedEnvironmentVariable>GITHUB_ACTIONS</excludedEnvironmentVariable>
-              <excludedEnvironmentVariable>GITHUB_STEP_SUMMARY</excludedEnvironmentVariable>
-            </excludedEnvironmentVariables>
-            <failIfNoTests>false</failIfNoTests>
+            <excludedEnvironmentVariables>${ackmark.hidden-from-tests}</excludedEnvironmentVariables>
+            <!-- A class that -Dtest names is in one module only. -->
+            <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
           </configuration>
         </plugin>
         <plugin>
@@ -406,6 +424,27 @@
         <ackmark.target>target/launcher</ackmark.target>
         <maven.test.skip>true</maven.test.skip>
       </properties>
+    </profile>
+
+    <!-- `mvn verify -Dit.test=FaultIT`: that class, and no unit tests before it. -->
+    <profile>
+      <id>one-integration-test</id>
+      <activation>
+        <property>
+          <name>it.test</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <skipTests>true</skipTests>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
 
     <profile>
@@ -593,6 +632,18 @@
                     <banDuplicatePomDependencyVersions/>
                   </rules>
                 </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>integration-test</goal>
+                  <goal>verify</goal>
+                </goals>
               </execution>
             </executions>
           </plugin>

@@ -35,7 +35,7 @@ class FullDiskTest {
   @MethodSource("withFile")
   void shouldFailWhenTheFullDiskRefusesAGrowingFile(Variant variant) throws Exception {
     if (variant.fileMethod() == FileMethod.MAPPED) {
-      return; // a mapped file can't grow: KnobTest
+      return; // a mapped file can't grow: KnobIT
     }
     wal = QuietLog.open(disk, Harness.lazy(variant).withPreallocation(Preallocation.APPEND, 0));
     disk.faults().capacity(2 * 4096 + 5 * 4096); // two headers, and five blocks

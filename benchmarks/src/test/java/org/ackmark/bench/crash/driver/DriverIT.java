@@ -1,0 +1,141 @@
+package org.ackmark.bench.crash.driver;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.ackmark.bench.crash.CrashNotes;
+import org.ackmark.bench.crash.CrashTally;
+import org.ackmark.bench.crash.StateBudget;
+import org.ackmark.bench.session.UsageException;
+import org.ackmark.results.crash.CrashClass;
+import org.ackmark.results.crash.CrashOutcome;
+import org.ackmark.results.crash.CrashRow;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Drivers in a real directory, which needs no rights. */
+@Timeout(120)
+class DriverIT {
+  private static final long MINUTE_NS = 60_000_000_000L;
+
+  @TempDir private Path folder;
+
+  /** Returns a driver of these shell commands; $1 is the call, and $2 the directory. */
+  private Driver driver(String commands) throws Exception {
+    Path file = Files.writeString(folder.resolve("driver"), commands);
+    return Driver.of("sh " + file, "", DriverPromise.POWER, MINUTE_NS);
+  }
+
+  private OperationHistory run(Driver driver, int operations) throws Exception {
+    OperationHistory history = new OperationHistory(Map.of());
+    driver.run(folder, history, new RunLength(operations, 0, MINUTE_NS), () -> {});
+    return history;
+  }
+
+  private UsageException refused(String commands) throws Exception {
+    Driver driver = driver(commands);
+    return assertThrows(UsageException.class, () -> run(driver, 1_000));
+  }
+
+  @Test
+  void shouldStopADriverWhoseOutputIsCollectedInABuffer() throws Exception {
+    String loop = "i=0; while i=$((i + 1)); do echo begin $i put k $i; echo ack $i; done";
+    UsageException refused = refused(loop + " | sed ''");
+    assertTrue(refused.getMessage().contains("flush"), refused.getMessage());
+    assertTrue(run(driver(loop), 1_000).acknowledged() >= 1_000);
+  }
+
+  @Test
+  void shouldSayWhyADriverFailed() throws Exception {
+    assertEquals(
+        "the driver's run ended with exit code 3: no space",
+        refused("echo no space >&2; exit 3").getMessage());
+    assertEquals(
+        "the driver's prepare ended with exit code 4",
+        assertThrows(UsageException.class, () -> driver("exit 4").prepare(folder)).getMessage());
+  }
+
+  @Test
+  void shouldRefuseARunThatAcknowledgedNothing() throws Exception {
+    assertTrue(refused("echo begin 1 put k v").getMessage().contains("acknowledged nothing"));
+  }
+
+  /** A busy machine may sleep for the whole time of a short run. */
+  @Test
+  void shouldNotEndARunBeforeItsFirstAcknowledgement() {
+    assertFalse(new RunLength(1, 0, 5).isReached(0, 1_000));
+    assertTrue(new RunLength(9, 0, 5).isReached(1, 1_000));
+  }
+
+  @Test
+  void shouldEndWhateverADriverHasStarted() throws Exception {
+    assumeTrue(
+        Isolation.available() != Isolation.NONE, "SKIPPED: there are no PID namespaces here");
+    String left = "86.400" + ProcessHandle.current().pid();
+    run(
+        driver(
+            "(trap '' HUP TERM; sleep %s </dev/null >/dev/null 2>&1 &)\n".formatted(left)
+                + "echo begin 1 put k v; echo ack 1; sleep 86400"),
+        1);
+    assertFalse(
+        ProcessHandle.allProcesses()
+            .anyMatch(process -> process.info().commandLine().orElse("").contains(left)));
+  }
+
+  @Test
+  void shouldCallARecoveryThatNeverEndsAFailure() throws Exception {
+    Driver patient = driver("echo have k v; sleep 86400");
+    Driver hasty =
+        new Driver(patient.command(), "", patient.promise(), 1_000_000, patient.isolation());
+    assertTrue(hasty.check(folder).failure().orElse("").contains("longer than"));
+    assertEquals(1, outcome(hasty).lateStarts());
+    CrashOutcome failed = outcome(driver("exit 1"));
+    assertEquals(1, failed.refusedStarts());
+    assertEquals(0, failed.lateStarts());
+  }
+
+  private CrashOutcome outcome(Driver driver) throws Exception {
+    Judgement judged = new OperationHistory(Map.of()).judge(driver.check(folder), 0, false);
+    CrashTally tally = new CrashTally();
+    tally.addRun();
+    tally.add(1, 0, judged.found(), judged.loss());
+    return tally.outcome(true);
+  }
+
+  @Test
+  void shouldRepeatACrashWithTheSamePromiseAndWordsForAShell() {
+    Driver driver = Driver.of("./it's mine", "db", DriverPromise.parse("process,1s"), MINUTE_NS);
+    assertEquals(
+        "ackmark crash --class kill --exec './it'\\''s mine' --promise process,1s --user db",
+        driver.again(CrashClass.KILL));
+    Driver patient = Driver.of("./it", "", DriverPromise.POWER, 2 * MINUTE_NS);
+    assertEquals(
+        "ackmark crash --class kill --exec './it' --recover-within 2min",
+        patient.again(CrashClass.KILL));
+  }
+
+  @Test
+  void shouldCatchADriverThatAcknowledgesBeforeItWrites() throws Exception {
+    String published = Files.readString(Path.of("drivers", "files"));
+    assertFalse(killed(published).broken());
+    String acknowledge = "    echo \"ack $i\"\n";
+    String hasty =
+        published.replace(acknowledge, "").replace("    sync new", acknowledge + "    sync new");
+    assertTrue(killed(hasty).broken());
+  }
+
+  private CrashRow killed(String commands) throws Exception {
+    CrashNotes notebook = new CrashNotes(stage -> {}, detail -> {});
+    new DriverKills(folder.resolve("killed"), "any", 1, StateBudget.ofStates(5))
+        .run(List.of(driver(commands)), notebook);
+    return notebook.rows().getFirst();
+  }
+}

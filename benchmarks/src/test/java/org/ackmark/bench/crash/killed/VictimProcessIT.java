@@ -1,0 +1,80 @@
+package org.ackmark.bench.crash.killed;
+
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.ackmark.bench.crash.AcknowledgedRecords;
+import org.ackmark.bench.crash.RecordScript;
+import org.ackmark.bench.crash.RecoveryFinding;
+import org.ackmark.bench.crash.TestedLog;
+import org.ackmark.wal.Variant;
+import org.ackmark.wal.WalOptions;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@Timeout(300)
+class VictimProcessIT {
+  private static final int ENOUGH = 300; // acknowledgements before the kill
+
+  @TempDir Path folder;
+
+  /** What a parent learns of one log. */
+  private static final class Parent implements VictimListener {
+    private final CountDownLatch acknowledged = new CountDownLatch(ENOUGH);
+    private RecordScript script;
+    private RecoveryFinding found; // read when the victim is dead, as is all below
+    private AcknowledgedRecords witness;
+    private String failure;
+
+    Parent(RecordScript script) {
+      this.script = script;
+    }
+
+    @Override
+    public void found(RecoveryFinding what) {
+      found = what;
+      script = script.resumedAfter(what.lsn());
+      witness = new AcknowledgedRecords(script, what.lsn());
+    }
+
+    @Override
+    public void acknowledged(long lsn, long ackedNs) {
+      assertTrue(lsn > found.lsn(), "acked=" + lsn + " found=" + found); // callers take turns
+      witness.acknowledged(lsn, ackedNs);
+      acknowledged.countDown();
+    }
+
+    @Override
+    public void failed(String why) {
+      failure = why;
+    }
+  }
+
+  @Test
+  void shouldTellEveryAcknowledgementOfAVictimThatIsKilled() throws Exception {
+    TestedLog subject = TestedLog.of(WalOptions.of(Variant.BUFFERED).withSegmentBytes(1 << 16));
+    RecordScript script = new RecordScript(Long.getLong("seed", 20_261_123), 100);
+    long neededLsn = 0;
+    for (int life = 0; life < 3; life++) {
+      Parent parent = new Parent(script);
+      try (VictimProcess victim = VictimProcess.start(folder.resolve("errors.txt"), List.of())) {
+        Path log = Files.createDirectories(folder.resolve("log"));
+        victim.serve(
+            new VictimTask(log.toString(), subject, script, 8, 100, null, 0, false), parent);
+        assertTrue(parent.acknowledged.await(90, TimeUnit.SECONDS), () -> "life=" + parent.failure);
+        victim.kill();
+      }
+      assertNull(parent.failure);
+      assertTrue(parent.found.sound(), parent.found::detail);
+      assertTrue(parent.found.lsn() >= neededLsn, "found=" + parent.found + " acked=" + neededLsn);
+      neededLsn = parent.witness.ackedLsn();
+      script = parent.script;
+    }
+  }
+}

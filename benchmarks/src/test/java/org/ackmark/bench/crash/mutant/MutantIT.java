@@ -1,0 +1,219 @@
+package org.ackmark.bench.crash.mutant;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.jar.Attributes;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.ackmark.bench.crash.device.FileSystemType;
+import org.ackmark.bench.crash.device.LabRequirements;
+import org.ackmark.bench.crash.power.RealTrial;
+import org.ackmark.bench.jvm.JavaCommand;
+import org.ackmark.wal.Variant;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/**
+ * The crash lab catches every bug that is seeded into the log, and none where there is none. {@code
+ * -Dseed=2} searches for all of them again from there on, {@code -Dcrash.mutants=LAG_UNBOUNDED} has
+ * only those bugs.
+ */
+@Timeout(value = 900, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class MutantIT {
+  /**
+   * Most need one, some a hundred; a mutant that needs more than all of them is a hole in the lab.
+   */
+  private static final int MOST_LIVES = 1000;
+
+  /** At once: a life waits about as long as it computes. */
+  private static final int JVMS = 3;
+
+  /** More than most mutants need. */
+  private static final int SOUND_LIVES = 10;
+
+  @TempDir private Path folder;
+
+  @Test
+  void shouldCatchEveryMutantAndNoSoundLog() throws Exception {
+    long seed = Long.getLong("seed", Trials.KNOWN_FIRST);
+    List<String> names = names();
+    String agent = "-javaagent:" + agent();
+    List<Callable<List<Verdict>>> trials = new ArrayList<>();
+    trials.add(() -> trials(agent, seed, SOUND_LIVES, variants(names)));
+    for (int i = 0; i < JVMS - 1; i++) {
+      int jvm = i;
+      List<String> part =
+          names.stream().filter(name -> names.indexOf(name) % (JVMS - 1) == jvm).toList();
+      trials.add(() -> trials(agent, seed, MOST_LIVES, part));
+    }
+    Map<Boolean, List<Verdict>> verdicts =
+        atOnce(trials).stream()
+            .collect(Collectors.partitioningBy(v -> v.mutant().equals(Verdict.SOUND)));
+    List<Verdict> sound = verdicts.get(true);
+    List<Verdict> mutants =
+        verdicts.get(false).stream()
+            .sorted(Comparator.comparingInt(v -> names.indexOf(v.mutant())))
+            .toList();
+    System.out.println("MutantIT seed=" + seed);
+    mutants.forEach(MutantIT::print);
+
+    assertEquals(names, mutants.stream().map(Verdict::mutant).toList(), "each had its trial");
+    assertEquals(List.of(), mutants.stream().filter(v -> !v.caught()).toList());
+    assertTrue(!sound.isEmpty(), "the negative control was not held");
+    assertEquals(List.of(), sound.stream().filter(v -> !v.by().isEmpty()).toList());
+  }
+
+  private static List<String> names() {
+    String chosen = System.getProperty("crash.mutants", "");
+    return Stream.of(Mutant.values())
+        .filter(mutant -> !mutant.needsRealFiles())
+        .map(Mutant::name)
+        .filter(name -> chosen.isEmpty() || List.of(chosen.split(",")).contains(name))
+        .toList();
+  }
+
+  /** As a row of a table, with the life that showed it. */
+  private static void print(Verdict verdict) {
+    String by = verdict.caught() ? verdict.by() : "**survived**";
+    System.out.println(
+        row(Mutant.valueOf(verdict.mutant())) + " " + by + " | seed=" + verdict.seed());
+  }
+
+  private static String row(Mutant mutant) {
+    return "| `%s` | %s | `%s` |".formatted(mutant.label(), mutant.bug(), mutant.variant().label());
+  }
+
+  /** The logs that had a mutant. */
+  private static List<String> variants(List<String> mutants) {
+    return mutants.stream().map(name -> Mutant.valueOf(name).variant().label()).distinct().toList();
+  }
+
+  private static List<Verdict> atOnce(List<Callable<List<Verdict>>> trials) throws Exception {
+    List<Verdict> verdicts = new ArrayList<>();
+    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      for (Future<List<Verdict>> each : threads.invokeAll(trials)) {
+        verdicts.addAll(each.get());
+      }
+    }
+    return verdicts;
+  }
+
+  private List<Verdict> trials(String agent, long seed, int mostLives, List<String> names)
+      throws Exception {
+    List<String> flags = new ArrayList<>(JavaCommand.access());
+    // The optimising compiler costs so short a life more than it earns.
+    flags.addAll(List.of(agent, "-Xmx1g", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
+    List<String> words = new ArrayList<>();
+    words.addAll(List.of(folder.resolve("failed").toString(), "" + seed, "" + mostLives));
+    words.addAll(names);
+    return run(JavaCommand.of(flags, Trials.class.getName(), words)).stream()
+        .flatMap(line -> Verdict.parse(line).stream())
+        .toList();
+  }
+
+  /** What another JVM prints. */
+  private static List<String> run(List<String> command) throws Exception {
+    Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+    try {
+      List<String> lines = process.inputReader().lines().toList();
+      assertEquals(0, process.waitFor(), () -> String.join("\n", lines));
+      return lines;
+    } finally {
+      process.destroyForcibly();
+    }
+  }
+
+  /** A jar that only names the class which may redefine others. */
+  private Path agent() throws IOException {
+    Manifest manifest = new Manifest();
+    Attributes attributes = manifest.getMainAttributes();
+    attributes.put(Attributes.Name.MANIFEST_VERSION, "1.0");
+    attributes.putValue("Premain-Class", Trials.class.getName());
+    attributes.putValue("Can-Redefine-Classes", "true");
+    Path jar = folder.resolve("agent.jar");
+    new JarOutputStream(Files.newOutputStream(jar), manifest).close();
+    return jar;
+  }
+
+  /** System calls are not simulated: takes root, FUSE, and {@code -Dcrash.mutants.real=true}. */
+  @ParameterizedTest
+  @EnumSource(names = {"DSYNC_FLAG_MISSING", "MSYNC_TOO_SHORT"})
+  void shouldCatchBugsInSystemCallsOnARealFileSystem(Mutant mutant) throws Exception {
+    assertTrue(mutant.needsRealFiles(), "simulated disks show it");
+    assumeTrue(Boolean.getBoolean("crash.mutants.real"), "SKIPPED: -Dcrash.mutants.real=true");
+    String missing = LabRequirements.missing(List.of(FileSystemType.EXT4)).orElse("");
+    assumeTrue(missing.isEmpty(), "SKIPPED: " + missing);
+    Path classes = folder.resolve("classes");
+    assertEquals(RealTrial.KEPT, real(mutant.variant(), classes), "without the bug");
+    for (Map.Entry<String, byte[]> changed : mutant.classes().entrySet()) {
+      Path file = classes.resolve(changed.getKey().replace('.', '/') + ".class");
+      Files.createDirectories(file.getParent());
+      Files.write(file, changed.getValue());
+    }
+
+    String found = real(mutant.variant(), classes);
+
+    System.out.println(row(mutant) + " " + found);
+    assertTrue(found.startsWith(RealTrial.LOST), found);
+  }
+
+  /** Its victims get the same class path. */
+  private String real(Variant variant, Path firstClasses) throws Exception {
+    Path work = Files.createTempDirectory(folder, "real");
+    List<String> command =
+        new ArrayList<>(
+            JavaCommand.of(
+                JavaCommand.access(),
+                RealTrial.class.getName(),
+                List.of(work.toString(), variant.label(), "1", "60")));
+    int path = command.indexOf("-cp") + 1;
+    command.set(path, firstClasses + File.pathSeparator + command.get(path));
+    return run(command).getLast();
+  }
+
+  @Test
+  void shouldNoticeThatTheCodeIsNotWhatABugWasWrittenFor() throws Exception {
+    byte[] log = Change.original("commit.LogCore");
+
+    assertThrows(
+        IllegalStateException.class,
+        () -> Edit.in("commit.LogCore", "syncLocked").without("noSuch").apply(log));
+    assertThrows(
+        IllegalStateException.class,
+        () -> Edit.in("commit.LogCore", "syncInOrder").without("sync").only(1, 2).apply(log));
+  }
+
+  /** At once, and not when the log that lacks its bug has survived all its lives. */
+  @Test
+  void shouldFindThePlaceOfEverySeededBug() throws Exception {
+    for (Mutant mutant : Mutant.values()) {
+      assertNotEquals(0, mutant.classes().size(), mutant::name);
+    }
+  }
+
+  @Test
+  void shouldNotLoseSeededBugsUnnoticed() {
+    assertTrue(Mutant.values().length >= 30, "a catalogue of " + Mutant.values().length);
+  }
+}

@@ -1,0 +1,224 @@
+package org.ackmark.bench.crash.power;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.SplittableRandom;
+import org.ackmark.bench.crash.CrashNotes;
+import org.ackmark.bench.crash.RecoveryFinding;
+import org.ackmark.bench.crash.StateBudget;
+import org.ackmark.bench.crash.device.FileSystemLike;
+import org.ackmark.bench.crash.device.FileSystemType;
+import org.ackmark.bench.crash.device.LabRequirements;
+import org.ackmark.bench.crash.driver.Driver;
+import org.ackmark.bench.crash.driver.DriverPromise;
+import org.ackmark.results.crash.CrashClass;
+import org.ackmark.results.crash.CrashRow;
+import org.ackmark.results.crash.FailingState;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/**
+ * Controls in three languages under a loss of power on ext4: each driver as it should be, and with
+ * one mistake, as a user might make it.
+ */
+@Timeout(300) // some seconds, on a machine that does nothing else
+class DriverPowerIT {
+  private static final Path DRIVERS = Path.of("drivers").toAbsolutePath();
+  private static final long STATES = 10;
+  private static final long SEED = Long.getLong("seed", 20_261_221);
+
+  @TempDir private static Path folder;
+  private static PowerRig rig; // null if this machine can't cut the power
+
+  enum Mistake {
+    NONE("rightly"),
+    NEVER_SYNCS("never-syncs"),
+    ACKNOWLEDGES_FIRST("acknowledges-first"),
+    FORGETS_DIRECTORY("forgets-directory");
+
+    private final String argument; // of the driver in C
+
+    Mistake(String argument) {
+      this.argument = argument;
+    }
+  }
+
+  enum Language {
+    /** The published driver, with lines removed or moved. */
+    SHELL {
+      private static final String SYNC_FILE = "    sync new\n";
+      private static final String SYNC_FOLDER =
+          "    sync . # without it, the new name may be lost\n";
+      private static final String ACKNOWLEDGE = "    echo \"ack $i\"\n";
+
+      @Override
+      String driver(Mistake mistake) throws IOException {
+        String text = Files.readString(DRIVERS.resolve("files"));
+        for (String line : List.of(SYNC_FILE, SYNC_FOLDER, ACKNOWLEDGE)) {
+          assertTrue(text.contains(line), "the driver has other lines now");
+        }
+        String other =
+            switch (mistake) {
+              case NONE -> text;
+              case NEVER_SYNCS -> text.replace(SYNC_FILE, "").replace(SYNC_FOLDER, "");
+              case ACKNOWLEDGES_FIRST ->
+                  text.replace(ACKNOWLEDGE, "").replace(SYNC_FOLDER, ACKNOWLEDGE + SYNC_FOLDER);
+              case FORGETS_DIRECTORY -> text.replace(SYNC_FOLDER, "");
+            };
+        return "sh " + Files.writeString(folder.resolve(mistake.argument), other);
+      }
+    },
+
+    /** Compiled here. */
+    C {
+      @Override
+      String driver(Mistake mistake) throws Exception {
+        Path source = Path.of(DriverPowerIT.class.getResource("files.c").toURI());
+        Path program = folder.resolve("files");
+        assumeSucceeds("a C compiler", "cc -o %s %s".formatted(program, source));
+        return program + " " + mistake.argument;
+      }
+    },
+
+    /** The published driver, whose arguments say what it syncs. */
+    PYTHON {
+      private static final String SYNC_FOLDER = "        if \"directory\" in synced:\n";
+      private static final String ACKNOWLEDGE = "        print(\"ack\", i, flush=True)\n";
+
+      @Override
+      String driver(Mistake mistake) throws Exception {
+        Path published = DRIVERS.resolve("renamed-files");
+        return switch (mistake) {
+          case NONE -> python(published, "file directory");
+          case NEVER_SYNCS -> python(published, "");
+          case FORGETS_DIRECTORY -> python(published, "file");
+          case ACKNOWLEDGES_FIRST -> {
+            String text = Files.readString(published);
+            assertTrue(text.contains(SYNC_FOLDER) && text.contains(ACKNOWLEDGE), "other lines");
+            String hasty =
+                text.replace(ACKNOWLEDGE, "").replace(SYNC_FOLDER, ACKNOWLEDGE + SYNC_FOLDER);
+            yield python(Files.writeString(folder.resolve("hasty.py"), hasty), "file directory");
+          }
+        };
+      }
+    };
+
+    /** Returns the command of a driver that makes this mistake. */
+    abstract String driver(Mistake mistake) throws Exception;
+  }
+
+  private static String python(Path driver, String arguments) throws Exception {
+    // a manager of versions takes seconds to start Python, so the system's own is better
+    String python =
+        Files.isExecutable(Path.of("/usr/bin/python3")) ? "/usr/bin/python3" : "python3";
+    assumeSucceeds("Python 3 with sqlite3", python + " -c 'import sqlite3'");
+    return "%s %s %s".formatted(python, driver, arguments);
+  }
+
+  private static void assumeSucceeds(String needed, String command) throws Exception {
+    Process process = new ProcessBuilder("sh", "-c", command).inheritIO().start();
+    assumeTrue(process.waitFor() == 0, "SKIPPED: it needs " + needed);
+  }
+
+  @BeforeAll
+  static void open() throws IOException {
+    String missing = LabRequirements.missing(List.of(FileSystemType.EXT4)).orElse("");
+    assumeTrue(missing.isEmpty(), "SKIPPED: " + missing);
+    FileSystemLike ext4 = new FileSystemLike(FileSystemType.EXT4, List.of(), "", List.of());
+    rig = PowerRig.open(ext4, folder.resolve("rig"));
+  }
+
+  @AfterAll
+  static void close() throws IOException {
+    if (rig != null) {
+      rig.close();
+    }
+  }
+
+  /** Cuts the power of a driver, and returns what it lost; fails if nothing was tested. */
+  private static CrashNotes crash(Language language, Mistake mistake) throws Exception {
+    return crash(language.driver(mistake));
+  }
+
+  private static CrashNotes crash(String command) throws Exception {
+    Driver driver = Driver.of(command, "", DriverPromise.POWER, 60_000_000_000L);
+    CrashNotes notebook = new CrashNotes(stage -> {}, detail -> {});
+    Path failed = Files.createTempDirectory(folder, "failed");
+    new PowerTrial(rig, new SmallestFailures(failed), new SplittableRandom(SEED))
+        .run(DriverRuns.of(driver, rig), StateBudget.ofStates(STATES), notebook);
+    CrashRow power = notebook.rows().getLast();
+    assertEquals(CrashClass.POWER, power.crashClass());
+    assertTrue(power.outcome().acknowledgedRecords().max() > 0, "nothing was acknowledged");
+    return notebook;
+  }
+
+  private static void assertCaught(CrashNotes notebook) {
+    assertTrue(notebook.rows().getLast().broken(), () -> notebook.rows() + " seed=" + SEED);
+    assertFalse(notebook.failures().isEmpty());
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void shouldFindNoLossInADriverThatSyncsBeforeItAcknowledges(Language language) throws Exception {
+    CrashNotes notebook = crash(language, Mistake.NONE);
+    assertEquals(List.of(), notebook.failures(), () -> "seed=" + SEED);
+    assertFalse(notebook.rows().getLast().broken(), () -> notebook.rows() + " seed=" + SEED);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void shouldCatchADriverThatNeverSyncs(Language language) throws Exception {
+    assertCaught(crash(language, Mistake.NEVER_SYNCS));
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void shouldCatchADriverThatAcknowledgesBeforeItsSync(Language language) throws Exception {
+    assertCaught(crash(language, Mistake.ACKNOWLEDGES_FIRST));
+  }
+
+  /** Neither ext4 nor xfs writes a new name before somebody syncs it. */
+  @ParameterizedTest
+  @EnumSource
+  void shouldCatchADriverThatForgetsToSyncTheDirectory(Language language) throws Exception {
+    assertCaught(crash(language, Mistake.FORGETS_DIRECTORY));
+  }
+
+  @Test
+  void shouldTellASettingOfSqliteThatLosesFromOneThatDoesNot() throws Exception {
+    assertEquals(List.of(), crash(python(DRIVERS.resolve("sqlite"), "wal full")).failures());
+    assertCaught(crash(python(DRIVERS.resolve("sqlite"), "wal off")));
+  }
+
+  @Test
+  void shouldRepeatTheRecoveryOfAnyStateOfARunThatBrokeItsPromise() throws Exception {
+    FailingState failure = crash(Language.SHELL, Mistake.FORGETS_DIRECTORY).failures().getFirst();
+    Path file = Path.of(failure.replay().replace("ackmark crash --replay ", ""));
+    Reproducer stored = Reproducer.read(file);
+    assertFalse(stored.again(folder.resolve("again")).sound());
+    RecoveryFinding first = stored.at(0).again(folder.resolve("first"));
+    assertTrue(first.sound(), first.detail());
+    assertEquals("all 0 acknowledged operations are there", first.detail());
+    assertThrows(IllegalArgumentException.class, () -> stored.at(Integer.MAX_VALUE));
+    List<String> names = new ArrayList<>();
+    stored.mount(
+        folder.resolve("mounted"),
+        files -> names.addAll(List.of(Objects.requireNonNull(files.toFile().list()))));
+    assertTrue(names.contains("new"), names.toString());
+  }
+}

@@ -1,0 +1,112 @@
+package org.ackmark.bench.crash.power;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.ackmark.bench.crash.RecordScript;
+import org.ackmark.bench.crash.TestedLog;
+import org.ackmark.bench.crash.device.FileSystemLike;
+import org.ackmark.bench.crash.device.FileSystemType;
+import org.ackmark.bench.crash.device.LabRequirements;
+import org.ackmark.bench.jmh.Logs;
+import org.ackmark.bench.jvm.ClassPath;
+import org.ackmark.bench.jvm.OwnLogSource;
+import org.ackmark.wal.spi.ForeignLog;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The template of a log of one's own, which is in no build: users compile it. */
+@Timeout(300)
+class MyLogIT {
+  private static final String NAME = "my-log";
+  private static final int STATES = 10;
+  private static final Recorder.Drive SHORT = new Recorder.Drive(50, 1, 8, 0, 100_000, null);
+  private static final FileSystemLike EXT4 =
+      new FileSystemLike(FileSystemType.EXT4, List.of(), "", List.of());
+
+  @TempDir private Path folder;
+  private final long seed = Long.getLong("seed", 20_261_221);
+
+  private void use(OwnLogSource source) throws IOException {
+    ClassPath.add(List.of(source.compile(Files.createDirectory(folder.resolve("classes")))));
+  }
+
+  @AfterEach
+  void forget() {
+    ClassPath.add(List.of());
+  }
+
+  /** Returns in how many states after a loss of power the log lacks an acknowledged record. */
+  private int broken() throws Exception {
+    String missing = LabRequirements.missing(List.of(FileSystemType.EXT4)).orElse("");
+    assumeTrue(missing.isEmpty(), "SKIPPED: " + missing);
+    AtomicInteger broken = new AtomicInteger();
+    try (PowerRig rig = PowerRig.open(EXT4, folder)) {
+      RecordScript script = new RecordScript(seed, 100);
+      RecordedRun run =
+          rig.recorder().record(TestedLog.foreign(NAME), rig.ground(), script, 0, SHORT);
+      List<StateSelection.Chosen> states =
+          new ArrayList<>(StateSelection.of(run.tape(), STATES, seed));
+      assertFalse(states.isEmpty());
+      states.addAll(StateSelection.these(run.tape(), EarlyAcknowledgement.states(run)));
+      rig.lanes()
+          .judge(
+              run,
+              states,
+              () -> false,
+              (state, verdict, lane) -> broken.addAndGet(verdict.breaks(run.log()) ? 1 : 0));
+    }
+    return broken.get();
+  }
+
+  @Test
+  void shouldLoseNothingWithoutPower() throws Exception {
+    use(OwnLogSource.template());
+    assertEquals(0, broken(), () -> "seed=" + seed);
+  }
+
+  /** The control for the test above. */
+  @Test
+  void shouldBeCaughtIfItForgetsItsSync() throws Exception {
+    use(OwnLogSource.template().with("attempt(() -> file.getFD().sync());", ""));
+    assertTrue(broken() > 0, () -> "seed=" + seed);
+  }
+
+  @Test
+  void shouldStopAtATornRecordAndContinueThere() throws Exception {
+    use(OwnLogSource.template());
+    write(1, 2, 3);
+    Path file = folder.resolve("my.log");
+    try (FileChannel torn = FileChannel.open(file, StandardOpenOption.WRITE)) {
+      torn.truncate(Files.size(file) - 1);
+    }
+    assertEquals(List.of(1L, 2L), write(4));
+    Files.write(file, new byte[100], StandardOpenOption.APPEND); // a file that grew, and no data
+    assertEquals(List.of(1L, 2L, 4L), write());
+  }
+
+  /** Opens the log, writes records of these values, and returns those that it held before. */
+  private List<Long> write(long... values) throws Exception {
+    List<Long> held = new ArrayList<>();
+    try (ForeignLog log = Logs.foreign(NAME).orElseThrow().open(folder)) {
+      log.replay((lsn, record) -> held.add(record.getLong()));
+      for (long value : values) {
+        log.await(log.append(ByteBuffer.allocate(Long.BYTES).putLong(0, value)));
+      }
+    }
+    return held;
+  }
+}

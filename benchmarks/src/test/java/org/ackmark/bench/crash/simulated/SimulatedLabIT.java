@@ -1,0 +1,77 @@
+package org.ackmark.bench.crash.simulated;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.ackmark.bench.crash.Failures;
+import org.ackmark.bench.crash.RecoveryFinding;
+import org.ackmark.bench.crash.SavedState;
+import org.ackmark.bench.crash.StateBudget;
+import org.ackmark.bench.crash.TestedLog;
+import org.ackmark.results.crash.CrashOutcome;
+import org.ackmark.results.crash.FailingState;
+import org.ackmark.wal.Guarantee;
+import org.ackmark.wal.Variant;
+import org.ackmark.wal.WalOptions;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.EnumSource.Mode;
+
+/** {@code -Dcrash.states=100000} tries more states of each variant than the build does. */
+class SimulatedLabIT {
+  private static final long STATES = Long.getLong("crash.states", 100);
+
+  @TempDir private Path folder;
+
+  private static long seed(Object of) {
+    long seed = Long.getLong("seed", 20_261_123);
+    System.out.println("SimulatedLabIT " + of + " seed=" + seed);
+    return seed;
+  }
+
+  private CrashOutcome outcome(TestedLog subject, Failures failures, boolean lying, long seed)
+      throws InterruptedException {
+    StateBudget effort = StateBudget.ofStates(STATES);
+    return new SimulatedLab(seed, effort, folder)
+        .crash(subject, failures, effort, lying)
+        .outcome(false);
+  }
+
+  @ParameterizedTest
+  @EnumSource(mode = Mode.EXCLUDE, names = "MEMORY")
+  void shouldLoseNoMoreThanIsPromised(Variant variant) throws Exception {
+    TestedLog subject = SimulatedLab.small(TestedLog.of(WalOptions.of(variant)));
+    Failures failures = new Failures(folder);
+
+    CrashOutcome outcome = outcome(subject, failures, false, seed(variant));
+
+    assertEquals(List.of(), failures.kept());
+    assertEquals(0, outcome.damaged(), outcome.toString());
+    assertTrue(outcome.statesDistinct() >= STATES, outcome.toString());
+    if (variant.guarantee() == Guarantee.POWER_LOSS) {
+      assertTrue(outcome.lostNothing(), outcome.toString());
+    }
+    Long stated = subject.log().statedWindowBytes();
+    assertTrue(stated == null || outcome.lostBytes().max() <= stated, outcome.toString());
+  }
+
+  @Test
+  void shouldSeeEveryLogLoseOnADiskThatLies() throws Exception {
+    TestedLog subject = SimulatedLab.small(TestedLog.of(WalOptions.of(Variant.GROUP)));
+    Failures failures = new Failures(folder);
+
+    CrashOutcome outcome = outcome(subject, failures, true, seed("lying"));
+
+    assertTrue(outcome.statesLosing() + outcome.damaged() > 0, outcome.toString());
+    FailingState first = failures.kept().getFirst();
+    Path saved = Path.of(first.replay().substring(first.replay().indexOf('/')));
+    Path scratch = Files.createDirectory(folder.resolve("scratch"));
+    RecoveryFinding again = SavedState.read(saved).again(saved, scratch);
+    assertTrue(!again.sound(), "found again in its files: " + first + " " + again);
+  }
+}

@@ -1,0 +1,67 @@
+package org.ackmark.bench.jmh;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.ackmark.bench.jvm.JavaCommand;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class HandicapIT {
+  private static final long DELAY_NS = 100_000_000;
+
+  private static Assignment assignment(String variant, String directory) {
+    return Assignment.byHand(variant, "none", directory, 64, 1, 1, 0, 0);
+  }
+
+  /** Puts one value in a JVM with a handicap, and prints how long that took. */
+  static final class SlowedStore {
+    public static void main(String[] arguments) throws Exception {
+      Assignment assignment = assignment("sync", arguments[0]);
+      try (Rig rig = Rig.ofStore(assignment)) {
+        long startNs = System.nanoTime();
+        rig.put().once(rig.meter().writer());
+        System.out.println(System.nanoTime() - startNs);
+      }
+    }
+  }
+
+  /** Puts one value in a JVM with a handicap, and prints which byte was copied in addition. */
+  static final class CopyingStore {
+    public static void main(String[] arguments) throws Exception {
+      Assignment assignment = assignment("memory", arguments[0]);
+      try (Rig rig = Rig.ofStore(assignment)) {
+        Handicap.FROM[0] = 7;
+        rig.put().once(rig.meter().writer());
+        System.out.println(Handicap.TO[0]);
+      }
+    }
+  }
+
+  @Test
+  void shouldSlowTheSyncsOfAStoreToo(@TempDir Path folder) throws IOException {
+    String tookNs = printed("syncDelay=100ms", SlowedStore.class, folder);
+    assertTrue(Long.parseLong(tookNs) >= DELAY_NS, tookNs);
+  }
+
+  @Test
+  void shouldCopyMoreForEachPutIntoAStoreToo(@TempDir Path folder) throws IOException {
+    assertEquals("7", printed("appendCopy=4KiB", CopyingStore.class, folder));
+  }
+
+  private static String printed(String text, Class<?> program, Path folder) throws IOException {
+    Handicap handicap = Handicap.parse(text);
+    List<String> flags =
+        Stream.concat(JavaCommand.inherited().stream(), Stream.of(handicap.jvmArgument())).toList();
+    Process jvm =
+        new ProcessBuilder(JavaCommand.of(flags, program.getName(), List.of(folder.toString())))
+            .redirectError(ProcessBuilder.Redirect.INHERIT)
+            .start();
+    return new String(jvm.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+  }
+}

@@ -1,0 +1,359 @@
+package org.ackmark.bench.load;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.ackmark.bench.jmh.MeasuredLog;
+import org.ackmark.bench.run.DiskFolder;
+import org.ackmark.bench.run.LogSetup;
+import org.ackmark.bench.session.Floors;
+import org.ackmark.bench.session.Interruption;
+import org.ackmark.bench.session.RecordedSession;
+import org.ackmark.bench.session.RecordedSession.Recorded;
+import org.ackmark.bench.session.RunConsole;
+import org.ackmark.bench.session.SessionOptions;
+import org.ackmark.results.Guarantee;
+import org.ackmark.results.Objective.Outcome;
+import org.ackmark.results.Observation;
+import org.ackmark.results.Replication;
+import org.ackmark.results.RunStatus;
+import org.ackmark.results.Status;
+import org.ackmark.results.ThreadKind;
+import org.ackmark.results.files.RunDirectory;
+import org.ackmark.results.json.Redactor;
+import org.ackmark.results.latency.HistogramFiles;
+import org.ackmark.results.latency.LatencyInterval;
+import org.ackmark.results.latency.Timing;
+import org.ackmark.results.table.ResultTable;
+import org.ackmark.results.table.TableStyle;
+import org.junit.jupiter.api.Test;
+
+class LoadSessionIT {
+  private static final long MS = 1_000_000;
+
+  /** So long that a disk acknowledges something in it, however busy the machine is. */
+  private static final long WINDOW_NS = 1_500 * MS;
+
+  /** So low that no machine falls behind, and high enough for a median. */
+  private static final long RATE = 40;
+
+  @Test
+  void shouldLeaveARunThatEverythingElseCanRead() throws Exception {
+    try (DiskFolder folder = new DiskFolder()) {
+      Path data = Files.createDirectory(folder.path().resolve("data"));
+      Path out = folder.path().resolve("out");
+      LoadOutcome outcome = run(data, out, List.of("group", "memory"), List.of(RATE), "max<1h");
+
+      assertEquals(RunStatus.COMPLETE, outcome.status());
+      RunDirectory read = RunDirectory.open(out);
+      assertEquals(outcome.observations(), read.observations().all());
+      assertEquals("load", read.run().profileName());
+      assertEquals(30, read.run().profile().get("disturbedAbovePercent").intValue());
+      assertFalse(read.probe().isEmpty());
+      assertFalse(read.findings().isEmpty());
+      assertNotNull(read.environment());
+      assertFalse(Files.exists(out.resolve("parts")));
+      read.observations().all().forEach(observation -> assertMeasured(out, observation, RATE));
+      String table = ResultTable.of(read.observations().all()).render(TableStyle.plain());
+      assertTrue(table.contains("ratePerSecond " + RATE), table);
+      try (Stream<Path> files = Files.list(data)) {
+        assertTrue(files.allMatch(f -> f.getFileName().toString().startsWith(".")));
+      }
+    }
+  }
+
+  private static void assertMeasured(Path out, Observation observation, long rate) {
+    assertTrue(
+        List.of(Status.OK, Status.DISTURBED, Status.MISSED).contains(observation.status()),
+        observation::why);
+    assertEquals("load", observation.point().benchmark());
+    assertEquals(ThreadKind.CALLBACKS, observation.point().threadKind());
+    assertEquals(Optional.of(rate), observation.point().params().value("ratePerSecond"));
+    assertTrue(observation.cost().commits() > 0);
+    assertTrue(
+        observation
+            .metrics()
+            .keySet()
+            .containsAll(
+                List.of(
+                    "responseP50Ns",
+                    "responseMaxNs",
+                    "achievedPerSecond",
+                    "blockedSends",
+                    "clampedValues")));
+    List<LatencyInterval> intervals =
+        HistogramFiles.readLog(out.resolve(observation.histogram() + ".hlog"));
+    long responses = LatencyInterval.merged(intervals, Timing.RESPONSE).count();
+    assertEquals(responses, LatencyInterval.merged(intervals, Timing.SERVICE).count());
+    double offered = observation.metrics().get("offeredPerSecond") * observation.durationNs() / 1e9;
+    assertEquals(Math.round(offered), responses, "every record that was due was timed");
+  }
+
+  @Test
+  void shouldMarkWhatWasLoadedOnSeveralReplicas() throws Exception {
+    try (DiskFolder folder = new DiskFolder()) {
+      Path data = Files.createDirectory(folder.path().resolve("data"));
+      Path out = folder.path().resolve("out");
+      List<String> replicated = List.of("workloads.quorum=3/2/2", "workloads.level=written,synced");
+      LoadPlan plan =
+          plan(data, out, List.of("group"), List.of(RATE), Slo.parse("max<1h"), replicated);
+      LoadOutcome outcome = run(plan);
+
+      assertEquals(RunStatus.COMPLETE, outcome.status());
+      assertEquals(outcome.observations(), RunDirectory.open(out).observations().all());
+      assertEquals(2, outcome.observations().size());
+      Observation written = outcome.observations().getFirst();
+      Observation synced = outcome.observations().getLast();
+      outcome.observations().forEach(observation -> assertMeasured(out, observation, RATE));
+      assertEquals("3/2/2 WRITTEN", Replication.of(written.point()).orElseThrow().label());
+      assertEquals("3/2/2 SYNCED", Replication.of(synced.point()).orElseThrow().label());
+      assertEquals(Guarantee.PROCESS_CRASH, written.point().guarantee());
+      assertEquals(Guarantee.POWER_LOSS, synced.point().guarantee());
+      assertTrue(synced.cost().syncsPerCommit() > 0, synced::toString);
+      assertTrue(
+          written.cost().bytesPerCommit() > 2 * 1000, "those of all replicas: " + written.cost());
+      String table = ResultTable.of(outcome.observations()).render(TableStyle.plain());
+      assertTrue(table.contains("WRITTEN") && table.contains("SYNCED"), table);
+      String text = LoadText.render(outcome, TableStyle.plain().ascii());
+      assertTrue(text.contains("group log-3-2-2-synced survives power loss"), text);
+      assertTrue(text.contains("group log-3-2-2-written meets max<1h"), text);
+    }
+  }
+
+  @Test
+  void shouldSayWhyReplicasCanNotBeLoaded() throws Exception {
+    try (DiskFolder folder = new DiskFolder()) {
+      Path data = Files.createDirectory(folder.path().resolve("data"));
+      Path out = folder.path().resolve("out");
+      LoadPlan plan =
+          plan(
+              data,
+              out,
+              List.of("group"),
+              List.of(400L),
+              null,
+              List.of("workloads.quorum=3/2/2", "workloads.placement=processes"));
+      LogSetup subject = plan.subjects().getFirst();
+      Path file = Files.writeString(folder.path().resolve("file"), "no folder");
+      LoadResult result =
+          new ChildJvm(folder.path())
+              .run(
+                  new Measurement.Assignment(
+                      new MeasuredLog(
+                          subject.options(),
+                          null,
+                          file.toString(),
+                          1000,
+                          subject.replication().orElseThrow(),
+                          null,
+                          null,
+                          "broken"),
+                      ThreadKind.CALLBACKS,
+                      8,
+                      Arrival.CONSTANT,
+                      100,
+                      1,
+                      0,
+                      100 * MS));
+      assertTrue(result.failure().contains("file"), result.failure());
+    }
+  }
+
+  @Test
+  void shouldSayWhyNoResultCouldBeWritten() throws Exception {
+    try (DiskFolder folder = new DiskFolder()) {
+      Files.createDirectory(folder.path().resolve("full.result.json"));
+      LoadPlan plan = plan(folder.path(), folder.path(), List.of("group"), List.of(1L), null);
+      LoadResult result =
+          new ChildJvm(folder.path())
+              .run(
+                  new Measurement.Assignment(
+                      new MeasuredLog(
+                          plan.subjects().getFirst().options(),
+                          null,
+                          folder.path().resolve("none").toString(),
+                          1000,
+                          null,
+                          null,
+                          null,
+                          "full"),
+                      ThreadKind.CALLBACKS,
+                      8,
+                      Arrival.CONSTANT,
+                      100,
+                      1,
+                      0,
+                      MS));
+      assertTrue(result.failure().contains("left no result"), result.failure());
+    }
+  }
+
+  @Test
+  void shouldKeepWhyALoadFailed() throws Exception {
+    try (DiskFolder folder = new DiskFolder()) {
+      Path data = Files.createDirectory(folder.path().resolve("data"));
+      Path out = folder.path().resolve("out");
+      LoadPlan plan = plan(data, out, List.of("group"), List.of(500L), null);
+      ChildJvm jvm = new ChildJvm(folder.path());
+      Path file = Files.writeString(folder.path().resolve("file"), "no folder");
+      LoadResult result =
+          jvm.run(
+              new Measurement.Assignment(
+                  new MeasuredLog(
+                      plan.subjects().getFirst().options(),
+                      null,
+                      file.toString(),
+                      1000,
+                      null,
+                      null,
+                      null,
+                      "broken"),
+                  ThreadKind.CALLBACKS,
+                  8,
+                  Arrival.CONSTANT,
+                  100,
+                  1,
+                  0,
+                  100 * MS));
+      assertTrue(result.failure().contains("file"), result.failure());
+      LoadFigures figures =
+          new LoadFigures(
+              plan,
+              plan.subjects().getFirst(),
+              plan.subjects().getFirst().options(),
+              500,
+              0,
+              0,
+              Instant.now(),
+              result,
+              null);
+      Observation observation = figures.observation(new Floors(List.of()), null);
+      assertEquals(Status.FAILED, observation.status());
+      assertEquals(result.failure(), observation.reason());
+    }
+  }
+
+  @Test
+  void shouldTryOnlyTheRatesThatAStoppedLoadHasLeft() throws Exception {
+    try (DiskFolder folder = new DiskFolder()) {
+      Path data = Files.createDirectory(folder.path().resolve("data"));
+      Path out = folder.path().resolve("out");
+      LoadPlan plan = plan(data, out, List.of("group"), List.of(300L, 500L), Slo.parse("max<1h"));
+      Observation kept = run(plan).observations().getFirst();
+      RunDirectory results = RunDirectory.reopen(out, Redactor.none());
+      results.write(results.run().ended(RunStatus.INTERRUPTED, "stopped", Instant.now()));
+      Path file = out.resolve(RunDirectory.OBSERVATIONS);
+      Files.writeString(file, Files.readAllLines(file).getFirst() + "\n");
+
+      LoadOutcome outcome = run(resumed(plan, data, out));
+      assertEquals(2, outcome.observations().size());
+      assertEquals(kept, outcome.observations().getFirst());
+      assertEquals(List.of(300L, 500L), rates(outcome));
+      assertEquals(outcome.observations(), results.observations().all());
+      String text = LoadText.render(outcome, TableStyle.plain());
+      assertTrue(text.contains("group 300/s") && text.contains("group 500/s"), text);
+    }
+  }
+
+  private static List<Long> rates(LoadOutcome outcome) {
+    return outcome.variants().getFirst().trials().stream().map(RateTrial::ratePerSecond).toList();
+  }
+
+  private static LoadPlan resumed(LoadPlan plan, Path data, Path out) {
+    SessionOptions session =
+        new SessionOptions(
+            data, Optional.empty(), Optional.of(out), Optional.empty(), false, true, List.of());
+    return new LoadPlan(
+        session,
+        plan.subjects(),
+        plan.overrides(),
+        plan.arrival(),
+        plan.ratesPerSecond(),
+        plan.slo(),
+        plan.windowNs(),
+        plan.warmUpNs(),
+        plan.recordBytes(),
+        plan.threads(),
+        plan.bound(),
+        plan.seed());
+  }
+
+  @Test
+  void shouldMissARateThatNoLogCanHold() throws Exception {
+    try (DiskFolder folder = new DiskFolder()) {
+      Path data = Files.createDirectory(folder.path().resolve("data"));
+      LoadOutcome outcome =
+          run(data, folder.path().resolve("out"), List.of("sync"), List.of(1_000_000L), "p99<1h");
+      Observation observation = outcome.observations().getFirst();
+      assertEquals(Status.MISSED, observation.status());
+      assertTrue(observation.reason().contains("behind at the end"), observation.reason());
+      assertTrue(observation.metrics().get("recordsGivenUp") > 0);
+      assertTrue(outcome.missedGivenRate());
+      assertEquals(Outcome.NOT_MET, outcome.objective(), "a missed rate meets no objective");
+      assertTrue(LoadText.render(outcome, TableStyle.plain()).contains("FAIL"));
+    }
+  }
+
+  private static LoadPlan plan(
+      Path data, Path out, List<String> variants, List<Long> rates, Slo slo) {
+    return plan(data, out, variants, rates, slo, List.of());
+  }
+
+  private static LoadPlan plan(
+      Path data,
+      Path out,
+      List<String> variants,
+      List<Long> rates,
+      Slo slo,
+      List<String> replication) {
+    return new LoadPlan(
+        new SessionOptions(
+            data,
+            Optional.of(out),
+            Optional.empty(),
+            Optional.empty(),
+            false,
+            true,
+            List.of("load")),
+        LoadPlan.subjects(
+            variants, List.of("log.segmentBytes=1MiB"), replication, List.of(), Optional.empty()),
+        List.of("log.segmentBytes=1MiB"),
+        Arrival.POISSON,
+        rates,
+        Optional.ofNullable(slo),
+        WINDOW_NS,
+        100 * MS,
+        1000,
+        ThreadKind.CALLBACKS,
+        64,
+        1);
+  }
+
+  private static LoadOutcome run(
+      Path data, Path out, List<String> variants, List<Long> rates, String slo) throws Exception {
+    return run(plan(data, out, variants, rates, Slo.parse(slo)));
+  }
+
+  private static LoadOutcome run(LoadPlan plan) throws Exception {
+    ByteArrayOutputStream notes = new ByteArrayOutputStream();
+    try (PrintStream stream = new PrintStream(notes, true, StandardCharsets.UTF_8);
+        Interruption interruption = new Interruption()) {
+      LoadSession load = new LoadSession(plan);
+      Recorded recorded =
+          RecordedSession.run(plan.session(), load, new RunConsole(stream, false), interruption)
+              .orElseThrow(() -> new AssertionError(notes.toString(StandardCharsets.UTF_8)));
+      return load.outcome(recorded.run().status(), recorded.results().path());
+    }
+  }
+}
