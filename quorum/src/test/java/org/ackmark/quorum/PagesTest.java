@@ -32,9 +32,9 @@ class PagesTest {
 
   private static final String LOG = "src/main/java/org/ackmark/quorum/log/package-info.java";
 
-  /** {@code `SomeTest`} or {@code `SomeTest.shouldDoIt`}; in Javadoc as code. */
+  /** {@code `SomeIT`} or {@code `SomeTest.shouldDoIt`}; in Javadoc as code. */
   private static final Pattern MENTION =
-      Pattern.compile("(?:`|@code[\\s*]+)(\\w+(?:Test|Contract))(?:\\.(\\w+))?[`}]");
+      Pattern.compile("(?:`|@code[\\s*]+)(\\w+(?:Test|IT|Contract))(?:\\.(\\w+))?[`}]");
 
   private static final Pattern LINK = Pattern.compile("]\\((?!http)([^)#]+)");
 
