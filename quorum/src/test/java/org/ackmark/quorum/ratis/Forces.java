@@ -6,6 +6,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import jdk.jfr.Event;
+import jdk.jfr.Name;
 import jdk.jfr.Recording;
 import jdk.jfr.consumer.RecordedEvent;
 import jdk.jfr.consumer.RecordingFile;
@@ -17,29 +20,86 @@ import jdk.jfr.consumer.RecordingFile;
  */
 final class Forces implements AutoCloseable {
   private static final String EVENT = "jdk.FileForce";
+  private static final String MARK = "ackmark.Mark";
 
   private final Recording recording = new Recording();
+  private final AtomicLong marks = new AtomicLong();
+
+  @Name(MARK)
+  static final class Mark extends Event {
+    long number;
+  }
 
   /** Counts from here. */
   Forces() {
-    recording.enable(EVENT).withThreshold(Duration.ZERO);
+    recording.enable(EVENT).withThreshold(Duration.ZERO).withStackTrace();
+    recording.enable(Mark.class);
     recording.start();
   }
 
-  /** One sync: of which file, and when it began. */
-  record Force(Path file, Instant at) {}
+  /**
+   * Marks this moment in the recording, and returns the number of the mark. {@link Instant#now}
+   * would not do: the recorder reads the wall clock once and counts ticks from there, so the two
+   * part when the clock is set or the ticks drift, and a millisecond holds several syncs.
+   */
+  long mark() {
+    Mark mark = new Mark();
+    mark.number = marks.incrementAndGet();
+    mark.commit();
+    return mark.number;
+  }
 
-  /** The syncs since; ends the counting. */
-  List<Force> all(Path scratch) throws IOException {
+  /**
+   * One sync.
+   *
+   * @param ofHeader whether it is that of a new segment's header, which Ratis does not count
+   */
+  record Force(Path file, boolean ofHeader) {}
+
+  /** The syncs and marks of a recording that has ended. */
+  record Recorded(List<RecordedEvent> events) {
+    List<Force> all() {
+      return between(Instant.MIN, Instant.MAX);
+    }
+
+    /** Those that began between two marks. */
+    List<Force> between(long from, long to) {
+      return between(timeOf(from), timeOf(to));
+    }
+
+    private List<Force> between(Instant from, Instant to) {
+      return named(EVENT).stream()
+          .filter(event -> event.getStartTime().isAfter(from) && event.getStartTime().isBefore(to))
+          .map(event -> new Force(Path.of(event.getString("path")), startsSegment(event)))
+          .toList();
+    }
+
+    private Instant timeOf(long mark) {
+      return named(MARK).stream()
+          .filter(event -> event.getLong("number") == mark)
+          .findFirst()
+          .orElseThrow()
+          .getStartTime();
+    }
+
+    private List<RecordedEvent> named(String name) {
+      return events.stream().filter(event -> event.getEventType().getName().equals(name)).toList();
+    }
+
+    private static boolean startsSegment(RecordedEvent force) {
+      return force.getStackTrace().getFrames().stream()
+          .anyMatch(frame -> frame.getMethod().getType().getName().endsWith("$StartLogSegment"));
+    }
+  }
+
+  /** Ends the counting. */
+  Recorded stop(Path scratch) throws IOException {
     recording.stop();
     Path dump = scratch.resolve("forces.jfr");
     recording.dump(dump);
     List<RecordedEvent> events = RecordingFile.readAllEvents(dump);
     Files.delete(dump);
-    return events.stream()
-        .filter(event -> event.getEventType().getName().equals(EVENT))
-        .map(event -> new Force(Path.of(event.getString("path")), event.getStartTime()))
-        .toList();
+    return new Recorded(events);
   }
 
   @Override

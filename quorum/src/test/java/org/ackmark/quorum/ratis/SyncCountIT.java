@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -35,33 +34,32 @@ class SyncCountIT {
 
   @TempDir Path directory;
 
-  /** One cluster under load, for a time. */
+  /** One cluster under load, between two {@linkplain Forces#mark marks}. */
   private record Load(
       RatisOptions options,
       int n,
       int outstanding,
       Path home,
-      Instant from,
-      Instant to,
+      long from,
+      long to,
       long asked,
       long terms) {
     int commits() {
       return outstanding == 1 ? COMMITS : 4 * COMMITS;
     }
 
-    Counted counted(List<Forces.Force> forces) {
-      List<Path> files =
-          forces.stream()
-              .filter(f -> f.file().startsWith(home) && f.at().isAfter(from) && f.at().isBefore(to))
-              .map(Forces.Force::file)
-              .toList();
-      long log = files.stream().filter(f -> f.getFileName().toString().startsWith("log_")).count();
-      return new Counted(this, log, files.size() - log);
+    Counted counted(Forces.Recorded forces) {
+      List<Forces.Force> own =
+          forces.between(from, to).stream().filter(f -> f.file().startsWith(home)).toList();
+      long log =
+          own.stream().filter(f -> f.file().getFileName().toString().startsWith("log_")).count();
+      long headers = own.stream().filter(Forces.Force::ofHeader).count();
+      return new Counted(this, log - headers, headers, own.size() - log);
     }
   }
 
-  /** How often its logs were synced, and other files. */
-  private record Counted(Load load, long log, long other) {
+  /** How often entries of its logs were synced, headers of new segments, and other files. */
+  private record Counted(Load load, long log, long headers, long other) {
     RatisSync sync() {
       return load.options.sync();
     }
@@ -80,43 +78,49 @@ class SyncCountIT {
       return String.format(
           Locale.ROOT,
           "%-12s n=%s outstanding=%-2s%s %.2f syncs of the log per commit and replica, asked %s,"
-              + " %s",
+              + " %s; new terms %s",
           sync(),
           load.n,
           load.outstanding,
           load.options.notesCommits() ? "" : " without notes",
           perReplica(),
           load.asked,
-          log);
+          log,
+          load.terms);
     }
   }
 
   @Test
   void shouldSyncAsOftenAsItsSettingSays() throws Exception {
-    List<Callable<List<Load>>> clusters = new ArrayList<>();
-    for (RatisSync sync : RatisSync.values()) {
-      for (int n : sync == RatisSync.IN_MEMORY ? List.of(3, 5) : List.of(1, 3, 5)) {
-        clusters.add(() -> load(Replicas.SMALL.withSync(sync), n));
-      }
-    }
-    clusters.add(() -> load(Replicas.SMALL.withoutNotes(), 3));
-    List<Counted> all = counted(clusters);
-    assertEquals(2 * clusters.size(), all.size());
-    for (Counted counted : all) {
-      System.out.println(counted);
-      check(counted);
+    try (Forces forces = new Forces()) {
+      List<Callable<List<Load>>> clusters = clusters(forces);
+      List<Counted> all = counted(clusters, forces);
+      assertEquals(2 * clusters.size(), all.size());
+      all.forEach(System.out::println);
+      all.forEach(SyncCountIT::check);
     }
   }
 
-  private List<Counted> counted(List<Callable<List<Load>>> clusters) throws Exception {
+  private List<Callable<List<Load>>> clusters(Forces forces) {
+    List<Callable<List<Load>>> clusters = new ArrayList<>();
+    for (RatisSync sync : RatisSync.values()) {
+      for (int n : sync == RatisSync.IN_MEMORY ? List.of(3, 5) : List.of(1, 3, 5)) {
+        clusters.add(() -> load(Replicas.SMALL.withSync(sync), n, forces));
+      }
+    }
+    clusters.add(() -> load(Replicas.SMALL.withoutNotes(), 3, forces));
+    return clusters;
+  }
+
+  private List<Counted> counted(List<Callable<List<Load>>> clusters, Forces forces)
+      throws Exception {
     List<Load> loads = new ArrayList<>();
-    try (Forces forces = new Forces();
-        ExecutorService lanes = Executors.newFixedThreadPool(LANES)) {
+    try (ExecutorService lanes = Executors.newFixedThreadPool(LANES)) {
       for (Future<List<Load>> done : lanes.invokeAll(clusters)) {
         loads.addAll(done.get());
       }
-      List<Forces.Force> events = forces.all(directory);
-      checkNames(events);
+      Forces.Recorded events = forces.stop(directory);
+      checkNames(events.all());
       return loads.stream().map(load -> load.counted(events)).toList();
     }
   }
@@ -124,6 +128,7 @@ class SyncCountIT {
   /** Segments were started and votes replaced meanwhile, and no directory was synced. */
   private static void checkNames(List<Forces.Force> forces) {
     List<Path> files = forces.stream().map(Forces.Force::file).toList();
+    assertTrue(forces.stream().anyMatch(Forces.Force::ofHeader));
     assertTrue(files.stream().anyMatch(f -> f.getFileName().toString().startsWith("raft-meta")));
     assertTrue(files.stream().noneMatch(Files::isDirectory), "it does sync a directory");
   }
@@ -133,7 +138,7 @@ class SyncCountIT {
     double perCommit = counted.perReplica() * counted.load.n;
     boolean alone = counted.load.outstanding == 1;
     if (counted.sync() == RatisSync.IN_MEMORY) {
-      assertEquals(0, counted.log, counted.toString());
+      assertEquals(0, counted.log + counted.headers, counted.toString());
       return;
     }
     assertTrue(counted.log > 0, "vacuous: " + counted);
@@ -144,11 +149,14 @@ class SyncCountIT {
     if (!counted.load.options.notesCommits()) {
       assertTrue(counted.perReplica() < 1.5, "one where nothing is noted: " + counted);
     }
+    assertTrue(
+        counted.headers <= counted.load.n * counted.load.terms,
+        "only a new term starts a segment: " + counted);
     long votes = 2L * counted.load.n * (1 + counted.load.terms);
     assertTrue(counted.other <= votes, "the rest is votes: " + counted);
   }
 
-  private List<Load> load(RatisOptions options, int n) throws Exception {
+  private List<Load> load(RatisOptions options, int n, Forces forces) throws Exception {
     Path home = Files.createTempDirectory(directory, "cluster");
     try (Replicas replicas = Replicas.start(home, n, options);
         RatisStore store = replicas.store()) {
@@ -157,13 +165,13 @@ class SyncCountIT {
       List<Load> loads = new ArrayList<>();
       for (int outstanding : new int[] {1, OUTSTANDING}) {
         awaitSynced(replicas);
-        Instant from = Instant.now();
+        long from = forces.mark();
         long askedBefore = asked(replicas);
-        long termBefore = term(replicas);
+        long termBefore = loggedTerm(replicas);
         int commits = outstanding == 1 ? COMMITS : 4 * COMMITS;
         write(store, commits, outstanding);
         awaitSynced(replicas);
-        Instant to = Instant.now();
+        long to = forces.mark();
         long asked = asked(replicas) - askedBefore;
         long terms = term(replicas) - termBefore;
         loads.add(new Load(options, n, outstanding, home, from, to, asked, terms));
@@ -189,6 +197,14 @@ class SyncCountIT {
     return replicas.up().stream()
         .mapToLong(replica -> replica.division().getInfo().getCurrentTerm())
         .max()
+        .orElseThrow();
+  }
+
+  /** An election that is under way has raised the term, but has not started its segments yet. */
+  private static long loggedTerm(Replicas replicas) {
+    return replicas.up().stream()
+        .mapToLong(replica -> replica.division().getRaftLog().getLastEntryTermIndex().getTerm())
+        .min()
         .orElseThrow();
   }
 
