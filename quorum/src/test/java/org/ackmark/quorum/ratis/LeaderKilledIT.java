@@ -92,7 +92,8 @@ class LeaderKilledIT {
   void shouldLoseNoAcknowledgedWriteAndStayLinearizableWhenTheLeaderIsKilled(int n, int kills)
       throws Exception {
     try (Replicas replicas = Replicas.start(directory, n, Replicas.SMALL);
-        ExecutorService threads = Executors.newFixedThreadPool(CLIENTS)) {
+        ExecutorService threads = Executors.newFixedThreadPool(CLIENTS);
+        AutoCloseable _ = () -> over = true) { // or a failure would wait for the clients for ever
       List<Future<?>> clients = startClients(replicas.group(), threads);
       for (int kill = 0; kill < kills; kill++) {
         awaitOperations();

@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
@@ -21,6 +22,9 @@ final class Replicas implements AutoCloseable {
           .withElection(Duration.ofMillis(400));
 
   static final Duration TIMEOUT = Duration.ofSeconds(20);
+
+  /** The common pool has too few threads for replicas that all wait. */
+  private static final Executor OWN_THREAD = task -> Thread.ofPlatform().start(task);
 
   private static final AtomicInteger NAMES = new AtomicInteger();
 
@@ -73,8 +77,14 @@ final class Replicas implements AutoCloseable {
 
   /** Waits for one that leads. */
   int leader() {
-    await("a leader", () -> leading().findAny().isPresent());
-    return leading().findAny().orElse(0);
+    AtomicInteger found = new AtomicInteger(); // a second look may fall into the next election
+    await(
+        "a leader",
+        () -> {
+          found.set(leading().findAny().orElse(-1));
+          return found.get() >= 0;
+        });
+    return found.get();
   }
 
   private IntStream leading() {
@@ -113,7 +123,7 @@ final class Replicas implements AutoCloseable {
   void stopAll() {
     IntStream.range(0, replicas.length)
         .filter(i -> replicas[i] != null)
-        .mapToObj(i -> CompletableFuture.runAsync(() -> stopUnchecked(i)))
+        .mapToObj(i -> CompletableFuture.runAsync(() -> stopUnchecked(i), OWN_THREAD))
         .toList()
         .forEach(CompletableFuture::join);
   }
