@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 import org.ackmark.wal.sim.Operation;
 import org.ackmark.wal.sim.SimDisk;
 
@@ -46,6 +47,25 @@ final class FailurePlaces {
   private final Map<Place, Visits> places = new HashMap<>(); // guarded by this, as is all below
   private int round;
   private int unused;
+  private final Predicate<Place> aim; // null if all places fail in turn
+
+  FailurePlaces() {
+    this(null);
+  }
+
+  private FailurePlaces(Predicate<Place> aim) {
+    this.aim = aim;
+  }
+
+  /**
+   * Lets only one kind of operation fail, without waiting for its round.
+   *
+   * @param caller the end of the full name of a method that is among its nearest callers
+   */
+  static FailurePlaces only(Operation.Kind kind, String caller) {
+    return new FailurePlaces(
+        place -> place.kind == kind && place.callers.stream().anyMatch(c -> c.endsWith(caller)));
+  }
 
   /**
    * Plans a failure while a log is open.
@@ -64,7 +84,8 @@ final class FailurePlaces {
     Visits visits = places.computeIfAbsent(place, _ -> new Visits());
     visits.most = Math.max(visits.most, times);
     int first = place.kind == Operation.Kind.SYNC ? 0 : 1;
-    return first + visits.failures <= round && times >= (int) Math.pow(visits.most, depth);
+    boolean hasTurn = aim == null ? first + visits.failures <= round : aim.test(place);
+    return hasTurn && times >= (int) Math.pow(visits.most, depth);
   }
 
   /**
@@ -75,7 +96,7 @@ final class FailurePlaces {
   private synchronized boolean fails(Place place, boolean together) {
     Visits visits = places.get(place);
     unused = 0;
-    if (!together && ++visits.alone % ALONE != 0) {
+    if (aim == null && !together && ++visits.alone % ALONE != 0) {
       return false;
     }
     visits.failures++;

@@ -79,7 +79,10 @@ class MutantIT {
     mutants.forEach(MutantIT::print);
 
     assertEquals(names, mutants.stream().map(Verdict::mutant).toList(), "each had its trial");
-    assertEquals(List.of(), mutants.stream().filter(v -> !v.caught()).toList());
+    assertEquals(
+        List.of(),
+        mutants.stream().filter(v -> !v.caught()).toList(),
+        "survived their lives, or had none left in " + Trials.MOST.toMinutes() + " minutes");
     assertTrue(!sound.isEmpty(), "the negative control was not held");
     assertEquals(List.of(), sound.stream().filter(v -> !v.by().isEmpty()).toList());
   }
@@ -93,11 +96,18 @@ class MutantIT {
         .toList();
   }
 
-  /** As a row of a table, with the life that showed it. */
+  /** As a row of a table, with the life that showed it and the time until then. */
   private static void print(Verdict verdict) {
     String by = verdict.caught() ? verdict.by() : "**survived**";
     System.out.println(
-        row(Mutant.valueOf(verdict.mutant())) + " " + by + " | seed=" + verdict.seed());
+        row(Mutant.valueOf(verdict.mutant()))
+            + " "
+            + by
+            + " | seed="
+            + verdict.seed()
+            + " | "
+            + verdict.tookMs()
+            + " ms");
   }
 
   private static String row(Mutant mutant) {

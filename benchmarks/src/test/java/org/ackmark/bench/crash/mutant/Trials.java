@@ -6,6 +6,7 @@ import java.lang.instrument.ClassDefinition;
 import java.lang.instrument.Instrumentation;
 import java.lang.instrument.UnmodifiableClassException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,7 @@ import java.util.stream.Stream;
 import org.ackmark.bench.crash.simulated.SeededLives;
 import org.ackmark.bench.crash.simulated.SeededLives.Caught;
 import org.ackmark.wal.Variant;
+import org.ackmark.wal.sim.Operation;
 
 /**
  * A JVM that gives the log one bug after another, and has it live and crash until that shows, or
@@ -30,11 +32,36 @@ final class Trials {
   /** Threads take turns as they like: the same life may not show a bug at once. */
   private static final int TRIES = 3;
 
+  /** For all mutants of a JVM: several times what they need. No life begins after it. */
+  static final Duration MOST = Duration.ofMinutes(4);
+
+  /** Where the device must fail for a bug to show. */
+  private record Aim(Operation.Kind kind, String caller) {}
+
+  /**
+   * No seed can stand for these: where a device fails depends on all lives before, and dozens pass
+   * until a place has its turn. If an aim misses, because a method has another name now, the mutant
+   * is searched for like the others.
+   */
+  private static final Map<Mutant, Aim> AIMS =
+      Map.of(
+          Mutant.FAILED_SYNC_RETRIED, new Aim(Operation.Kind.SYNC, "LogCore.syncInOrder"),
+          Mutant.FAILED_SYNC_IGNORED, new Aim(Operation.Kind.SYNC, "LogCore.syncInOrder"),
+          Mutant.FAILURE_FORGOTTEN, new Aim(Operation.Kind.SYNC, "LogCore.syncInOrder"),
+          Mutant.REWRITE_UNSYNCED, new Aim(Operation.Kind.SYNC, "LogCore.syncInOrder"),
+          Mutant.MARK_FAILURE_FORGOTTEN,
+              new Aim(Operation.Kind.SYNC, "SegmentedLog.truncateBefore"),
+          Mutant.FAILED_WRITE_IGNORED, new Aim(Operation.Kind.WRITE, "EntryWriter.writeRun"),
+          Mutant.SNAPSHOT_FAILURE_IGNORED, new Aim(Operation.Kind.SYNC, "SnapshotFiles.write"));
+
+  private static final int AIMED_LIVES = 100;
+
   private static Instrumentation instrumentation;
 
   private final Path folder;
   private final long seed;
   private final int mostLives;
+  private final long bornNs = System.nanoTime();
 
   private Trials(Path folder, long seed, int mostLives) {
     this.folder = folder;
@@ -63,8 +90,9 @@ final class Trials {
     }
     for (Variant variant : Variant.values()) {
       if (names.contains(variant.label())) {
-        Verdict.of(Verdict.SOUND, variant, trials.live(variant, trials.search(), variant.label()))
-            .print();
+        long startNs = System.nanoTime();
+        Optional<Caught> caught = trials.live(variant, trials.search(), variant.label());
+        Verdict.of(Verdict.SOUND, variant, caught, System.nanoTime() - startNs).print();
       }
     }
     Runtime.getRuntime().halt(0); // a mutant may have left a thread
@@ -73,13 +101,31 @@ final class Trials {
   private void hold(Mutant mutant) throws Exception {
     redefine(mutant.classes());
     try {
-      LongStream known = seed == KNOWN_FIRST ? known(mutant) : LongStream.empty();
-      Optional<Caught> caught =
-          live(mutant.variant(), LongStream.concat(known, search()), mutant.label());
-      Verdict.of(mutant.name(), mutant.variant(), caught).print();
+      long startNs = System.nanoTime();
+      Optional<Caught> caught = seed == KNOWN_FIRST ? liveAimed(mutant) : Optional.empty();
+      if (caught.filter(c -> !c.by().equals(SeededLives.BY_ITSELF)).isEmpty()) {
+        LongStream known = seed == KNOWN_FIRST ? known(mutant) : LongStream.empty();
+        caught = live(mutant.variant(), inTime(LongStream.concat(known, search())), mutant.label());
+      }
+      long tookNs = System.nanoTime() - startNs;
+      Verdict.of(mutant.name(), mutant.variant(), caught, tookNs).print();
     } finally {
       redefine(mutant.originals());
     }
+  }
+
+  private Optional<Caught> liveAimed(Mutant mutant) throws InterruptedException {
+    Aim aim = AIMS.get(mutant);
+    if (aim == null) {
+      return Optional.empty();
+    }
+    return new SeededLives(mutant.variant(), folder.resolve(mutant.label()), aim.kind, aim.caller)
+        .live(inTime(LongStream.range(0, AIMED_LIVES)));
+  }
+
+  /** A search that was asked for by a seed takes as long as it needs. */
+  private LongStream inTime(LongStream seeds) {
+    return seeds.takeWhile(_ -> seed != KNOWN_FIRST || System.nanoTime() - bornNs < MOST.toNanos());
   }
 
   private Optional<Caught> live(Variant variant, LongStream seeds, String name)

@@ -13,30 +13,34 @@ import org.ackmark.wal.Variant;
  * @param by what it did not survive; empty when it survived
  * @param how what was wrong then
  * @param seed of the life that showed it; empty when none did
+ * @param tookMs of all its lives
  */
-record Verdict(String mutant, String variant, String by, String how, String seed) {
+record Verdict(String mutant, String variant, String by, String how, String seed, long tookMs) {
   static final String SOUND = "sound";
 
   private static final String MARK = "verdict:";
 
-  static Verdict of(String mutant, Variant variant, Optional<Caught> caught) {
+  static Verdict of(String mutant, Variant variant, Optional<Caught> caught, long tookNs) {
     return new Verdict(
         mutant,
         variant.label(),
         caught.map(Caught::by).orElse(""),
         caught.map(c -> String.valueOf(c.how()).lines().findFirst().orElse("")).orElse(""),
-        caught.map(c -> "" + c.seed()).orElse(""));
+        caught.map(c -> "" + c.seed()).orElse(""),
+        tookNs / 1_000_000);
   }
 
   void print() {
-    System.out.println(String.join("\t", MARK, mutant, variant, by, how, seed));
+    System.out.println(String.join("\t", MARK, mutant, variant, by, how, seed, "" + tookMs));
   }
 
   /** Reads what {@link #print} wrote; empty for any other line. */
   static Optional<Verdict> parse(String line) {
     String[] fields = line.split("\t", -1);
-    return fields.length == 6 && fields[0].equals(MARK)
-        ? Optional.of(new Verdict(fields[1], fields[2], fields[3], fields[4], fields[5]))
+    return fields.length == 7 && fields[0].equals(MARK)
+        ? Optional.of(
+            new Verdict(
+                fields[1], fields[2], fields[3], fields[4], fields[5], Long.parseLong(fields[6])))
         : Optional.empty();
   }
 

@@ -6,6 +6,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.PrimitiveIterator;
+import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.ackmark.bench.crash.CrashTally;
@@ -15,6 +17,7 @@ import org.ackmark.results.crash.FailingState;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.sim.CrashClass;
+import org.ackmark.wal.sim.Operation;
 
 /** One log after another from given seeds, until one breaks its promise; on one thread. */
 public final class SeededLives {
@@ -27,9 +30,13 @@ public final class SeededLives {
   /** What a log is caught by that fails though nothing has befallen it. */
   public static final String BY_ITSELF = "nothing";
 
+  /** A life that is aimed at a failure needs only the records around it. */
+  private static final int AIMED_SHORTER = 4;
+
   private final TestedLog subject;
   private final Path folder;
-  private final FailurePlaces places = new FailurePlaces();
+  private final FailurePlaces places;
+  private final int shorter;
 
   /**
    * What a log did not survive.
@@ -42,6 +49,17 @@ public final class SeededLives {
 
   /** Of a variant; {@code folder}, which need not exist, gets the states that failed. */
   public SeededLives(Variant variant, Path folder) {
+    this(variant, folder, new FailurePlaces(), 1);
+  }
+
+  /** As the other, but the device fails only in that kind of operation below that method. */
+  public SeededLives(Variant variant, Path folder, Operation.Kind kind, String caller) {
+    this(variant, folder, FailurePlaces.only(kind, caller), AIMED_SHORTER);
+  }
+
+  private SeededLives(Variant variant, Path folder, FailurePlaces places, int shorter) {
+    this.shorter = shorter;
+    this.places = places;
     this.subject = SimulatedLab.small(TestedLog.of(WalOptions.of(variant)));
     this.folder = folder;
   }
@@ -52,8 +70,8 @@ public final class SeededLives {
    */
   public Optional<Caught> live(LongStream seeds) throws InterruptedException {
     Optional<Caught> byItself = Optional.empty();
-    for (long seed : seeds.toArray()) {
-      for (Caught each : live(seed)) {
+    for (PrimitiveIterator.OfLong next = seeds.iterator(); next.hasNext(); ) {
+      for (Caught each : live(next.nextLong())) {
         if (!each.by.equals(BY_ITSELF)) {
           return Optional.of(each);
         }
@@ -66,14 +84,24 @@ public final class SeededLives {
   private List<Caught> live(long seed) throws InterruptedException {
     Failures failures = new Failures(folder);
     StateJudge inquest = new StateJudge(subject, new CrashTally(), failures);
-    new LogLifetime(
-            subject, random -> RecordSizes.usual(subject, random), places, inquest, seed, false)
-        .live();
+    new LogLifetime(subject, this::sizes, places, inquest, seed, false).live();
     try {
       return failures.kept().stream().map(state -> caught(state, seed)).toList();
     } catch (IOException e) {
       throw new UncheckedIOException("a state that failed can't be kept", e);
     }
+  }
+
+  private RecordSizes sizes(SplittableRandom random) {
+    RecordSizes usual = RecordSizes.usual(subject, random);
+    return new RecordSizes(
+        usual.valueBytes(),
+        usual.largeBytes(),
+        usual.segmentBytes(),
+        usual.chapters(),
+        usual.records() / shorter,
+        usual.shortened(),
+        usual.rarer());
   }
 
   private static Caught caught(FailingState state, long seed) {
