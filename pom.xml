@@ -35,10 +35,11 @@
     <ackmark.target>target</ackmark.target>
     <!-- The commit that is built; `ackmark package` names it, and git tells it in a checkout. -->
     <ackmark.commit/>
-    <!-- Of the JVMs that run tests, and of the processes that these start: the optimising compiler costs them more than it earns. -->
-    <ackmark.test-flags>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</ackmark.test-flags>
-    <!-- jvm.options holds the flags that the launcher uses too. -->
-    <ackmark.test-jvm>@"${maven.multiModuleProjectDirectory}/jvm.options" -Xmx2g ${ackmark.test-flags}</ackmark.test-jvm>
+    <!-- Of the JVMs that run tests, and of the processes that these start: the optimising compiler costs them more than it earns,
+         and a quarter of each start would go into verifying classes that javac has made. -->
+    <ackmark.test-flags>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</ackmark.test-flags>
+    <!-- jvm.options holds the flags that the launcher uses too. The class DiskWait explains the last one. -->
+    <ackmark.test-jvm>@"${maven.multiModuleProjectDirectory}/jvm.options" -Xmx2g ${ackmark.test-flags} -Dackmark.longestDiskWaitMs=100</ackmark.test-jvm>
     <!-- A gate that is tested must not write into the summary of the job that tests it. -->
     <ackmark.hidden-from-tests>GITHUB_ACTIONS,GITHUB_STEP_SUMMARY</ackmark.hidden-from-tests>
 

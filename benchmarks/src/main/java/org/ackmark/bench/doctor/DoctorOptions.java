@@ -1,5 +1,7 @@
 package org.ackmark.bench.doctor;
 
+import org.ackmark.bench.env.DiskWait;
+
 /**
  * Options of an examination.
  *
@@ -10,7 +12,7 @@ package org.ackmark.bench.doctor;
  *     all
  */
 public record DoctorOptions(boolean strict, boolean allowBusy, long requiredBytes, long watchNs) {
-  private static final long WATCH_NS = 2_000_000_000L;
+  private static final long WATCH_NS = DiskWait.bounded(2_000_000_000L);
 
   /** Creates options that watch the disk for 2 s. */
   public DoctorOptions(boolean strict, boolean allowBusy, long requiredBytes) {

@@ -12,14 +12,17 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import org.ackmark.bench.env.BlockDevice;
 import org.ackmark.bench.env.DeviceCounters;
+import org.ackmark.bench.env.DiskWait;
 import org.ackmark.bench.env.MeasuredDirectory;
 
 /** Waits until earlier writes no longer disturb a measurement. */
 public final class SettledDisk {
   private static final long LOOK_MS = 50;
-  private static final long LONGEST_MS = 1_000;
+  private static final long LONGEST_MS =
+      TimeUnit.NANOSECONDS.toMillis(DiskWait.bounded(1_000_000_000L));
 
   private SettledDisk() {}
 

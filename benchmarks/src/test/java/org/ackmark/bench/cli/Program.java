@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,6 +33,7 @@ final class Program {
     List<String> command = new ArrayList<>(hearingInterrupts());
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.add("@" + Path.of("..", "jvm.options"));
+    command.addAll(quickFlags());
     command.addAll(List.of("-cp", System.getProperty("java.class.path")));
     command.add(Ackmark.class.getName());
     command.addAll(List.of(words));
@@ -39,6 +41,13 @@ final class Program {
     program.environment().keySet().removeAll(ANNOUNCED);
     program.environment().putAll(variables);
     return program.start();
+  }
+
+  /** The flags by which the build makes its tests quicker. */
+  private static List<String> quickFlags() {
+    return ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+        .filter(flag -> flag.startsWith("-XX:") || flag.startsWith("-Dackmark.longestDiskWaitMs="))
+        .toList();
   }
 
   /**
