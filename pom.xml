@@ -40,6 +40,9 @@
     <ackmark.test-flags>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</ackmark.test-flags>
     <!-- jvm.options holds the flags that the launcher uses too. The class DiskWait explains the last one. -->
     <ackmark.test-jvm>@"${maven.multiModuleProjectDirectory}/jvm.options" -Xmx2g ${ackmark.test-flags} -Dackmark.longestDiskWaitMs=100</ackmark.test-jvm>
+    <!-- Failsafe itself does not heed -DskipTests. -->
+    <skipTests>false</skipTests>
+    <skipITs>${skipTests}</skipITs>
     <!-- A gate that is tested must not write into the summary of the job that tests it. -->
     <ackmark.hidden-from-tests>GITHUB_ACTIONS,GITHUB_STEP_SUMMARY</ackmark.hidden-from-tests>
 
@@ -66,6 +69,7 @@
     <rocksdb.version>11.8.1</rocksdb.version>
 
     <error-prone.version>2.52.0</error-prone.version>
+    <error-prone.skip>false</error-prone.skip>
     <error-prone.matters-of-taste>-Xep:NonApiType:OFF -Xep:OperatorPrecedence:OFF -Xep:StringSplitter:OFF -Xep:ThreadPriorityCheck:OFF</error-prone.matters-of-taste>
     <!-- Text is the same wherever it is made: %s writes whole numbers, Locale.ROOT is for other formats and for case. -->
     <error-prone.one-locale>-Xep:DefaultLocale:ERROR -Xep:StringCaseLocaleUsage:ERROR</error-prone.one-locale>
@@ -427,7 +431,7 @@
       </properties>
     </profile>
 
-    <!-- `mvn verify -Dit.test=FaultIT`: that class, and no unit tests before it. -->
+    <!-- `mvn verify -Dit.test=FaultIT`: that class, without the unit tests and Error Prone before it. -->
     <profile>
       <id>one-integration-test</id>
       <activation>
@@ -435,6 +439,9 @@
           <name>it.test</name>
         </property>
       </activation>
+      <properties>
+        <error-prone.skip>true</error-prone.skip>
+      </properties>
       <build>
         <plugins>
           <plugin>
@@ -584,33 +591,55 @@
                   <!-- No faults: annotations without a processor, jars that name others in their manifests. -->
                   <arg>-Xlint:-processing,-path</arg>
                   <arg>-Werror</arg>
-                  <arg>-XDcompilePolicy=simple</arg>
-                  <arg>--should-stop=ifError=FLOW</arg>
-                  <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                  <arg>-Xplugin:ErrorProne ${error-prone.matters-of-taste} ${error-prone.one-locale} -XepExcludedPaths:.*/generated(-test)?-sources/.*</arg>
                   <!-- A short life on few cores: the optimising compiler costs more than it earns. -->
                   <arg>-J-XX:TieredStopAtLevel=1</arg>
                   <arg>-J-XX:+UseSerialGC</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-                  <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-                  <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
-                  <arg>-J--sun-misc-unsafe-memory-access=allow</arg>
                 </compilerArgs>
-                <annotationProcessorPaths>
-                  <path>
-                    <groupId>com.google.errorprone</groupId>
-                    <artifactId>error_prone_core</artifactId>
-                    <version>${error-prone.version}</version>
-                  </path>
-                </annotationProcessorPaths>
               </configuration>
+              <executions>
+                <!-- Error Prone takes twice as long as the compiler, so it comes after the unit tests: `mvn test` does
+                     not wait for it. It reads a module and its tests at once, and nothing uses the classes it leaves. -->
+                <execution>
+                  <id>error-prone</id>
+                  <phase>prepare-package</phase>
+                  <goals>
+                    <goal>testCompile</goal>
+                  </goals>
+                  <configuration>
+                    <skip>${error-prone.skip}</skip>
+                    <compileSourceRoots>
+                      <root>${project.build.sourceDirectory}</root>
+                      <root>${project.build.testSourceDirectory}</root>
+                    </compileSourceRoots>
+                    <outputDirectory>${project.build.directory}/error-prone</outputDirectory>
+                    <proc>none</proc>
+                    <compilerArgs combine.children="append">
+                      <arg>-XDcompilePolicy=simple</arg>
+                      <arg>--should-stop=ifError=FLOW</arg>
+                      <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                      <arg>-Xplugin:ErrorProne ${error-prone.matters-of-taste} ${error-prone.one-locale} -XepExcludedPaths:.*/generated(-test)?-sources/.*</arg>
+                      <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
+                      <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
+                      <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
+                      <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
+                      <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
+                      <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
+                      <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
+                      <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
+                      <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
+                      <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
+                      <arg>-J--sun-misc-unsafe-memory-access=allow</arg>
+                    </compilerArgs>
+                    <annotationProcessorPaths combine.self="override">
+                      <path>
+                        <groupId>com.google.errorprone</groupId>
+                        <artifactId>error_prone_core</artifactId>
+                        <version>${error-prone.version}</version>
+                      </path>
+                    </annotationProcessorPaths>
+                  </configuration>
+                </execution>
+              </executions>
             </plugin>
           </plugins>
         </pluginManagement>
