@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
@@ -107,12 +108,14 @@ class WalCloseTest {
     assertEquals(0, kernelLocks(directory));
   }
 
-  /** How many locks of this process the kernel holds on the log's lock file. */
+  /** How many locks the kernel holds on the log's lock file. */
   private static long kernelLocks(Path directory) throws IOException {
     Object inode = Files.getAttribute(directory.resolve(PosixDisk.LOCK_NAME), "unix:ino");
-    String owner = " " + ProcessHandle.current().pid() + " "; // inodes repeat on other devices
+    long device = (Long) Files.getAttribute(directory, "unix:dev"); // inodes repeat on others
+    String file =
+        String.format(Locale.ROOT, "%02x:%s ", device & 0xff | device >> 12 & 0xfff00, inode);
     try (Stream<String> locks = Files.lines(Path.of("/proc/locks"))) {
-      return locks.filter(line -> line.contains(owner) && line.contains(":" + inode + " ")).count();
+      return locks.filter(line -> line.contains(file)).count();
     }
   }
 

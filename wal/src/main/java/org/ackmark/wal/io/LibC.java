@@ -45,7 +45,19 @@ public final class LibC {
   private static final int FUTEX_WAIT_PRIVATE = 128;
   private static final int FUTEX_WAKE_PRIVATE = 129;
 
+  private static final int F_OFD_GETLK = 36;
+  private static final int F_OFD_SETLK = 37;
+  private static final short F_WRLCK = 1;
+  private static final short F_UNLCK = 2;
+
+  /** Size of {@code struct flock}. Its type comes first; zeros in the rest mean the whole file. */
+  private static final int FLOCK_BYTES = 32;
+
+  private static final int FLOCK_PID_AT = 24;
+
   private static final int EINTR = 4;
+  private static final int EAGAIN = 11;
+  private static final int EACCES = 13;
   private static final int ENOSPC = 28;
   private static final int EOPNOTSUPP = 95;
   private static final int EDQUOT = 122;
@@ -79,6 +91,7 @@ public final class LibC {
       link("fallocate64", of(JAVA_INT, JAVA_INT, JAVA_LONG, JAVA_LONG));
   private static final MethodHandle LSEEK =
       link("lseek64", FunctionDescriptor.of(JAVA_LONG, JAVA_INT, JAVA_LONG, JAVA_INT));
+  private static final MethodHandle FCNTL = link("fcntl64", of(JAVA_INT, JAVA_INT, ADDRESS), 2);
   private static final MethodHandle MSYNC = link("msync", of(JAVA_LONG, JAVA_LONG, JAVA_INT));
   private static final MethodHandle STATX = // null before glibc 2.28
       Linker.nativeLinker().defaultLookup().find("statx").isEmpty()
@@ -299,6 +312,41 @@ public final class LibC {
     }
   }
 
+  /** Takes an open file description lock on the whole file; returns false if it is held. */
+  static boolean tryLock(int fd, String path) throws IOException {
+    return fcntl(fd, F_OFD_SETLK, F_WRLCK, path).isPresent();
+  }
+
+  static void unlock(int fd, String path) throws IOException {
+    var _ = fcntl(fd, F_OFD_SETLK, F_UNLCK, path);
+  }
+
+  /** The process that holds a record lock on the file; not above 0 if none does. */
+  static int lockHolder(int fd, String path) throws IOException {
+    return fcntl(fd, F_OFD_GETLK, F_WRLCK, path).orElse(0);
+  }
+
+  /** Returns the process that the kernel put into the request; empty if another holds the lock. */
+  private static OptionalInt fcntl(int fd, int command, short type, String path)
+      throws IOException {
+    try (Arena arena = Arena.ofConfined()) {
+      MemorySegment flock = arena.allocate(FLOCK_BYTES, Long.BYTES);
+      flock.set(ValueLayout.JAVA_SHORT, 0, type);
+      int result;
+      do {
+        result = (int) FCNTL.invokeExact(CALL_STATE.get(), fd, command, flock);
+      } while (wasInterrupted(result));
+      int errno = errno(CALL_STATE.get());
+      if (result != 0 && (errno == EAGAIN || errno == EACCES)) {
+        return OptionalInt.empty();
+      }
+      check(result, "fcntl", path);
+      return OptionalInt.of(flock.get(JAVA_INT, FLOCK_PID_AT));
+    } catch (Throwable t) {
+      throw rethrown(t);
+    }
+  }
+
   /** Flushes the pages of a mapping; {@code address} must be page-aligned. */
   static void msync(long address, long length, String path) throws IOException {
     try {
@@ -378,7 +426,7 @@ public final class LibC {
       case ENOSPC, EDQUOT -> new NoSpaceException(message);
       case 2 -> new java.nio.file.NoSuchFileException(path, null, describe(errno));
       case 17 -> new java.nio.file.FileAlreadyExistsException(path, null, describe(errno));
-      case 13, 30 -> new java.nio.file.AccessDeniedException(path, null, describe(errno));
+      case EACCES, 30 -> new java.nio.file.AccessDeniedException(path, null, describe(errno));
       case 22 -> new InvalidArgumentException(message);
       default -> new IOException(message);
     };

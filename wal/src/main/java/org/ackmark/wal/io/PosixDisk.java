@@ -3,15 +3,12 @@ package org.ackmark.wal.io;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /** A directory of the real file system. */
@@ -23,13 +20,6 @@ public final class PosixDisk implements Disk {
   private static final int USUAL_BLOCK_BYTES = 4096;
 
   private static final Set<String> COPYING_ON_WRITE = Set.of("btrfs", "zfs", "bcachefs");
-
-  /**
-   * The directories that this process has locked. Opening and closing the lock file a second time
-   * would release the lock, because the system counts such locks by process and not by descriptor
-   * (fcntl(2)).
-   */
-  private static final Set<Path> LOCKED_HERE = ConcurrentHashMap.newKeySet();
 
   private final Path directory;
   private final DirectorySync directorySync;
@@ -126,33 +116,19 @@ public final class PosixDisk implements Disk {
     }
   }
 
+  /**
+   * {@inheritDoc} Without {@link ForeignFunctions} the lock ends early if this process opens and
+   * closes the lock file by other means, as a copy of the directory does.
+   */
   @Override
   public Closeable lock() throws IOException {
     Path real = directory.toRealPath();
-    if (!LOCKED_HERE.add(real)) {
-      throw inUse();
-    }
-    try {
-      return lockAgainstOthers(real);
-    } catch (IOException | RuntimeException | Error e) {
-      LOCKED_HERE.remove(real);
-      throw e;
-    }
-  }
-
-  private Closeable lockAgainstOthers(Path real) throws IOException {
     syncNameOfNew(real);
-    FileChannel channel =
-        FileChannel.open(
-            directory.resolve(LOCK_NAME), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-    if (channel.tryLock() == null) {
-      channel.close();
+    Closeable lock = DirectoryLock.tryLock(real.resolve(LOCK_NAME)).orElse(null);
+    if (lock == null) {
       throw inUse();
     }
-    return () -> {
-      channel.close();
-      LOCKED_HERE.remove(real);
-    };
+    return lock;
   }
 
   // Another program may have created the directory without syncing its name. Then a loss of power
