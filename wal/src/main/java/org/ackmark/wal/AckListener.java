@@ -10,10 +10,9 @@ import java.io.IOException;
  * variants the completion thread may also sync, after it has called all listeners and they have
  * appended their next records; another thread takes over if this takes longer than a sync.)
  *
- * <p>A listener may call {@link Wal#append} and register further listeners, also on this log. It
- * must not block, because every later listener waits for it. If it throws, the exception goes to
- * the completion thread's uncaught-exception handler and the next listener runs as usual. {@link
- * Wal#close} completes every listener before it returns.
+ * <p>A listener may call every method of the log. It should not block, because every later listener
+ * waits for it. Whatever it throws goes to the completion thread's uncaught-exception handler and
+ * the next listener runs as usual. {@link Wal#close} completes every listener before it returns.
  */
 @FunctionalInterface
 public interface AckListener {
@@ -28,7 +27,8 @@ public interface AckListener {
   /**
    * A listener that only sets a flag or hands something to another thread. The log may call it on
    * any thread that moves a watermark, before other listeners, and while that thread holds locks of
-   * the log. It must therefore not append to the log or wait for anything. This saves waking the
+   * the log. It must therefore not append to the log or wait for anything; a call of the log that
+   * would have to wait is refused with an {@link IllegalStateException}. This saves waking the
    * completion thread when the listener wakes another thread anyway.
    */
   @FunctionalInterface

@@ -25,8 +25,11 @@ import org.ackmark.wal.io.PosixDisk;
  * {@link #close} still work. To append again, close the log and open it again; if the disk was
  * full, free space first. Records that were not acknowledged may then be in the log or missing.
  *
- * <p>A waiting thread that is interrupted gets an {@link InterruptedException}, within 50 ms if
- * many threads wait; the log and its files are not affected.
+ * <p>Any kind of thread may call: platform or virtual, a worker of a {@code ForkJoinPool}, an event
+ * loop. The log runs no code of the caller except listeners and visitors. A waiting thread that is
+ * interrupted gets an {@link InterruptedException}, within 50 ms if many threads wait; the log and
+ * its files are not affected. After an {@link Error} in a call, such as for a full heap or stack,
+ * the log either works on or has failed for good with that error as the cause.
  */
 public interface Wal extends AutoCloseable {
 
@@ -105,6 +108,14 @@ public interface Wal extends AutoCloseable {
     await(lsn, level(), listener);
   }
 
+  /**
+   * Whether the calling thread is the one that calls this log's listeners, so that it must not wait
+   * for one of them. False if the log can't tell.
+   */
+  default boolean isCompletionThread() {
+    return false;
+  }
+
   /** The level at which {@link #commit} acknowledges. */
   Level level();
 
@@ -129,7 +140,8 @@ public interface Wal extends AutoCloseable {
   /**
    * Visits every record from {@code fromLsn} to the LSN that was written when the call began. These
    * can include records whose commit never returned, also after a crash. Other threads may append
-   * meanwhile. Blocks only to read.
+   * meanwhile. Blocks only to read, and while the log is being cut. {@link RecordVisitor} says
+   * which calls the visitor may make.
    *
    * @return the LSN of the last record visited, {@code fromLsn - 1} when there was none
    * @throws IllegalArgumentException when {@code fromLsn < firstLsn()}
@@ -139,9 +151,65 @@ public interface Wal extends AutoCloseable {
   long replay(long fromLsn, RecordVisitor visitor) throws IOException;
 
   /**
+   * Like {@link #replay(long, RecordVisitor)}, but ends after {@code toLsn} if the log is written
+   * further. {@code replay(lsn, lsn, visitor)} reads one record, and {@code replay(fromLsn,
+   * durableLsn(), visitor)} only what no crash can take back.
+   *
+   * <p>This default reads to the end and skips the rest; Ackmark's logs stop at {@code toLsn}.
+   */
+  default long replay(long fromLsn, long toLsn, RecordVisitor visitor) throws IOException {
+    long[] lastLsn = {fromLsn - 1};
+    replay(
+        fromLsn,
+        (lsn, record) -> {
+          if (lsn <= toLsn) {
+            visitor.visit(lsn, record);
+            lastLsn[0] = lsn;
+          }
+        });
+    return lastLsn[0];
+  }
+
+  /**
+   * Visits every record from {@code fromLsn} on as soon as it is at {@code level}, on the calling
+   * thread, and sleeps when there is none. Makes the log neither write nor sync. Blocks until the
+   * log is closed or something is thrown; records that it has not visited by then are left for a
+   * replay after the next opening.
+   *
+   * <p>This default looks for new records every millisecond, and does not notice a cut; Ackmark's
+   * logs wake the thread.
+   *
+   * @param fromLsn from {@code firstLsn()} to {@code appendedLsn() + 1}
+   * @param level {@link Level#WRITTEN} or {@link Level#SYNCED}
+   * @return the LSN of the last record visited, {@code fromLsn - 1} when there was none
+   * @throws IllegalArgumentException when {@code fromLsn} is outside that range, or no record of
+   *     this log can be read at {@code level}
+   * @throws IOException when the log has failed and its durable records were visited; when a cut
+   *     removes a record that was visited, or the low-water mark one that was not; and for the same
+   *     reasons as a replay
+   * @throws InterruptedException when the thread is interrupted
+   */
+  default long follow(long fromLsn, Level level, RecordVisitor visitor)
+      throws IOException, InterruptedException {
+    if (level == Level.RECEIVED || level() == Level.RECEIVED) {
+      throw new IllegalArgumentException("level=" + level + ": only written records can be read");
+    }
+    long lastLsn = fromLsn - 1;
+    while (true) {
+      try {
+        lastLsn = replay(lastLsn + 1, level == Level.SYNCED ? durableLsn() : writtenLsn(), visitor);
+      } catch (WalClosedException e) {
+        return lastLsn;
+      }
+      Thread.sleep(1);
+    }
+  }
+
+  /**
    * Raises the low-water mark: records below {@code lsn} are no longer needed. The mark is durable
-   * in the log before any segment is deleted or recycled. Blocks for a sync, and until running
-   * replays end. Does nothing when {@code lsn} is at or below the present mark.
+   * in the log before any segment is deleted or recycled. Blocks for a sync. Running replays still
+   * visit all their records, whose segments are freed afterwards. Does nothing when {@code lsn} is
+   * at or below the present mark.
    *
    * <p>A log that never syncs by itself, such as {@link Variant#BUFFERED}, raises its durable LSN
    * only on request: call {@code await(lsn - 1, Level.SYNCED)} first.
@@ -154,8 +222,8 @@ public interface Wal extends AutoCloseable {
   /**
    * Removes the records above {@code lsn} and starts a new epoch. When this method returns, the
    * records that are left and the cut are durable. Threads and listeners that wait for a removed
-   * record get an {@link IOException}. The caller must make sure that no thread appends during the
-   * call.
+   * record get an {@link IOException}. Blocks until running replays end. The caller must make sure
+   * that no thread appends during the call.
    *
    * @throws IllegalArgumentException unless {@code firstLsn() - 1 <= lsn <= appendedLsn()}
    * @throws UnsupportedOperationException when this log can't be cut, such as one in memory
@@ -191,8 +259,8 @@ public interface Wal extends AutoCloseable {
    * exception. Threads and listeners that already wait succeed, because this method makes their
    * records durable, unless that fails.
    *
-   * <p>Blocks until running replays and truncations end, so a {@link RecordVisitor} must not call
-   * it.
+   * <p>Blocks until running replays, truncations and listeners end. If it throws an {@link Error},
+   * the directory may still be locked, and another call finishes the closing.
    *
    * @throws WalFailedException when a write or sync failed that this call needed
    */

@@ -52,6 +52,6 @@ class IntervalCutTest {
   private static boolean isSyncerQueued() {
     return Thread.getAllStackTraces().keySet().stream()
         .filter(thread -> thread.getName().equals("ackmark-syncer"))
-        .anyMatch(thread -> thread.getState() == Thread.State.WAITING);
+        .anyMatch(thread -> thread.getState() == Thread.State.BLOCKED);
   }
 }

@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntFunction;
 import java.util.zip.CRC32C;
 import org.ackmark.wal.format.EntryHeader;
@@ -20,6 +21,9 @@ import org.ackmark.wal.format.EntryType;
  *
  * <p>Any number of threads may append; one at a time may drain (the holder of the log's I/O lock).
  * Records too large for the ring get memory of their own.
+ *
+ * <p>If anything is thrown between the claim and the publication, all later records would wait for
+ * this one, so the ring reports a {@link Fault}.
  */
 final class AppendRing {
   private static final VarHandle SLOT = MethodHandles.arrayElementVarHandle(long[].class);
@@ -35,26 +39,23 @@ final class AppendRing {
   /** Set in a slot whose record has memory of its own; positions are multiples of 8. */
   private static final long OVERSIZED = 1;
 
-  /** What one thread needs for its checksums. Creating it for each record would produce garbage. */
-  private record Scratch(ByteBuffer view, CRC32C crc) {}
-
-  private final ByteBuffer bytes;
-  private final MemorySegment memory;
+  private final Fault fault = new Fault();
+  private ByteBuffer bytes; // null once it is freed, like the next field
+  private MemorySegment memory;
   private final int capacity;
   private final int oversizedFrom;
   private final long[] slots; // by LSN: position of a published record
   private final int slotMask;
   private final ConcurrentMap<Long, MemorySegment> oversized = new ConcurrentHashMap<>();
+  private final AtomicLong oversizedBytes = new AtomicLong(); // raised under the spin lock
   private final IntFunction<ByteBuffer> oversizedMemory;
-  private final ThreadLocal<Scratch> scratches;
 
   private final PaddedLong claiming = new PaddedLong(); // 1 while a thread claims
 
   // written under the spin lock
   private final PaddedLong tail = new PaddedLong();
   private final PaddedLong appendedLsn = new PaddedLong();
-  private long oversizedBytes;
-  private boolean closed;
+  private volatile boolean closed;
 
   // written by the draining thread
   private final PaddedLong head = new PaddedLong();
@@ -75,15 +76,18 @@ final class AppendRing {
     this.memory = MemorySegment.ofBuffer(bytes);
     this.slots = new long[Math.max(64, capacity / 64)];
     this.slotMask = slots.length - 1;
-    this.scratches = ThreadLocal.withInitial(() -> new Scratch(bytes.duplicate(), new CRC32C()));
     restartAfter(lastLsn);
+  }
+
+  Fault fault() {
+    return fault;
   }
 
   /** Drops everything; the next record gets {@code lastLsn + 1}. No thread may be appending. */
   void restartAfter(long lastLsn) {
     Arrays.fill(slots, -1);
     oversized.clear();
-    oversizedBytes = 0;
+    oversizedBytes.set(0);
     tail.set(0);
     head.set(0);
     cursor.set(0);
@@ -94,12 +98,28 @@ final class AppendRing {
 
   /** Accepts no records from now on, so {@link #appendedLsn} no longer changes. */
   void close() {
-    lock();
     closed = true;
-    unlock();
+    try {
+      if (lock()) { // waits for a claim that has begun
+        unlock();
+      }
+    } catch (Throwable e) {
+      fault.thrown = e;
+      throw e;
+    }
   }
 
-  /** Returns the LSN; 0 when there is no space or the ring is closed. Takes none if it throws. */
+  /** Lets go of the memory of a closed ring; no thread may drain it any more. */
+  void free() {
+    bytes = null;
+    memory = null;
+    oversized.clear();
+  }
+
+  /**
+   * Returns the LSN; 0 when there is no space or the ring is closed. If it throws, it has either
+   * taken no LSN or reported a fault.
+   */
   long offer(ByteBuffer record) {
     int length = record.remaining();
     record.get(record.position()); // throws if its memory is closed or belongs to another thread
@@ -109,31 +129,50 @@ final class AppendRing {
         : offerOversized(record, length, entryBytes);
   }
 
-  // Nothing may throw between the claim and the publication, because all later records would wait.
   private long offerInRing(ByteBuffer record, int length, int entryBytes) {
-    Scratch scratch = scratches.get();
-    lock();
-    long position = tail.plain();
-    int index = (int) (position & (capacity - 1));
-    if (index + entryBytes > capacity) { // does not fit before the end: continues at 0
-      position += capacity - index;
-      index = 0;
-    }
-    long lsn = appendedLsn.plain() + 1;
-    if (!hasRoom(position + entryBytes, lsn)) {
-      unlock();
+    MemorySegment target = memory;
+    ByteBuffer shared = bytes;
+    if (shared == null || target == null) {
       return 0;
     }
-    tail.setRelease(position + entryBytes);
-    appendedLsn.setRelease(lsn);
-    unlock();
+    // Not kept for the thread, which would keep the ring; the compiler removes both allocations.
+    ByteBuffer view = shared.duplicate();
+    CRC32C crc = new CRC32C();
+    try {
+      if (!lock()) {
+        return 0;
+      }
+      long position = tail.plain();
+      int index = (int) (position & (capacity - 1));
+      if (index + entryBytes > capacity) { // does not fit before the end: continues at 0
+        position += capacity - index;
+        index = 0;
+      }
+      long lsn = claimAndUnlock(position + entryBytes);
+      if (lsn != 0) {
+        int payloadAt = index + EntryHeader.BYTES;
+        shared.put(payloadAt, record, record.position(), length);
+        crc.update(view.limit(payloadAt + length).position(payloadAt));
+        EntryHeader.begin(target, index, EntryType.RECORD, lsn, length, (int) crc.getValue());
+        SLOT.setRelease(slots, (int) lsn & slotMask, position);
+      }
+      return lsn;
+    } catch (Throwable e) {
+      fault.thrown = e;
+      throw e;
+    }
+  }
 
-    int payloadAt = index + EntryHeader.BYTES;
-    bytes.put(payloadAt, record, record.position(), length);
-    int crc = checksum(scratch.crc, scratch.view.limit(payloadAt + length).position(payloadAt));
-    EntryHeader.begin(memory, index, EntryType.RECORD, lsn, length, crc);
-    SLOT.setRelease(slots, (int) lsn & slotMask, position);
-    return lsn;
+  /** Returns the LSN for a record that ends at {@code end}; 0 when the ring does not accept it. */
+  private long claimAndUnlock(long end) {
+    long lsn = appendedLsn.plain() + 1;
+    boolean room = hasRoom(end, lsn);
+    if (room) {
+      tail.setRelease(end);
+      appendedLsn.setRelease(lsn);
+    }
+    unlock();
+    return room ? lsn : 0;
   }
 
   /** Whether the ring accepts a record that ends at {@code end}; the caller holds the spin lock. */
@@ -150,50 +189,51 @@ final class AppendRing {
       lsn = addOversized(copy(record, length, entryBytes), length);
     } finally {
       if (lsn == 0) {
-        freeOversized(entryBytes);
+        oversizedBytes.addAndGet(-entryBytes);
       }
     }
     return lsn;
   }
 
   private long addOversized(MemorySegment own, int length) {
-    Scratch scratch = scratches.get();
-    lock();
-    long position = tail.plain();
-    long lsn = appendedLsn.plain() + 1;
-    if (!hasRoom(position + EntryHeader.ALIGNMENT_BYTES, lsn)) {
-      unlock();
-      return 0;
+    CRC32C crc = new CRC32C();
+    crc.update(own.asSlice(EntryHeader.BYTES, length).asByteBuffer());
+    try {
+      if (!lock()) {
+        return 0;
+      }
+      long position = tail.plain();
+      long lsn = claimAndUnlock(position + EntryHeader.ALIGNMENT_BYTES); // no two slots are equal
+      if (lsn != 0) {
+        EntryHeader.begin(own, 0, EntryType.RECORD, lsn, length, (int) crc.getValue());
+        oversized.put(lsn, own);
+        SLOT.setRelease(slots, (int) lsn & slotMask, position | OVERSIZED);
+      }
+      return lsn;
+    } catch (Throwable e) {
+      fault.thrown = e;
+      throw e;
     }
-    tail.setRelease(position + EntryHeader.ALIGNMENT_BYTES); // no two slots hold the same value
-    appendedLsn.setRelease(lsn);
-    unlock();
-
-    ByteBuffer payload = own.asSlice(EntryHeader.BYTES, length).asByteBuffer();
-    int crc = checksum(scratch.crc, payload);
-    EntryHeader.begin(own, 0, EntryType.RECORD, lsn, length, crc);
-    oversized.put(lsn, own);
-    SLOT.setRelease(slots, (int) lsn & slotMask, position | OVERSIZED);
-    return lsn;
   }
 
   /** Also returns false while the ring is full, because the record would be copied in vain. */
   private boolean reserveOversized(int entryBytes) {
-    lock();
-    boolean room =
-        oversizedBytes + entryBytes <= MAX_OVERSIZED_BYTES
-            && hasRoom(tail.plain() + EntryHeader.ALIGNMENT_BYTES, appendedLsn.plain() + 1);
-    if (room) {
-      oversizedBytes += entryBytes;
+    try {
+      if (!lock()) {
+        return false;
+      }
+      boolean room =
+          oversizedBytes.get() + entryBytes <= MAX_OVERSIZED_BYTES
+              && hasRoom(tail.plain() + EntryHeader.ALIGNMENT_BYTES, appendedLsn.plain() + 1);
+      if (room) {
+        oversizedBytes.addAndGet(entryBytes);
+      }
+      unlock();
+      return room;
+    } catch (Throwable e) {
+      fault.thrown = e;
+      throw e;
     }
-    unlock();
-    return room;
-  }
-
-  private void freeOversized(long entryBytes) {
-    lock();
-    oversizedBytes -= entryBytes;
-    unlock();
   }
 
   private MemorySegment copy(ByteBuffer record, int length, int entryBytes) {
@@ -202,21 +242,19 @@ final class AppendRing {
     return MemorySegment.ofBuffer(own);
   }
 
-  private static int checksum(CRC32C crc, ByteBuffer payload) {
-    crc.reset();
-    crc.update(payload);
-    return (int) crc.getValue();
-  }
-
-  private void lock() {
+  /** Returns false after a fault, which may have left the lock held. */
+  private boolean lock() {
     int spins = 0;
-    while (!claiming.weakCompareAndSetAcquire(0, 1)) {
-      if (++spins % SPINS_BEFORE_YIELD == 0) {
+    while (!claiming.compareAndSet(0, 1)) {
+      if (++spins % SPINS_BEFORE_YIELD != 0) {
+        Thread.onSpinWait();
+      } else if (fault.thrown == null) {
         Thread.yield();
       } else {
-        Thread.onSpinWait();
+        return false;
       }
     }
+    return true;
   }
 
   private void unlock() {
@@ -296,6 +334,6 @@ final class AppendRing {
         freed += oversized.remove(lsn).byteSize();
       }
     }
-    freeOversized(freed);
+    oversizedBytes.addAndGet(-freed);
   }
 }

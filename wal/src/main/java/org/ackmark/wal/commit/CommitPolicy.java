@@ -18,7 +18,10 @@ public interface CommitPolicy {
   /** Writes every record up to {@code lsn}, in order, and returns when no write is under way. */
   void writeTo(long lsn) throws IOException;
 
-  /** Stops all writing until {@link #resume}; returns when no write is under way. */
+  /**
+   * Stops all writing until {@link #resume}; returns when no write is under way, or the log has
+   * ended.
+   */
   default void pause() {}
 
   /** Allows writing again; the next record follows the durable LSN. */

@@ -6,18 +6,14 @@ import java.util.function.LongSupplier;
 import org.ackmark.wal.io.Joining;
 
 /**
- * A thread of the log that runs while there is work. It starts when it is first signalled. When the
- * work throws an exception, the log has already failed.
+ * A thread of the log that runs while there is work. It starts when it is first signalled. Whatever
+ * the work throws, the thread goes on, and the log has failed.
  */
 final class Committer {
-  @FunctionalInterface
-  interface Round {
-    void run() throws IOException;
-  }
-
+  private final Progress progress;
   private final String name;
   private final BooleanSupplier hasWork;
-  private final Round round;
+  private final Step round;
   private final long spinNs;
   private final LongSupplier patienceNs;
   private final Parking parking = new Parking();
@@ -31,13 +27,19 @@ final class Committer {
    * @param hasWork whether a round should run; always false once the log has failed
    * @param spinNs how long to spin before sleeping
    */
-  Committer(String name, BooleanSupplier hasWork, Round round, long spinNs) {
-    this(name, hasWork, round, spinNs, () -> 0);
+  Committer(Progress progress, String name, BooleanSupplier hasWork, Step round, long spinNs) {
+    this(progress, name, hasWork, round, spinNs, () -> 0);
   }
 
   /** Creates a thread that also looks for work each {@code patienceNs}; 0: only when signalled. */
   Committer(
-      String name, BooleanSupplier hasWork, Round round, long spinNs, LongSupplier patienceNs) {
+      Progress progress,
+      String name,
+      BooleanSupplier hasWork,
+      Step round,
+      long spinNs,
+      LongSupplier patienceNs) {
+    this.progress = progress;
     this.name = name;
     this.hasWork = hasWork;
     this.round = round;
@@ -59,7 +61,7 @@ final class Committer {
 
   private synchronized void start() {
     if (thread == null && !closed) {
-      thread = Thread.ofPlatform().daemon().name(name).start(this::work);
+      thread = LogThreads.start(name, this::work);
     }
   }
 
@@ -68,15 +70,16 @@ final class Committer {
   }
 
   private void work() {
-    while (true) {
-      parking.await(ready, spinNs, patienceNs);
-      if (closed) {
-        return;
-      }
+    while (!closed) {
       try {
-        round.run();
+        parking.await(ready, spinNs, patienceNs);
+        if (!closed) {
+          round.run();
+        }
       } catch (IOException e) {
-        // the log has failed, and every waiting thread knows; hasWork is false from now on
+        // the log has failed or was cut, and every waiting thread knows
+      } catch (Throwable e) {
+        progress.fail(e);
       }
     }
   }

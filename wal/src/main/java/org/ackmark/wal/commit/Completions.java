@@ -1,9 +1,10 @@
 package org.ackmark.wal.commit;
 
 import java.io.IOException;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import org.ackmark.wal.AckListener;
 import org.ackmark.wal.Level;
@@ -22,22 +23,33 @@ final class Completions {
   /** Longer than a write to the page cache takes. */
   private static final long SPIN_NS = 20_000;
 
-  private final Watermarks watermarks;
+  private static final VarHandle BRIEF_CALLER;
+
+  static {
+    try {
+      BRIEF_CALLER =
+          MethodHandles.lookup().findVarHandle(Completions.class, "briefCaller", Thread.class);
+    } catch (ReflectiveOperationException e) {
+      throw new ExceptionInInitializerError(e);
+    }
+  }
+
+  private final Progress progress;
   private final Parking parking = new Parking();
   private final Listeners listeners;
   private final Listeners brief;
-  private final AtomicBoolean callingBrief = new AtomicBoolean();
   private final BooleanSupplier ready = this::isReady;
   private final Queue<Runnable> cutListeners = new ConcurrentLinkedQueue<>();
   private volatile Thread thread;
+  private volatile Thread briefCaller; // calls brief listeners now; null: no thread does
   private volatile boolean closed;
   private volatile boolean awaitsEarly; // some listener did not wait for a sync
   private Runnable whenDone = () -> {};
 
-  Completions(Watermarks watermarks) {
-    this.watermarks = watermarks;
-    this.listeners = new Listeners(watermarks);
-    this.brief = new Listeners(watermarks);
+  Completions(Progress progress) {
+    this.progress = progress;
+    this.listeners = new Listeners(progress);
+    this.brief = new Listeners(progress);
   }
 
   /** Sets what the completion thread runs each time it has called all listeners that were due. */
@@ -45,6 +57,7 @@ final class Completions {
     whenDone = action;
   }
 
+  /** Adds the listener unless it throws. The caller must then call {@link #added}. */
   void add(long lsn, Epoch epoch, Level level, AckListener listener) throws IOException {
     if (level != Level.SYNCED && !awaitsEarly) {
       awaitsEarly = true;
@@ -56,14 +69,17 @@ final class Completions {
     if (!queue.add(lsn, epoch, level, listener)) {
       throw new WalClosedException("the log is closed, lsn=" + lsn);
     }
-    if (lsn <= watermarks.lsnAt(level) || watermarks.ended() != null) {
+  }
+
+  void added(long lsn, Level level) {
+    if (lsn <= progress.lsnAt(level) || !progress.isWorking()) {
       parking.signal(); // otherwise the thread that moves the watermark signals
     }
   }
 
   private synchronized void start() {
     if (thread == null && !closed) {
-      thread = Thread.ofPlatform().daemon().name("ackmark-completions").start(this::work);
+      thread = LogThreads.start("ackmark-completions", this::work);
     }
   }
 
@@ -80,6 +96,13 @@ final class Completions {
     return Thread.currentThread() == thread;
   }
 
+  /** Refuses a brief listener, whose thread may hold what the call would wait for. */
+  void requireMayWait(String call) {
+    if (briefCaller == Thread.currentThread()) {
+      throw new IllegalStateException("call=" + call + ": a brief listener must not wait");
+    }
+  }
+
   /** Whether every listener of this log so far has waited for a sync. */
   boolean awaitsSyncsOnly() {
     return !awaitsEarly;
@@ -94,38 +117,55 @@ final class Completions {
    * the log has failed: the thread that reports the failure may hold the log's locks.
    */
   void signal() {
-    while (watermarks.ended() == null
-        && brief.isReached()
-        && callingBrief.compareAndSet(false, true)) { // the thread that calls them checks again
-      callBrief(null);
+    while (progress.isWorking() && brief.isReached()) {
+      if (!callBrief(null)) {
+        break; // the thread that calls them checks again
+      }
     }
     if (isReady()) {
       parking.signal();
     }
   }
 
-  /** Must be called only by the thread that set {@code callingBrief}. */
-  private void callBrief(IOException ended) {
+  /** Returns false when a thread is calling them already. */
+  private boolean callBrief(IOException ended) {
+    if (!BRIEF_CALLER.compareAndSet(this, (Thread) null, Thread.currentThread())) {
+      return false;
+    }
     try {
       brief.tell(ended);
     } finally {
-      callingBrief.set(false);
+      briefCaller = null;
     }
+    return true;
   }
 
   private boolean isReady() {
     return closed || !cutListeners.isEmpty() || listeners.isReached() || brief.isReached();
   }
 
+  /** Outlives every error, because only this thread can tell the listeners of it. */
   private void work() {
-    while (!closed) {
-      parking.await(ready, listeners.awaits(Level.WRITTEN) ? SPIN_NS : 0);
-      tell(watermarks.ended());
-      whenDone.run();
+    while (true) {
+      try {
+        if (closed) {
+          tellLast();
+          return;
+        }
+        parking.await(ready, listeners.awaits(Level.WRITTEN) ? SPIN_NS : 0);
+        tell(progress.ended());
+        Thread.interrupted(); // a listener's interrupt is not for later ones
+        whenDone.run();
+      } catch (Throwable e) {
+        progress.fail(e);
+      }
     }
+  }
+
+  private void tellLast() {
     listeners.close();
     brief.close();
-    IOException ended = watermarks.ended();
+    IOException ended = progress.ended();
     tell(
         ended != null
             ? ended
@@ -134,10 +174,9 @@ final class Completions {
 
   private void tell(IOException ended) {
     if (brief.isReached() || ended != null) {
-      while (!callingBrief.compareAndSet(false, true)) {
-        Parking.pause(); // brief listeners return soon
+      while (!callBrief(ended)) {
+        Parking.rest(); // brief listeners return soon
       }
-      callBrief(ended);
     }
     listeners.tell(ended);
     for (Runnable cutListener = cutListeners.poll();

@@ -3,6 +3,8 @@ package org.ackmark.wal.commit;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
 import org.ackmark.wal.WalCounters;
 import org.ackmark.wal.WalOptions;
@@ -17,14 +19,17 @@ import org.ackmark.wal.segment.SegmentWriter;
 final class EntryWriter {
   private final WalOptions options;
   private final boolean direct;
+  private final boolean syncsOnWrite;
   private final int blockBytes;
   private final AppendRing ring;
   private final Progress progress;
+  private final List<StagedGroup> groups = new ArrayList<>();
   private final StagedGroup staging; // for direct files; else null
   private final LongAdder writes = new LongAdder();
   private final LongAdder writtenBytes = new LongAdder();
   private final LongAdder rolls = new LongAdder();
   private SegmentWriter segment;
+  private boolean rolled; // since the open files were last found few enough
   private long markedLsn; // the highest durable LSN that an entry in the log contains
 
   EntryWriter(
@@ -35,6 +40,7 @@ final class EntryWriter {
       SegmentWriter segment) {
     this.options = options;
     this.direct = options.variant().fileMethod().direct();
+    this.syncsOnWrite = options.variant().fileMethod().syncsOnWrite();
     this.blockBytes = blockBytes;
     this.ring = ring;
     this.progress = progress;
@@ -52,6 +58,14 @@ final class EntryWriter {
     return segment;
   }
 
+  /** Whether more than so many full segments wait for a sync, each with its file open. */
+  boolean hasUnsyncedSegments(int count) {
+    if (rolled) { // listing the files allocates
+      rolled = segment.filesToSync().size() > count + 1;
+    }
+    return rolled;
+  }
+
   long writtenBytes() {
     return writtenBytes.sum();
   }
@@ -59,12 +73,22 @@ final class EntryWriter {
   /** Returns the log's counters. Writes that sync are counted in addition to {@code syncs}. */
   WalCounters counters(long appends, long syncs) {
     long written = writes.sum();
-    long synced = options.variant().fileMethod().syncsOnWrite() ? written : 0;
+    long synced = syncsOnWrite ? written : 0;
     return new WalCounters(appends, written, writtenBytes(), syncs + synced, rolls.sum());
   }
 
+  /** Returns a group that is freed with the others; only while the log is being opened. */
   StagedGroup newGroup() {
-    return new StagedGroup(options.groupCapBytes(), blockBytes);
+    StagedGroup group = new StagedGroup(options.groupCapBytes(), blockBytes, progress);
+    groups.add(group);
+    return group;
+  }
+
+  /** The log has ended: waits for the groups that are being written, then closes the files. */
+  void close() throws IOException {
+    groups.forEach(StagedGroup::free);
+    ring.free();
+    segment.close();
   }
 
   long write(long limitLsn, long capBytes) throws IOException {
@@ -104,8 +128,20 @@ final class EntryWriter {
     segment.file().write(memory, start, bytes, filePosition);
     written(bytes, durable);
     ring.release();
-    progress.written(ring.nextLsn() - 1);
+    publish(ring.nextLsn() - 1);
     return bytes;
+  }
+
+  /** Moves the watermarks when the records up to {@code lsn} are written. */
+  void publish(long lsn) throws IOException {
+    if (!syncsOnWrite) {
+      progress.written(lsn);
+      return;
+    }
+    progress.writtenAndSynced(lsn);
+    if (segment.rolledUnsynced() && segment.rolledBefore(lsn)) {
+      segment.synced(segment.filesToSync());
+    }
   }
 
   private void pass(
@@ -126,7 +162,7 @@ final class EntryWriter {
   private long writeStaged(long limitLsn, long capBytes) throws IOException {
     stage(staging, limitLsn, capBytes);
     staging.write();
-    progress.written(staging.lastLsn());
+    publish(staging.lastLsn());
     return staging.bytes();
   }
 
@@ -155,6 +191,7 @@ final class EntryWriter {
     if (entryBytes > segment.roomBytes()) {
       segment.roll(entryBytes);
       rolls.increment();
+      rolled = true;
     }
   }
 

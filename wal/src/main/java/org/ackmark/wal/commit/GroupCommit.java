@@ -31,9 +31,7 @@ final class GroupCommit implements CommitPolicy {
   private final AtomicBoolean leading = new AtomicBoolean();
   private final GroupDelay delay;
   private final Reunion reunion = new Reunion();
-  private final Committer committer =
-      new Committer(
-          "ackmark-committer", this::hasWork, this::leadNext, SPIN_NS, reunion::patienceNs);
+  private final Committer committer;
 
   // guarded by leading
   private final Linger linger = new Linger(true);
@@ -45,6 +43,14 @@ final class GroupCommit implements CommitPolicy {
     this.core = core;
     this.progress = core.progress();
     this.delay = new GroupDelay(core.options(), progress);
+    this.committer =
+        new Committer(
+            progress,
+            "ackmark-committer",
+            this::hasWork,
+            this::leadNext,
+            SPIN_NS,
+            reunion::patienceNs);
     progress.completions().afterListeners(this::leadAfterListeners);
   }
 
@@ -52,7 +58,7 @@ final class GroupCommit implements CommitPolicy {
   public void await(long lsn, Level level) throws IOException, InterruptedException {
     if (level != Level.SYNCED) {
       core.writeTo(lsn);
-      progress.completions().signal();
+      progress.announce();
       return;
     }
     Epoch epoch = progress.epochOf(lsn);
@@ -228,8 +234,8 @@ final class GroupCommit implements CommitPolicy {
 
   @Override
   public void makeRoom() throws IOException {
-    core.write(Long.MAX_VALUE, core.options().groupCapBytes());
-    progress.completions().signal();
+    core.writeSome();
+    progress.announce();
   }
 
   @Override
@@ -240,7 +246,7 @@ final class GroupCommit implements CommitPolicy {
   /** Takes the lead and keeps it until the cut is done. */
   @Override
   public void pause() {
-    while (!leading.compareAndSet(false, true)) {
+    while (progress.isWorking() && !leading.compareAndSet(false, true)) {
       Parking.nap();
     }
   }

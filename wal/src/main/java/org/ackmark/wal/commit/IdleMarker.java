@@ -9,53 +9,76 @@ import org.ackmark.wal.io.Joining;
  * Writes a mark with the durable LSN when no record has been appended for a while. Until an entry
  * contains that LSN, damage to the last group looks like a torn tail. The mark is not synced. The
  * thread starts with the first append, because a log that is only read does not need one.
+ *
+ * <p>When the log has failed, the thread wakes all that wait before it ends. The thread that met
+ * the failure does so first, but it may have run out of stack or heap on the way.
  */
 final class IdleMarker {
+  /** The longest time for which a failure can go unnoticed. */
+  private static final long MAX_PAUSE_NS = 100_000_000;
+
   private final LogCore core;
   private final Progress progress;
   private final CountDownLatch closed = new CountDownLatch(1);
   private boolean watching; // written under this; a thread that reads an old value checks again
-  private Thread thread; // guarded by this; null before the first append
+  private Thread thread; // guarded by this; null until it is needed
 
   IdleMarker(LogCore core) {
     this.core = core;
     this.progress = core.progress();
   }
 
-  void appended() {
+  /** Starts the thread unless it runs. If that is not possible, it throws and changes nothing. */
+  void watch() {
     if (!watching) {
-      watch();
+      start();
     }
   }
 
-  private synchronized void watch() {
+  private synchronized void start() {
     if (thread == null && closed.getCount() > 0) {
-      thread = Thread.ofPlatform().daemon().name("ackmark-marks").start(this::work);
+      thread = LogThreads.start("ackmark-marks", this::work);
     }
     watching = true;
   }
 
   private void work() {
+    try {
+      markWhileWorking();
+    } catch (Throwable e) {
+      progress.fault.thrown = e;
+    }
+    Throwable thrown = progress.fault.thrown;
+    while (thrown != null && !progress.fail(thrown)) {
+      Parking.nap();
+    }
+  }
+
+  private void markWhileWorking() throws IOException {
     long seen = -1;
-    while (worksAfterPause()) {
+    while (worksAfter(core.options().idleMarkNs())) {
       long appended = progress.appendedLsn();
       if (appended == seen) {
-        try {
-          core.markIfBehind();
-        } catch (IOException e) {
-          return; // the log has failed, and every waiting thread knows
-        }
+        core.markIfBehind();
       }
       seen = appended;
     }
   }
 
-  private boolean worksAfterPause() {
+  private boolean worksAfter(long ns) {
+    for (long leftNs = ns; leftNs > 0; leftNs -= MAX_PAUSE_NS) {
+      if (closesWithin(Math.min(leftNs, MAX_PAUSE_NS)) || !progress.isWorking()) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private boolean closesWithin(long ns) {
     try {
-      boolean ends = closed.await(core.options().idleMarkNs(), TimeUnit.NANOSECONDS);
-      return !ends && progress.isWorking();
+      return closed.await(ns, TimeUnit.NANOSECONDS);
     } catch (InterruptedException e) {
-      return true; // no thread interrupts this one to stop it; close does that
+      return false; // no thread interrupts this one to stop it; close does that
     }
   }
 

@@ -50,7 +50,7 @@ final class IntervalSync extends NeverSync {
     this.lagBytes = options.lagBytes();
     this.writeCapBytes = Math.clamp(lagBytes / WRITES_IN_LAG, 1, options.groupCapBytes());
     progress.admit(progress.writtenLsn());
-    this.syncer = Thread.ofPlatform().daemon().name("ackmark-syncer").start(this::work);
+    this.syncer = LogThreads.start("ackmark-syncer", this::work);
   }
 
   @Override
@@ -130,16 +130,16 @@ final class IntervalSync extends NeverSync {
   }
 
   private void work() {
-    while (awaitTurn()) {
-      try {
+    try {
+      while (awaitTurn()) {
         core().awaitWrite(); // else the sync may miss a write that is counted in syncingBytes
         core().sync();
-      } catch (IOException e) {
-        wakeAll(); // the log has failed: threads that wait at a limit must learn of it
-        return;
+        synced();
+        progress.announce();
       }
-      synced();
-      progress.announce();
+    } catch (Throwable e) {
+      progress.fail(e);
+      wakeAll(); // threads that wait at a limit must learn of the failure
     }
   }
 

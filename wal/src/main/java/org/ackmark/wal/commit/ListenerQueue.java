@@ -1,49 +1,36 @@
 package org.ackmark.wal.commit;
 
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Arrays;
 import java.util.function.LongSupplier;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Predicate;
 import org.ackmark.wal.AckListener;
 
 /**
- * The listeners for one level, by LSN. LSNs are dense, so the queue is an array with one slot for
- * each LSN from the lowest that may have a listener. Thread-safe, except that only one thread at a
- * time may call {@link #tell(IOException)}.
+ * The listeners for one level, sorted by LSN. They come nearly in that order, so the queue is an
+ * array that is filled at its end; a listener for an earlier record moves the later ones.
+ * Thread-safe, except that only one thread at a time may call {@link #tell(IOException)}.
  *
  * <p>The queue reads the watermark itself, under its lock. After a cut, LSNs are given out again,
  * and a watermark read before the cut would report success to the listener of a new record.
  */
 public final class ListenerQueue {
-  private static final int INITIAL_SLOTS = 1024;
+  private static final int MIN_SLOTS = 1024;
   private static final int BATCH = 256;
 
-  /** The listeners of one LSN, in the order added; guarded by the queue until taken out. */
-  private static final class Several implements AckListener {
-    private final List<AckListener> listeners = new ArrayList<>();
-
-    Several(AckListener first, AckListener second) {
-      listeners.add(first);
-      listeners.add(second);
-    }
-
-    @Override
-    public void completed(long lsn, IOException failure) {
-      listeners.forEach(listener -> tell(listener, lsn, failure));
-    }
-  }
-
   private final LongSupplier reachedLsn;
-  private AckListener[] slots = new AckListener[INITIAL_SLOTS];
-  private long highest; // highest LSN with a listener, while there is any
-  private volatile long lowest; // no listener has a lower LSN
-  private volatile int occupied; // slots with a listener
+
+  // guarded by this; the listeners are in size slots from first on
+  private AckListener[] listeners = new AckListener[MIN_SLOTS];
+  private long[] lsns = new long[MIN_SLOTS];
+  private int first;
+  private volatile int size;
+  private volatile long lowestLsn; // of a listener, while there is any
   private boolean closed;
 
   private final AckListener[] batch = new AckListener[BATCH]; // used by the thread in tell
-  private final long[] lsns = new long[BATCH];
+  private final long[] batchLsns = new long[BATCH];
 
   /** {@code reachedLsn} is the watermark of the queue's level; it must not wait for a lock. */
   public ListenerQueue(LongSupplier reachedLsn) {
@@ -68,124 +55,118 @@ public final class ListenerQueue {
     if (closed) {
       return false;
     }
-    if (occupied == 0) {
-      lowest = lsn;
-      highest = lsn;
+    if (first + size == listeners.length) {
+      makeRoom();
     }
-    reserve(Math.min(lowest, lsn), Math.max(highest, lsn));
-    int slot = slot(lsn);
-    switch (slots[slot]) {
-      case null -> {
-        slots[slot] = listener;
-        occupied++;
-      }
-      case Several several -> several.listeners.add(listener);
-      case AckListener other -> slots[slot] = new Several(other, listener);
+    int end = first + size;
+    int slot = size == 0 || lsns[end - 1] <= lsn ? end : slotAbove(lsn);
+    for (int i = end; i > slot; i--) {
+      listeners[i] = listeners[i - 1];
+      lsns[i] = lsns[i - 1];
     }
+    listeners[slot] = listener;
+    lsns[slot] = lsn;
+    if (slot == first) {
+      lowestLsn = lsn;
+    }
+    size = end + 1 - first;
     return true;
+  }
+
+  /** Moves the listeners to the start of arrays of twice their number; may throw, unchanged. */
+  private void makeRoom() {
+    int end = first + Math.max(MIN_SLOTS, Math.multiplyExact(size, 2));
+    AckListener[] movedListeners = Arrays.copyOfRange(listeners, first, end);
+    lsns = Arrays.copyOfRange(lsns, first, end);
+    listeners = movedListeners;
+    first = 0;
+  }
+
+  /** The slot of the first listener above {@code lsn}, or else the one after the last listener. */
+  private int slotAbove(long lsn) {
+    int low = first;
+    int high = first + size;
+    while (low < high) {
+      int middle = (low + high) >>> 1;
+      if (lsns[middle] <= lsn) {
+        low = middle + 1;
+      } else {
+        high = middle;
+      }
+    }
+    return low;
   }
 
   public synchronized void close() {
     closed = true;
   }
 
-  /** Passes what the listener throws to the thread's uncaught-exception handler. */
+  /** Passes whatever the listener throws to the thread's uncaught-exception handler. */
   public static void tell(AckListener listener, long lsn, IOException failure) {
     try {
       listener.completed(lsn, failure);
-    } catch (RuntimeException | Error e) {
-      report(e);
-    }
-  }
-
-  private static void report(Throwable thrown) {
-    Thread current = Thread.currentThread();
-    try {
-      current.getUncaughtExceptionHandler().uncaughtException(current, thrown);
-    } catch (RuntimeException | Error e) {
-      // ignored as by the JVM: otherwise one of the log's threads ends, and others wait for it
-    }
-  }
-
-  private void reserve(long newLowest, long newHighest) {
-    if (newHighest - newLowest >= slots.length) {
-      int size = slots.length;
-      while (newHighest - newLowest >= size) {
-        size = Math.multiplyExact(size, 2);
+    } catch (Throwable thrown) { // other languages on the JVM have no checked exceptions
+      try {
+        Thread current = Thread.currentThread();
+        current.getUncaughtExceptionHandler().uncaughtException(current, thrown);
+      } catch (Throwable ofHandler) {
+        // dropped, as the JVM does: the next listener must run
       }
-      AckListener[] larger = new AckListener[size];
-      for (long lsn = lowest; lsn <= highest; lsn++) {
-        larger[(int) lsn & (size - 1)] = slots[slot(lsn)];
-      }
-      slots = larger;
     }
-    lowest = newLowest;
-    highest = newHighest;
-  }
-
-  private int slot(long lsn) {
-    return (int) lsn & (slots.length - 1);
   }
 
   public boolean isEmpty() {
-    return occupied == 0;
+    return size == 0;
   }
 
   int size() {
-    return occupied;
+    return size;
   }
 
   /** Whether there may be a listener whose record has reached the level. */
   boolean isReached() {
-    return occupied > 0 && lowest <= reachedLsn.getAsLong();
+    return size > 0 && lowestLsn <= reachedLsn.getAsLong();
   }
 
   /** The lowest LSN above the watermark that has a listener; {@link Long#MAX_VALUE} without any. */
   synchronized long lowestAwaited() {
-    if (occupied > 0) {
-      for (long next = Math.max(lowest, reachedLsn.getAsLong() + 1); next <= highest; next++) {
-        if (slots[slot(next)] != null) {
-          return next;
-        }
-      }
-    }
-    return Long.MAX_VALUE;
+    int slot = slotAbove(reachedLsn.getAsLong());
+    return slot < first + size ? lsns[slot] : Long.MAX_VALUE;
   }
 
   public synchronized void removeAbove(long lsn, ObjLongConsumer<AckListener> removed) {
-    removeFrom(lsn + 1, _ -> true, removed);
-    highest = Math.min(highest, lsn);
+    removeFrom(slotAbove(lsn), _ -> true, removed);
   }
 
-  public void removeIf(Predicate<AckListener> condition, ObjLongConsumer<AckListener> removed) {
-    removeFrom(0, condition, removed);
+  public synchronized void removeIf(
+      Predicate<AckListener> condition, ObjLongConsumer<AckListener> removed) {
+    removeFrom(first, condition, removed);
   }
 
-  private synchronized void removeFrom(
-      long lsn, Predicate<AckListener> condition, ObjLongConsumer<AckListener> removed) {
-    for (long next = Math.max(lowest, lsn); occupied > 0 && next <= highest; next++) {
-      AckListener present = slots[slot(next)];
-      if (present != null) {
-        slots[slot(next)] = left(present, next, condition, removed);
-        occupied -= slots[slot(next)] == null ? 1 : 0;
+  /** If a function throws, exactly the listeners that {@code removed} has accepted are gone. */
+  private void removeFrom(
+      int slot, Predicate<AckListener> condition, ObjLongConsumer<AckListener> removed) {
+    int end = first + size;
+    try {
+      for (int i = slot; i < end; i++) {
+        if (condition.test(listeners[i])) {
+          removed.accept(listeners[i], lsns[i]);
+          listeners[i] = null;
+        }
       }
+    } finally {
+      int kept = slot;
+      for (int i = slot; i < end; i++) {
+        AckListener listener = listeners[i];
+        listeners[i] = null;
+        if (listener != null) {
+          listeners[kept] = listener;
+          lsns[kept++] = lsns[i];
+        }
+      }
+      lowestLsn = kept > first ? lsns[first] : 0;
+      size = kept - first;
     }
-  }
-
-  private static AckListener left(
-      AckListener present,
-      long lsn,
-      Predicate<AckListener> condition,
-      ObjLongConsumer<AckListener> removed) {
-    if (present instanceof Several several) {
-      several.listeners.removeIf(each -> left(each, lsn, condition, removed) == null);
-      return several.listeners.isEmpty() ? null : several;
-    }
-    if (!condition.test(present)) {
-      return present;
-    }
-    removed.accept(present, lsn);
-    return null;
   }
 
   /**
@@ -199,10 +180,10 @@ public final class ListenerQueue {
   public void tell(IOException ended) {
     long upTo = ended == null ? reachedLsn.getAsLong() : Long.MAX_VALUE;
     int taken;
-    while (occupied > 0 && (taken = take(upTo, ended != null)) > 0) {
+    while (size > 0 && (taken = take(upTo, ended != null)) > 0) {
       for (int i = 0; i < taken; i++) {
-        boolean succeeds = ended == null || lsns[i] <= reachedLsn.getAsLong();
-        tell(batch[i], lsns[i], succeeds ? null : ended);
+        boolean succeeds = ended == null || batchLsns[i] <= reachedLsn.getAsLong();
+        tell(batch[i], batchLsns[i], succeeds ? null : ended);
         batch[i] = null;
       }
     }
@@ -211,20 +192,19 @@ public final class ListenerQueue {
   /** Moves listeners to the batch; {@code any} includes those whose level is not reached. */
   private synchronized int take(long upTo, boolean any) {
     long lastLsn = any ? upTo : Math.min(upTo, reachedLsn.getAsLong()); // a cut may have lowered it
+    int left = size;
     int taken = 0;
-    long lsn = lowest;
-    int left = occupied;
-    for (; left > 0 && lsn <= lastLsn && taken < BATCH; lsn++) {
-      int slot = slot(lsn);
-      if (slots[slot] != null) {
-        batch[taken] = slots[slot];
-        lsns[taken++] = lsn;
-        slots[slot] = null;
-        left--;
-      }
+    for (; left > 0 && taken < BATCH && lsns[first] <= lastLsn; left--) {
+      batch[taken] = listeners[first];
+      batchLsns[taken++] = lsns[first];
+      listeners[first++] = null;
     }
-    occupied = left;
-    lowest = lsn;
+    if (left > 0) {
+      lowestLsn = lsns[first];
+    } else if (listeners.length == MIN_SLOTS) {
+      first = 0; // larger arrays are used up, and then replaced
+    }
+    size = left;
     return taken;
   }
 }

@@ -8,16 +8,16 @@ import org.ackmark.wal.Level;
 
 /** The listeners of a log, by level. Thread-safe, but callers of {@link #tell} must take turns. */
 final class Listeners {
-  private final Watermarks watermarks;
+  private final Progress progress;
   private final ListenerQueue received;
   private final ListenerQueue written;
   private final ListenerQueue synced;
 
-  Listeners(Watermarks watermarks) {
-    this.watermarks = watermarks;
-    this.received = new ListenerQueue(() -> watermarks.lsnAt(Level.RECEIVED));
-    this.written = new ListenerQueue(() -> watermarks.lsnAt(Level.WRITTEN));
-    this.synced = new ListenerQueue(() -> watermarks.lsnAt(Level.SYNCED));
+  Listeners(Progress progress) {
+    this.progress = progress;
+    this.received = new ListenerQueue(() -> progress.lsnAt(Level.RECEIVED));
+    this.written = new ListenerQueue(() -> progress.lsnAt(Level.WRITTEN));
+    this.synced = new ListenerQueue(() -> progress.lsnAt(Level.SYNCED));
   }
 
   private ListenerQueue queue(Level level) {
@@ -55,7 +55,7 @@ final class Listeners {
   }
 
   private boolean isReached(ListenerQueue queue) {
-    return queue.isReached() || !queue.isEmpty() && watermarks.ended() != null;
+    return queue.isReached() || !queue.isEmpty() && !progress.isWorking();
   }
 
   /** See {@link ListenerQueue#tell(IOException)}. */

@@ -3,7 +3,6 @@ package org.ackmark.wal.commit;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.concurrent.locks.ReentrantLock;
 import org.ackmark.wal.WalCounters;
 import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.format.EntryType;
@@ -21,24 +20,31 @@ import org.ackmark.wal.segment.SegmentWriter;
  * lock, held while entries are written. So other threads can write during a sync. A sync covers
  * what was written before it began, and publishes that LSN after it has returned. Thread-safe.
  *
- * <p>What fails under the I/O lock fails the log before another thread gets the lock. The methods
- * that run for each group do this themselves, because calling {@link #locked} allocates.
+ * <p>Whatever is thrown under a lock is reported as a {@link Fault} before another thread gets the
+ * lock. The methods that run for each group do this themselves, because calling {@link #locked}
+ * allocates. The locks are monitors, which even a thread without stack releases.
  */
 final class LogCore {
+  /** A log that goes without a sync for more segments syncs the oldest, to close its file. */
+  private static final int MAX_UNSYNCED_SEGMENTS = 64;
+
   private final WalOptions options;
   private final boolean syncsOnWrite;
   private final AppendRing ring;
   private final Progress progress;
-  private final ReentrantLock syncLock = new ReentrantLock();
-  private final ReentrantLock ioLock = new ReentrantLock();
+  private final Fault fault;
+  private final Object syncLock = new Object();
+  private final Object ioLock = new Object();
   private final EntryWriter entries; // guarded by ioLock
   private final LongAdder syncs = new LongAdder();
+  private volatile boolean syncing; // written under syncLock
 
   LogCore(WalOptions options, int blockBytes, SegmentWriter segment, long lastLsn) {
     this.options = options;
     this.syncsOnWrite = options.variant().fileMethod().syncsOnWrite();
     this.ring = new AppendRing(options.bufferBytes(), lastLsn);
     this.progress = new Progress(ring, lastLsn);
+    this.fault = ring.fault();
     this.entries = new EntryWriter(options, blockBytes, ring, progress, segment);
   }
 
@@ -71,19 +77,15 @@ final class LogCore {
     return entries.newGroup();
   }
 
-  private interface Step {
-    void run() throws IOException;
-  }
-
   private void locked(Step step) throws IOException {
-    ioLock.lock();
-    try {
+    synchronized (ioLock) {
       progress.requireWorking();
-      step.run();
-    } catch (IOException | RuntimeException | Error e) {
-      throw progress.failed(e);
-    } finally {
-      ioLock.unlock();
+      try {
+        step.run();
+      } catch (Throwable e) {
+        fault.thrown = e;
+        throw progress.failed(e);
+      }
     }
   }
 
@@ -94,19 +96,45 @@ final class LogCore {
 
   /** Like {@link #write(long, long)}, but nothing once {@code totalBytes} were written in all. */
   long write(long limitLsn, long capBytes, long totalBytes) throws IOException {
-    ioLock.lock();
-    try {
+    long bytes;
+    boolean tooManyOpen;
+    synchronized (ioLock) {
       progress.requireWorking(); // not before: the lock's previous holder may have failed the log
-      long left = totalBytes - writtenBytes();
-      long bytes = left <= 0 ? 0 : entries.write(limitLsn, Math.min(capBytes, left));
-      if (bytes > 0 && syncsOnWrite) {
-        publishSyncedWrites(progress.writtenLsn());
+      try {
+        long left = totalBytes - writtenBytes();
+        bytes = left <= 0 ? 0 : entries.write(limitLsn, Math.min(capBytes, left));
+        tooManyOpen = entries.hasUnsyncedSegments(MAX_UNSYNCED_SEGMENTS);
+      } catch (Throwable e) {
+        fault.thrown = e;
+        throw progress.failed(e);
       }
-      return bytes;
-    } catch (IOException | RuntimeException | Error e) {
-      throw progress.failed(e);
-    } finally {
-      ioLock.unlock();
+    }
+    if (tooManyOpen) {
+      closeOldest();
+    }
+    return bytes;
+  }
+
+  /**
+   * Closing a file without a sync could lose the report of a failed write-back. The sync is short:
+   * by now the kernel has usually written the segment by itself.
+   */
+  private void closeOldest() throws IOException {
+    synchronized (syncLock) {
+      locked(() -> {
+        while (entries.hasUnsyncedSegments(MAX_UNSYNCED_SEGMENTS)) {
+          List<LogFile> files = entries.segment().filesToSync();
+          syncInOrder(files.subList(0, 1));
+          entries.segment().synced(files.subList(0, 2));
+        }
+      });
+    }
+  }
+
+  /** Writes a group's worth of records, or else lets the thread run that still copies the next. */
+  void writeSome() throws IOException {
+    if (write(Long.MAX_VALUE, options.groupCapBytes()) == 0) {
+      Parking.rest();
     }
   }
 
@@ -125,40 +153,31 @@ final class LogCore {
    * segment. The caller must write the group and then call {@link #completed}.
    */
   boolean stage(StagedGroup group) throws IOException {
-    ioLock.lock();
-    try {
+    synchronized (ioLock) {
       progress.requireWorking();
-      boolean any = ring.hasNext();
-      if (any) {
-        entries.stage(group, Long.MAX_VALUE, options.groupCapBytes());
+      try {
+        boolean any = ring.hasNext();
+        if (any) {
+          entries.stage(group, Long.MAX_VALUE, options.groupCapBytes());
+        }
+        return any;
+      } catch (Throwable e) {
+        fault.thrown = e;
+        throw progress.failed(e);
       }
-      return any;
-    } catch (IOException | RuntimeException | Error e) {
-      throw progress.failed(e);
-    } finally {
-      ioLock.unlock();
     }
   }
 
   /** Called when all staged groups up to {@code lsn} are written; each write is a sync. */
   void completed(long lsn) throws IOException {
-    ioLock.lock();
-    try {
+    synchronized (ioLock) {
       progress.requireWorking();
-      progress.written(lsn);
-      publishSyncedWrites(lsn);
-    } catch (IOException | RuntimeException | Error e) {
-      throw progress.failed(e);
-    } finally {
-      ioLock.unlock();
-    }
-  }
-
-  private void publishSyncedWrites(long lsn) throws IOException {
-    progress.publishDurable(lsn);
-    SegmentWriter segment = entries.segment();
-    if (segment.rolledUnsynced() && segment.rolledBefore(lsn)) {
-      segment.synced(segment.filesToSync());
+      try {
+        entries.publish(lsn);
+      } catch (Throwable e) {
+        fault.thrown = e;
+        throw progress.failed(e);
+      }
     }
   }
 
@@ -169,33 +188,20 @@ final class LogCore {
 
   /** Syncs what is written when this call begins, unless it is durable; others may write on. */
   void sync() throws IOException {
-    syncLock.lock();
-    try {
+    synchronized (syncLock) {
       syncLocked(false);
-    } finally {
-      syncLock.unlock();
     }
   }
 
-  /** Syncs unless {@code lsn} has become durable while this thread waited for the lock. */
-  void syncTo(long lsn) throws IOException, InterruptedException {
-    syncLock.lockInterruptibly();
-    try {
-      if (progress.durableLsn() < lsn) {
-        syncLocked(false);
-      }
-    } finally {
-      syncLock.unlock();
-    }
+  /** Whether a call of {@link #sync} would first have to wait for another one. */
+  boolean isSyncing() {
+    return syncing;
   }
 
   /** Syncs the active segment to make a mark durable, even if every record is durable already. */
   void syncMark() throws IOException {
-    syncLock.lock();
-    try {
+    synchronized (syncLock) {
       syncLocked(true);
-    } finally {
-      syncLock.unlock();
     }
     progress.announce();
   }
@@ -205,23 +211,25 @@ final class LogCore {
     if (syncsOnWrite || !marked && progress.durableLsn() == progress.writtenLsn()) {
       return;
     }
+    syncing = true;
     try {
       long target;
       List<LogFile> files;
-      ioLock.lock();
-      try {
+      synchronized (ioLock) {
+        progress.requireWorking();
         target = progress.writtenLsn();
         files = entries.segment().filesToSync();
-      } finally {
-        ioLock.unlock();
       }
       syncInOrder(files);
       if (files.size() > 1) {
         locked(() -> entries.segment().synced(files));
       }
       progress.publishDurable(target);
-    } catch (IOException | RuntimeException | Error e) {
+    } catch (Throwable e) {
+      fault.thrown = e;
       throw progress.failed(e);
+    } finally {
+      syncing = false;
     }
   }
 
@@ -274,26 +282,21 @@ final class LogCore {
   }
 
   private void cut(long keptLsn, long lastLsn, Cut cut) throws IOException {
-    syncLock.lock();
-    try {
+    synchronized (syncLock) {
       locked(() -> {
         entries.continueIn(cut.of(entries.segment()).writer(), lastLsn);
         progress.cutAfter(keptLsn, lastLsn);
       });
-    } finally {
-      syncLock.unlock();
     }
     progress.announce();
   }
 
+  /** The log must have ended. No write or sync is under way when this method returns. */
   void closeFiles() throws IOException {
-    syncLock.lock();
-    ioLock.lock();
-    try {
-      entries.segment().close();
-    } finally {
-      ioLock.unlock();
-      syncLock.unlock();
+    synchronized (syncLock) {
+      synchronized (ioLock) {
+        entries.close();
+      }
     }
   }
 }

@@ -2,7 +2,6 @@ package org.ackmark.wal.commit;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.concurrent.locks.ReentrantLock;
 import org.ackmark.wal.AckListener;
 import org.ackmark.wal.Guarantee;
 import org.ackmark.wal.Level;
@@ -18,10 +17,10 @@ import org.ackmark.wal.format.EntryHeader;
  * the measurement itself costs. Its records reach {@link Level#RECEIVED} and no higher level, and
  * can't be replayed.
  */
-public final class MemoryLog implements Wal {
+public final class MemoryLog implements Wal, Watermarks {
   private final AppendRing ring;
   private final Progress progress;
-  private final ReentrantLock draining = new ReentrantLock();
+  private final Object draining = new Object();
   private volatile long firstLsn = 1;
   private long skipped; // LSNs without a record; guarded by draining
 
@@ -33,26 +32,34 @@ public final class MemoryLog implements Wal {
   @Override
   public long append(ByteBuffer record) throws IOException {
     WalOptions.requireRecordBytes(record.remaining());
-    while (true) {
-      progress.requireWorking();
-      long lsn = ring.offer(record);
-      if (lsn != 0) {
-        return lsn;
+    try {
+      while (true) {
+        progress.requireWorking();
+        long lsn = ring.offer(record);
+        if (lsn != 0) {
+          return lsn;
+        }
+        forget();
       }
-      forget();
+    } catch (RuntimeException | Error e) {
+      progress.requireWorking(); // it has failed if the record had its LSN
+      throw e;
     }
   }
 
-  private void forget() {
-    draining.lock();
-    try {
-      while (ring.hasNext()) {
-        ring.advance(
-            EntryHeader.entryBytes(EntryHeader.payloadBytes(ring.memory(), ring.offset())));
+  private void forget() throws IOException {
+    synchronized (draining) {
+      progress.requireWorking();
+      try {
+        while (ring.hasNext()) {
+          ring.advance(
+              EntryHeader.entryBytes(EntryHeader.payloadBytes(ring.memory(), ring.offset())));
+        }
+        ring.release();
+      } catch (Throwable e) {
+        progress.fault.thrown = e;
+        throw e;
       }
-      ring.release();
-    } finally {
-      draining.unlock();
     }
   }
 
@@ -68,6 +75,7 @@ public final class MemoryLog implements Wal {
     requireReachable(lsn, level);
     progress.requireWorking();
     progress.completions().add(lsn, epoch, level, listener);
+    progress.completions().added(lsn, level);
   }
 
   private void requireReachable(long lsn, Level level) {
@@ -81,6 +89,33 @@ public final class MemoryLog implements Wal {
   @Override
   public Level level() {
     return Level.RECEIVED;
+  }
+
+  @Override
+  public boolean isCompletionThread() {
+    return progress.completions().isCurrent();
+  }
+
+  /**
+   * {@inheritDoc}
+   *
+   * @deprecated use {@link #appendedLsn}; no other watermark of this log moves
+   */
+  @Deprecated
+  @Override
+  public long lsnAt(Level level) {
+    return level == Level.RECEIVED ? ring.appendedLsn() : 0;
+  }
+
+  /**
+   * {@inheritDoc}
+   *
+   * @deprecated every call of a log that has ended throws the reason
+   */
+  @Deprecated
+  @Override
+  public IOException ended() {
+    return progress.ended();
   }
 
   @Override
@@ -141,29 +176,27 @@ public final class MemoryLog implements Wal {
   public void skipTo(long lsn) throws IOException {
     progress.requireWorking();
     requireFrom(lsn);
-    draining.lock();
-    try {
+    synchronized (draining) {
       skipped += lsn - 1 - ring.appendedLsn();
       progress.cutAfter(0, lsn - 1);
       firstLsn = lsn;
-    } finally {
-      draining.unlock();
     }
   }
 
   @Override
   public WalCounters counters() {
-    draining.lock();
-    try {
+    synchronized (draining) {
       return new WalCounters(ring.appendedLsn() - skipped, 0, 0, 0, 0);
-    } finally {
-      draining.unlock();
     }
   }
 
   @Override
   public void close() {
+    progress.completions().requireMayWait("close");
     progress.end(new WalClosedException("the log is closed"));
+    synchronized (draining) {
+      ring.free();
+    }
     progress.completions().close();
   }
 }

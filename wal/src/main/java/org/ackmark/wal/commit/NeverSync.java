@@ -18,7 +18,7 @@ class NeverSync implements CommitPolicy {
   NeverSync(LogCore core) {
     this.core = core;
     this.progress = core.progress();
-    this.committer = new Committer("ackmark-writer", this::hasWork, this::round, SPIN_NS);
+    this.committer = new Committer(progress, "ackmark-writer", this::hasWork, this::round, SPIN_NS);
   }
 
   LogCore core() {
@@ -37,12 +37,28 @@ class NeverSync implements CommitPolicy {
   @Override
   public void await(long lsn, Level level) throws IOException, InterruptedException {
     if (level == Level.SYNCED) {
-      core.writeTo(lsn);
-      progress.announceWritten(); // now, because an interrupt may end the next call
-      core.syncTo(lsn);
-      progress.announce();
+      syncUpTo(lsn);
     } else if (progress.acknowledgedLsn() < lsn) {
       writeUpTo(lsn);
+    }
+  }
+
+  /**
+   * Leaves the sync to the committer while another one runs, so that an interrupt ends the wait.
+   */
+  private void syncUpTo(long lsn) throws IOException, InterruptedException {
+    Epoch epoch = progress.epochOf(lsn);
+    core.writeTo(lsn);
+    progress.announce();
+    while (progress.durableLsn() < lsn) {
+      progress.requireWorking();
+      epoch.requireKept(lsn);
+      if (core.isSyncing()) {
+        progress.waiters().await(lsn, epoch, progress.settledCondition(), committer::signal);
+      } else {
+        core.sync();
+        progress.announce();
+      }
     }
   }
 
@@ -50,26 +66,33 @@ class NeverSync implements CommitPolicy {
     Epoch epoch = progress.epochOf(lsn);
     while (progress.acknowledgedLsn() < lsn) {
       epoch.requireKept(lsn);
-      if (write() == 0 && progress.acknowledgedLsn() < lsn) {
+      long bytes = write();
+      progress.announce();
+      if (bytes == 0 && progress.acknowledgedLsn() < lsn) {
         Parking.rest(); // a thread is still copying a record at or below lsn
       }
     }
-    progress.completions().signal();
   }
 
   private boolean hasWork() {
-    return progress.isWorking() && (isAwaited(Level.WRITTEN) || isAwaited(Level.SYNCED));
+    return progress.isWorking()
+        && (progress.completions().awaits(Level.WRITTEN) && isBehind(Level.WRITTEN)
+            || isSyncWanted() && isBehind(Level.SYNCED));
   }
 
-  private boolean isAwaited(Level level) {
-    return progress.completions().awaits(level) && progress.lsnAt(level) < progress.appendedLsn();
+  private boolean isSyncWanted() {
+    return progress.completions().awaits(Level.SYNCED) || !progress.waiters().isEmpty();
+  }
+
+  private boolean isBehind(Level level) {
+    return progress.lsnAt(level) < progress.appendedLsn();
   }
 
   private void round() throws IOException {
     if (writeUninterruptibly() == 0) {
       Parking.rest(); // a thread is still copying the next record
     }
-    if (progress.completions().awaits(Level.SYNCED)) {
+    if (isSyncWanted()) {
       progress.announceWritten();
       core.sync();
     }
@@ -83,7 +106,9 @@ class NeverSync implements CommitPolicy {
 
   @Override
   public void makeRoom() throws IOException {
-    writeUninterruptibly();
+    if (writeUninterruptibly() == 0) {
+      Parking.rest(); // a thread is still copying the next record
+    }
     progress.announce();
   }
 

@@ -38,8 +38,7 @@ final class PaddedLong {
     ELEMENT.setRelease(padded, PADDING, value);
   }
 
-  /** May fail spuriously. */
-  boolean weakCompareAndSetAcquire(long from, long to) {
-    return ELEMENT.weakCompareAndSetAcquire(padded, PADDING, from, to);
+  boolean compareAndSet(long from, long to) {
+    return ELEMENT.compareAndSet(padded, PADDING, from, to);
   }
 }

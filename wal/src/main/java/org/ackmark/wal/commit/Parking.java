@@ -27,6 +27,8 @@ final class Parking {
 
   private static final int TRIED_ONCE_OF = 64;
 
+  private static final LongSupplier UNTIL_SIGNALLED = () -> 0;
+
   private volatile Thread parked;
   private int
       inVain; // spins in a row without work; used by the waiting thread, like the next field
@@ -37,7 +39,7 @@ final class Parking {
    * thread.
    */
   void await(BooleanSupplier ready, long spinNs) {
-    await(ready, spinNs, () -> 0);
+    await(ready, spinNs, UNTIL_SIGNALLED);
   }
 
   /**
@@ -106,7 +108,7 @@ final class Parking {
    */
   static void rest() {
     if (Thread.currentThread().isVirtual()) {
-      LockSupport.parkNanos(REST_NS);
+      sleep(REST_NS);
     } else {
       Thread.yield();
     }
@@ -114,14 +116,18 @@ final class Parking {
 
   /**
    * Sleeps for a moment; for a thread that waits for the device in a loop and is not urgent, so
-   * that the awaited thread can use the processor. If the thread is interrupted, it only yields and
-   * stays interrupted.
+   * that the awaited thread can use the processor.
    */
   static void nap() {
-    if (Thread.currentThread().isInterrupted()) {
-      Thread.yield();
-    } else {
-      LockSupport.parkNanos(NAP_NS);
+    sleep(NAP_NS);
+  }
+
+  /** An interrupted thread sleeps too, and stays interrupted; {@code park} would return at once. */
+  private static void sleep(long ns) {
+    boolean interrupted = Thread.interrupted();
+    LockSupport.parkNanos(ns);
+    if (interrupted) {
+      Thread.currentThread().interrupt();
     }
   }
 

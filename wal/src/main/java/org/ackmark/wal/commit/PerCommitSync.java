@@ -1,8 +1,10 @@
 package org.ackmark.wal.commit;
 
 import java.io.IOException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import org.ackmark.wal.Level;
+import org.ackmark.wal.io.Uninterrupted;
 
 /**
  * One write and one sync for each commit, on the caller's thread. Commits take turns in the order
@@ -12,25 +14,29 @@ import org.ackmark.wal.Level;
 final class PerCommitSync implements CommitPolicy {
   private static final long SPIN_NS = 50_000;
 
+  /** Much longer than a queue of commits: a caller that looks at the log loses its place. */
+  private static final long TURN_TIMEOUT_SECONDS = 5;
+
   private final LogCore core;
   private final Progress progress;
   private final ReentrantLock turn = new ReentrantLock(true);
-  private final Committer committer =
-      new Committer("ackmark-committer", this::hasWork, this::round, SPIN_NS);
+  private final Committer committer;
 
   PerCommitSync(LogCore core) {
     this.core = core;
     this.progress = core.progress();
+    this.committer =
+        new Committer(progress, "ackmark-committer", this::hasWork, this::round, SPIN_NS);
   }
 
   @Override
   public void await(long lsn, Level level) throws IOException, InterruptedException {
     if (level != Level.SYNCED) {
       core.writeTo(lsn);
-      progress.completions().signal();
+      progress.announce();
       return;
     }
-    turn.lockInterruptibly();
+    takeTurn();
     try {
       commit(lsn);
     } finally {
@@ -38,12 +44,19 @@ final class PerCommitSync implements CommitPolicy {
     }
   }
 
+  /** A thread whose stack overflows in the lock may keep it; the log has failed then. */
+  private void takeTurn() throws IOException, InterruptedException {
+    do {
+      progress.requireWorking();
+    } while (!turn.tryLock(TURN_TIMEOUT_SECONDS, TimeUnit.SECONDS));
+  }
+
   private void commit(long lsn) throws IOException {
     if (progress.durableLsn() < lsn) {
       core.writeTo(lsn);
       progress.announceWritten();
       core.sync();
-      progress.completions().signal();
+      progress.announce();
     }
   }
 
@@ -57,7 +70,7 @@ final class PerCommitSync implements CommitPolicy {
   }
 
   private void round() throws IOException {
-    turn.lock();
+    Uninterrupted.run(this::takeTurn);
     try {
       long lsn = next();
       if (lsn > progress.appendedLsn()) {
@@ -67,7 +80,7 @@ final class PerCommitSync implements CommitPolicy {
         commit(lsn);
       } else {
         core.writeTo(lsn);
-        progress.completions().signal();
+        progress.announce();
       }
     } finally {
       turn.unlock();
@@ -81,7 +94,7 @@ final class PerCommitSync implements CommitPolicy {
 
   @Override
   public void makeRoom() throws IOException {
-    core.write(Long.MAX_VALUE, core.options().groupCapBytes());
+    core.writeSome();
     progress.announce();
   }
 

@@ -55,7 +55,11 @@ final class PipelinedGroup implements CommitPolicy {
       idle.add(core.newGroup());
       committers.add(
           new Committer(
-              "ackmark-committer-" + i, this::mayGather, this::lead, i == 0 ? SPIN_NS : 0));
+              progress,
+              "ackmark-committer-" + i,
+              this::mayGather,
+              this::lead,
+              i == 0 ? SPIN_NS : 0));
     }
   }
 
@@ -76,7 +80,7 @@ final class PipelinedGroup implements CommitPolicy {
   }
 
   private void awaitAllIdle() {
-    while (!allIdle()) {
+    while (progress.isWorking() && !allIdle()) {
       Parking.nap();
     }
   }
@@ -133,7 +137,11 @@ final class PipelinedGroup implements CommitPolicy {
 
   private boolean stage(StagedGroup group) throws IOException {
     try {
-      return group != null && core.stage(group);
+      boolean staged = group != null && core.stage(group);
+      if (staged) {
+        progress.waiters().nextGroup();
+      }
+      return staged;
     } finally {
       gathering.set(false);
     }
@@ -158,7 +166,8 @@ final class PipelinedGroup implements CommitPolicy {
       long startNs = System.nanoTime();
       group.write();
       moved = ended(group.firstLsn(), group.lastLsn(), startNs);
-    } catch (IOException | RuntimeException | Error e) {
+    } catch (Throwable e) {
+      progress.fault.thrown = e;
       throw progress.failed(e);
     }
     if (moved) {
@@ -221,7 +230,7 @@ final class PipelinedGroup implements CommitPolicy {
   @Override
   public void makeRoom() throws IOException {
     if (!writeGroup()) {
-      Parking.rest(); // all groups are being written; one of them ends soon
+      Parking.nap(); // all groups are being written; one of them ends soon
     }
   }
 
@@ -237,7 +246,7 @@ final class PipelinedGroup implements CommitPolicy {
 
   @Override
   public void pause() {
-    while (!gathering.compareAndSet(false, true)) {
+    while (progress.isWorking() && !gathering.compareAndSet(false, true)) {
       Parking.nap();
     }
     awaitAllIdle();

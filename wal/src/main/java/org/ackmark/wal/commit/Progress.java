@@ -12,19 +12,25 @@ import org.ackmark.wal.WalFailedException;
  */
 final class Progress implements Watermarks {
   private final AppendRing ring;
+  final Fault fault;
   private final Waiters waiters = new Waiters();
+  private final Waiters writeFollowers = new Waiters(); // make no policy act, like the next field
+  private final Waiters syncFollowers = new Waiters();
   private final Completions completions = new Completions(this);
   private final Waiters.Settled settled = this::settled;
+  private final Waiters.Settled writeSettled = lsn -> lsn <= acknowledgedLsn() || !isWorking();
 
   private volatile long writtenLsn; // written under the I/O lock
   private volatile long durableLsn; // under the sync lock, or the I/O lock if each write is a sync
   private volatile long admittedLsn = Long.MAX_VALUE; // guarded by this; see admit
   private volatile IOException ended; // set once, guarded by this
+  private volatile String closing; // the message for callers, once closing has begun
   private volatile Epoch epoch = new Epoch(); // written under the sync lock and the I/O lock
 
   /** All records up to {@code lastLsn} are durable; new ones come from {@code ring}. */
   Progress(AppendRing ring, long lastLsn) {
     this.ring = ring;
+    this.fault = ring.fault();
     restartAfter(lastLsn);
   }
 
@@ -71,17 +77,34 @@ final class Progress implements Watermarks {
     };
   }
 
+  /** {@inheritDoc} Ends the log now if a fault was only reported so far. */
   @Override
   public IOException ended() {
-    return ended;
+    Throwable thrown = fault.thrown;
+    return ended == null && thrown != null ? failed(thrown) : ended;
   }
 
   boolean isWorking() {
-    return ended == null;
+    return ended == null && fault.thrown == null;
+  }
+
+  /** From now on {@link #requireOpen} throws; running calls and the closing thread go on. */
+  void beginClosing(String message) {
+    closing = message;
+  }
+
+  boolean isClosing() {
+    return closing != null;
+  }
+
+  void requireOpen() throws WalClosedException {
+    if (closing != null) {
+      throw new WalClosedException(closing);
+    }
   }
 
   void requireWorking() throws IOException {
-    IOException cause = ended;
+    IOException cause = ended();
     if (cause instanceof WalFailedException) {
       throw new WalFailedException(cause.getMessage(), cause);
     }
@@ -115,9 +138,23 @@ final class Progress implements Watermarks {
   }
 
   /** Throws if the log has failed, because nothing is acknowledged then. */
-  synchronized void publishDurable(long lsn) throws IOException {
+  void publishDurable(long lsn) throws IOException {
+    synchronized (this) {
+      if (isWorking()) {
+        durableLsn = lsn;
+        return;
+      }
+    }
     requireWorking();
-    durableLsn = lsn;
+  }
+
+  /**
+   * For a file whose writes sync. The durable LSN comes first: a commit that finds its record
+   * written has nothing left to sync, and returns.
+   */
+  void writtenAndSynced(long lsn) throws IOException {
+    publishDurable(lsn);
+    writtenLsn = lsn;
   }
 
   /**
@@ -140,7 +177,23 @@ final class Progress implements Watermarks {
 
   /** Fails the log for good; returns the exception that the caller must throw. */
   IOException failed(Throwable cause) {
-    return end(new WalFailedException("the log has failed: " + cause.getMessage(), cause));
+    fault.thrown = cause;
+    Object what = cause instanceof IOException ? cause.getMessage() : cause;
+    return end(new WalFailedException("the log has failed: " + what, cause));
+  }
+
+  /**
+   * Like {@link #failed}, for the log's own threads, which must go on. Can be repeated.
+   *
+   * @return false when there was too little memory to tell every waiting thread and listener
+   */
+  boolean fail(Throwable cause) {
+    try {
+      failed(cause);
+      return true;
+    } catch (OutOfMemoryError e) {
+      return false; // the fault is reported, and IdleMarker tries again
+    }
   }
 
   /** Ends the log: nothing more is acknowledged. Returns how it ended, now or earlier. */
@@ -148,8 +201,7 @@ final class Progress implements Watermarks {
     synchronized (this) {
       ended = ended == null ? how : ended;
     }
-    waiters.wake(lsn -> true);
-    completions.signal();
+    announce();
     return ended;
   }
 
@@ -157,12 +209,27 @@ final class Progress implements Watermarks {
   void announce() {
     waiters.wake(settled);
     completions.signal();
+    syncFollowers.wake(settled);
+    writeFollowers.wake(writeSettled);
   }
 
-  /** Wakes listeners that wait only for the write, before a sync makes the others wait. */
+  /** Wakes those that wait only for the write, before a sync makes the others wait. */
   void announceWritten() {
     if (completions.awaits(Level.WRITTEN)) {
       completions.signal();
+    }
+    writeFollowers.wake(writeSettled);
+  }
+
+  /**
+   * Sleeps until the log has reached {@code lsn}, is cut below it, or ends. The record need not
+   * exist yet, and nothing is written or synced for this caller.
+   */
+  void awaitPassively(long lsn, Epoch since, Level level) throws InterruptedException {
+    if (level == Level.SYNCED) {
+      syncFollowers.await(lsn, since, settled, () -> {});
+    } else {
+      writeFollowers.await(lsn, since, writeSettled, () -> {});
     }
   }
 
@@ -172,6 +239,6 @@ final class Progress implements Watermarks {
   }
 
   private boolean settled(long lsn) {
-    return lsn <= durableLsn || ended != null;
+    return lsn <= durableLsn || !isWorking();
   }
 }

@@ -3,8 +3,7 @@ package org.ackmark.wal.commit;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.Objects;
 import org.ackmark.wal.AckListener;
 import org.ackmark.wal.Guarantee;
 import org.ackmark.wal.Level;
@@ -17,41 +16,49 @@ import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.format.EntryType;
 import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.io.FileMethod;
-import org.ackmark.wal.segment.LogReader;
 import org.ackmark.wal.segment.Recovery;
 
-/** The log of every variant that has a file: segments on a disk, and a policy. */
+/**
+ * The log of every variant that has a file: segments on a disk, and a policy.
+ *
+ * <p>Callers write and sync on their own threads. If anything unchecked is thrown there, such as a
+ * {@link StackOverflowError}, others may rely on a step that was not finished, so the log fails.
+ */
 public final class SegmentedLog implements Wal {
-  private final Disk disk;
+  private static final int MAX_CLOSING_ATTEMPTS = 100;
+
   private final WalOptions options;
   private final Closeable lock;
+  private final String closedMessage;
   private final LogCore core;
   private final Progress progress;
   private final CommitPolicy policy;
   private final IdleMarker idleMarker;
+  private final Replays replays = new Replays();
+  private final Truncations truncations;
+  private final Reads reads;
   private final Recovery.Cut recoveryCut;
-  private final AtomicBoolean closed = new AtomicBoolean();
 
-  /** Held for reading while segments are read, so that they are not recycled. */
-  private final ReentrantReadWriteLock reading = new ReentrantReadWriteLock();
-
-  private final Object truncation = new Object();
-
-  private volatile long firstLsn;
-  private volatile long appendsBeforeCuts; // appends whose LSN a cut took back
+  private final Object closing = new Object();
+  private boolean closed; // guarded by closing; false again if an error has ended the closing
 
   private SegmentedLog(Disk disk, WalOptions options, Closeable lock, Recovery.Opened opened) {
     Recovery.Recovered recovered = opened.recovered();
-    this.disk = disk;
     this.options = options;
     this.lock = lock;
-    this.firstLsn = recovered.lowWaterLsn();
+    this.closedMessage = "the log of directory=" + disk + " is closed";
     this.recoveryCut = recovered.cut();
-    this.appendsBeforeCuts = -recovered.lastLsn();
     this.core = new LogCore(options, disk.blockBytes(), opened.writer(), recovered.lastLsn());
     this.progress = core.progress();
-    this.policy = policy(core);
     this.idleMarker = new IdleMarker(core);
+    this.policy = policy(core);
+    try {
+      this.truncations = new Truncations(disk, core, policy, replays, recovered);
+      this.reads = new Reads(disk, core, replays, truncations);
+    } catch (Error e) {
+      policy.close(); // it may have a thread
+      throw e;
+    }
   }
 
   private static CommitPolicy policy(LogCore core) {
@@ -83,7 +90,7 @@ public final class SegmentedLog implements Wal {
     try {
       opened = Recovery.open(disk, options);
       return new SegmentedLog(disk, options, lock, opened);
-    } catch (IOException | RuntimeException | Error e) {
+    } catch (Throwable e) {
       try (lock;
           Closeable _ = opened == null ? null : opened.writer()) {
         throw e;
@@ -94,15 +101,34 @@ public final class SegmentedLog implements Wal {
   @Override
   public long append(ByteBuffer record) throws IOException {
     WalOptions.requireRecordBytes(record.remaining());
+    idleMarker.watch();
     while (true) {
-      requireOpen();
+      progress.requireOpen();
       progress.requireWorking();
-      long lsn = core.ring().offer(record);
+      long lsn = offer(record);
       if (lsn != 0) {
-        idleMarker.appended();
         return lsn;
       }
+      makeRoom();
+    }
+  }
+
+  private long offer(ByteBuffer record) throws IOException {
+    try {
+      return core.ring().offer(record);
+    } catch (RuntimeException | Error e) {
+      progress.requireWorking(); // it has failed if the record had its LSN
+      throw e;
+    }
+  }
+
+  private void makeRoom() throws IOException {
+    progress.completions().requireMayWait("append");
+    try {
       policy.makeRoom();
+    } catch (RuntimeException | Error e) {
+      progress.fault.thrown = e;
+      throw progress.failed(e);
     }
   }
 
@@ -110,7 +136,7 @@ public final class SegmentedLog implements Wal {
   public void await(long lsn, Level level) throws IOException, InterruptedException {
     Epoch epoch = progress.epoch();
     progress.requireAppended(lsn);
-    requireOpen();
+    progress.requireOpen();
     if (lsn > progress.lsnAt(level)) {
       awaitBeyond(lsn, level);
     }
@@ -118,6 +144,7 @@ public final class SegmentedLog implements Wal {
   }
 
   private void awaitBeyond(long lsn, Level level) throws IOException, InterruptedException {
+    progress.completions().requireMayWait("await");
     try {
       progress.requireWorking();
       policy.await(lsn, level);
@@ -125,27 +152,36 @@ public final class SegmentedLog implements Wal {
       if (progress.isWorking() || lsn > progress.lsnAt(level)) {
         throw e;
       } // otherwise the record reached the level before the log ended
+    } catch (RuntimeException | Error e) {
+      progress.fault.thrown = e;
+      throw progress.failed(e);
     }
   }
 
   @Override
   public void await(long lsn, Level level, AckListener listener) throws IOException {
+    Objects.requireNonNull(listener, "listener");
     Epoch epoch = progress.epoch();
     progress.requireAppended(lsn);
-    requireOpen();
+    progress.requireOpen();
     if (lsn > progress.lsnAt(level)) {
       progress.requireWorking();
     }
     progress.completions().add(lsn, epoch, level, listener);
-    if (lsn > progress.lsnAt(level)) {
-      policy.listenerAdded(level);
+    try {
+      progress.completions().added(lsn, level);
+      if (lsn > progress.lsnAt(level)) {
+        policy.listenerAdded(level);
+      }
+    } catch (RuntimeException | Error e) { // such as for a thread that can't be started
+      progress.fault.thrown = e;
+      progress.fail(e); // the listener learns of it
     }
   }
 
-  private void requireOpen() throws WalClosedException {
-    if (closed.get()) {
-      throw new WalClosedException("the log of directory=" + disk + " is closed");
-    }
+  @Override
+  public boolean isCompletionThread() {
+    return progress.completions().isCurrent();
   }
 
   @Override
@@ -160,7 +196,7 @@ public final class SegmentedLog implements Wal {
 
   @Override
   public long firstLsn() {
-    return firstLsn;
+    return truncations.firstLsn();
   }
 
   @Override
@@ -180,7 +216,7 @@ public final class SegmentedLog implements Wal {
 
   @Override
   public WalCounters counters() {
-    return core.counters(progress.appendedLsn() + appendsBeforeCuts);
+    return core.counters(truncations.appends());
   }
 
   /** What was cut off when this log was opened: a torn tail, or nothing. */
@@ -190,120 +226,120 @@ public final class SegmentedLog implements Wal {
 
   @Override
   public long replay(long fromLsn, RecordVisitor visitor) throws IOException {
-    reading.readLock().lock();
-    try {
-      requireOpen();
-      if (fromLsn < firstLsn) {
-        throw new IllegalArgumentException("fromLsn=" + fromLsn + " firstLsn=" + firstLsn);
-      }
-      return new LogReader(disk, core.segments()).replay(fromLsn, writtenLsn(), visitor);
-    } finally {
-      reading.readLock().unlock();
-    }
+    return reads.replay(fromLsn, Long.MAX_VALUE, visitor);
+  }
+
+  @Override
+  public long replay(long fromLsn, long toLsn, RecordVisitor visitor) throws IOException {
+    return reads.replay(fromLsn, toLsn, visitor);
+  }
+
+  @Override
+  public long follow(long fromLsn, Level level, RecordVisitor visitor)
+      throws IOException, InterruptedException {
+    idleMarker.watch();
+    return reads.follow(fromLsn, level, visitor);
   }
 
   @Override
   public void truncateBefore(long lsn) throws IOException {
-    synchronized (truncation) {
-      requireOpen();
-      if (lsn > progress.durableLsn() + 1) {
-        throw new IllegalArgumentException("lsn=" + lsn + " durableLsn=" + progress.durableLsn());
-      }
-      if (lsn <= firstLsn) {
-        return;
-      }
-      core.mark(EntryType.LOW_WATER, lsn);
-      core.syncMark();
-      reading.writeLock().lock();
-      try {
-        core.retireBelow(lsn);
-        firstLsn = lsn;
-      } finally {
-        reading.writeLock().unlock();
-      }
-    }
+    truncations.truncateBefore(lsn);
   }
 
   @Override
   public void truncateAfter(long lsn) throws IOException {
-    synchronized (truncation) {
-      requireOpen();
-      if (lsn < firstLsn - 1 || lsn > progress.appendedLsn()) {
-        throw new IllegalArgumentException(
-            "lsn=" + lsn + " firstLsn=" + firstLsn + " appendedLsn=" + progress.appendedLsn());
-      }
-      policy.writeTo(lsn);
-      reading.writeLock().lock();
-      policy.pause();
-      try {
-        appendsBeforeCuts += progress.appendedLsn() - lsn;
-        core.cutAfter(disk, lsn, firstLsn);
-      } finally {
-        policy.resume();
-        reading.writeLock().unlock();
-      }
-    }
+    truncations.truncateAfter(lsn);
   }
 
   @Override
   public void skipTo(long lsn) throws IOException {
-    synchronized (truncation) {
-      requireOpen();
-      if (lsn < firstLsn) {
-        throw new IllegalArgumentException("lsn=" + lsn + " firstLsn=" + firstLsn);
-      }
-      reading.writeLock().lock();
-      policy.pause();
-      try {
-        appendsBeforeCuts += progress.appendedLsn() - (lsn - 1);
-        core.skipTo(disk, lsn);
-        firstLsn = lsn;
-      } finally {
-        policy.resume();
-        reading.writeLock().unlock();
-      }
-    }
+    truncations.skipTo(lsn);
   }
 
   @Override
   public void close() throws IOException {
-    if (!closed.compareAndSet(false, true)) {
-      return;
+    synchronized (closing) {
+      if (closed) {
+        return;
+      }
+      progress.completions().requireMayWait("close");
+      replays.requireOutside("close");
+      closed = true;
     }
-    core.ring().close(); // it holds everything that other threads still want to write
-    idleMarker.close();
-    try (lock;
-        Closeable _ = this::closeFiles) {
+    try {
+      progress.beginClosing(closedMessage);
+      closeThoughHeapIsFull();
+    } catch (Error e) {
+      progress.fault.thrown = e;
+      synchronized (closing) {
+        closed = false; // every step can be repeated
+      }
+      throw e;
+    }
+  }
+
+  /** Nobody can call again where an opening has failed, and the directory would stay locked. */
+  private void closeThoughHeapIsFull() throws IOException {
+    try {
+      sealAndRelease();
+    } catch (OutOfMemoryError e) {
+      progress.fault.thrown = e;
+      for (int i = 0; i < MAX_CLOSING_ATTEMPTS && !closesNow(); i++) {
+        Parking.nap();
+      }
+      throw e;
+    }
+  }
+
+  private boolean closesNow() throws IOException {
+    try {
+      sealAndRelease();
+      return true;
+    } catch (OutOfMemoryError e) {
+      return false;
+    }
+  }
+
+  private void sealAndRelease() throws IOException {
+    try (Closeable _ = this::release) {
+      core.ring().close(); // it holds everything that other threads still want to write
+      idleMarker.close();
       policy.close();
-      seal();
+      truncations.afterRunning(this::seal);
+    }
+  }
+
+  /** Makes every record durable and seals the log. */
+  private void seal() throws IOException {
+    if (progress.isWorking()) {
+      policy.writeTo(progress.appendedLsn());
+      core.sync();
+      core.mark(EntryType.SEAL, 0);
+      core.syncMark();
+      core.sealNext();
+    }
+  }
+
+  /** After an error the directory stays locked, because a write may still be under way. */
+  private void release() throws IOException {
+    progress.ended(); // a fault comes first
+    progress.end(new WalClosedException(closedMessage)); // running calls write nothing from now on
+    try {
+      replays.exclusively(this::closeFiles);
     } finally {
       progress.completions().close();
     }
   }
 
-  /** Makes every record durable and seals the log; running calls can write nothing after that. */
-  private void seal() throws IOException {
-    synchronized (truncation) {
-      try {
-        if (progress.isWorking()) {
-          policy.writeTo(progress.appendedLsn());
-          core.sync();
-          core.mark(EntryType.SEAL, 0);
-          core.syncMark();
-          core.sealNext();
-        }
-      } finally {
-        progress.end(new WalClosedException("the log of directory=" + disk + " is closed"));
-      }
-    }
-  }
-
   private void closeFiles() throws IOException {
-    reading.writeLock().lock();
+    reads.free();
     try {
       core.closeFiles();
-    } finally {
-      reading.writeLock().unlock();
+    } catch (IOException | RuntimeException e) {
+      try (lock) {
+        throw e;
+      }
     }
+    lock.close();
   }
 }

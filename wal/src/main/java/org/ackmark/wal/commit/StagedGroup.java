@@ -7,10 +7,11 @@ import org.ackmark.wal.io.LogFile;
 
 /**
  * A group in aligned, padded memory of its own, as direct files need it; it can be written while
- * the next one is gathered. Used by one thread at a time.
+ * the next one is gathered. Used by one thread at a time, except for {@link #free}.
  */
 final class StagedGroup {
   private final int blockBytes;
+  private final Progress progress;
   private final MemorySegment zeros;
   private MemorySegment memory;
   private LogFile file;
@@ -19,7 +20,8 @@ final class StagedGroup {
   private long firstLsn;
   private long lastLsn;
 
-  StagedGroup(int capBytes, int blockBytes) {
+  StagedGroup(int capBytes, int blockBytes, Progress progress) {
+    this.progress = progress;
     this.blockBytes = blockBytes;
     this.zeros = Arena.ofAuto().allocate(blockBytes);
     this.memory = allocate(capBytes);
@@ -80,9 +82,18 @@ final class StagedGroup {
     return lastLsn;
   }
 
-  void write() throws IOException {
+  synchronized void write() throws IOException {
+    progress.requireWorking();
     long padded = padded(bytes);
     MemorySegment.copy(zeros, 0, memory, bytes, padded - bytes);
     file.write(memory, 0, padded, fileOffset);
+  }
+
+  /**
+   * For a log that has ended. Waits for a write under way, which could otherwise land in the log
+   * after it was opened again.
+   */
+  synchronized void free() {
+    memory = null;
   }
 }

@@ -1,30 +1,19 @@
 package org.ackmark.wal.commit;
 
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import org.ackmark.wal.io.Futex;
 
 /**
- * Threads that sleep until an LSN is durable. Waking hundreds of them one by one takes longer than
- * a sync. Where a policy calls {@link #nextGroup}, one system call wakes all platform threads of a
- * large group. Elsewhere the thread that syncs wakes only the root of a tree, and every woken
- * thread wakes two more before it continues.
+ * Threads that sleep until an LSN has reached a level. Waking many platform threads one by one
+ * takes longer than a sync, so where a policy calls {@link #nextGroup}, one system call wakes all
+ * of a large group.
  *
- * <p>Thread-safe. Waiting allocates nothing in the steady state.
+ * <p>A thread stays in the list until it has been woken, and no thread relies on another waiter to
+ * wake it. So the list always shows who waits, and a call of {@link #wake} that ended with an error
+ * can be repeated. Thread-safe.
  */
 public final class Waiters {
-  private static final VarHandle STATE;
-
-  static {
-    try {
-      STATE = MethodHandles.lookup().findVarHandle(Waiter.class, "state", int.class);
-    } catch (ReflectiveOperationException e) {
-      throw new ExceptionInInitializerError(e);
-    }
-  }
-
   /**
    * After a group of this many threads the next ones sleep on a {@link Futex}. For fewer it was no
    * faster (measured on two processors).
@@ -34,26 +23,31 @@ public final class Waiters {
   /** The longest time after which a thread that sleeps on a futex notices an interrupt. */
   private static final long INTERRUPT_NS = 50_000_000;
 
-  private static final int WAITING = 0;
-  private static final int WOKEN = 1;
-  private static final int ABANDONED = 2;
-
   /** The epoch of threads that wait for a record of a log that is never cut. */
   private static final Epoch ENDLESS = new Epoch();
 
-  /** One thread's node; reused for its next wait unless it was abandoned on a list. */
+  /** One wait of one thread. */
   private static final class Waiter {
-    private Thread thread;
-    private long lsn;
-    private Epoch epoch; // in which the record was appended
-    private Waiter below; // next in the stack, later next in the order of waking
-    private Waiter left; // this thread wakes left and right
-    private Waiter right;
-    private Futex futex; // where the thread sleeps; null: it is parked
-    private volatile int state;
+    private final Thread thread = Thread.currentThread();
+    private final long lsn;
+    private final Epoch epoch; // in which the record was appended
+    private final Futex futex; // where the thread sleeps; null: it is parked
+    private Waiter below; // the one that came before
+    private volatile boolean released; // by a thread that wakes it next
+    private volatile boolean left;
+
+    Waiter(long lsn, Epoch epoch, Futex futex) {
+      this.lsn = lsn;
+      this.epoch = epoch;
+      this.futex = futex;
+    }
 
     private boolean isOver(Settled condition) {
-      return condition.settled(lsn) || epoch.hasLost(lsn);
+      return released || condition.settled(lsn) || epoch.hasLost(lsn);
+    }
+
+    private boolean waits() {
+      return !released && !left;
     }
 
     private int wakeUps() {
@@ -69,9 +63,8 @@ public final class Waiters {
     }
   }
 
-  private static final ThreadLocal<Waiter> MINE = new ThreadLocal<>();
-
-  private final AtomicReference<Waiter> stack = new AtomicReference<>();
+  private final AtomicReference<Waiter> newest = new AtomicReference<>();
+  private final Object waking = new Object(); // held to wake and unlink, not to enter the list
   private final long longestSleepNs;
   private volatile Futex futex; // for threads that come now; null: they park
   private volatile boolean lastWasLarge; // the last group
@@ -95,23 +88,23 @@ public final class Waiters {
     boolean settled(long lsn);
   }
 
-  /** Whether no thread waits. May return false shortly after the last wait ended. */
+  /** Whether no thread waits. */
   public boolean isEmpty() {
-    return stack.get() == null;
+    return count(1) == 0;
   }
 
-  /** Approximate number of waiting threads, at most {@code most}. */
+  /** The number of waiting threads, at most {@code most}. */
   int count(int most) {
     int count = 0;
-    for (Waiter next = stack.get(); next != null && count < most; next = next.below) {
-      count++;
+    for (Waiter next = newest.get(); next != null && count < most; next = next.below) {
+      count += next.waits() ? 1 : 0;
     }
     return count;
   }
 
   /**
-   * Must be called by one thread at a time, when a group has been written and its sync has not
-   * begun. Threads that come later sleep apart, so that the end of this sync does not wake them.
+   * Must be called by one thread at a time, when a group is complete and its sync has not begun.
+   * Threads that come later sleep apart, so that the end of this sync does not wake them.
    */
   void nextGroup() {
     if (!lastWasLarge) {
@@ -132,17 +125,17 @@ public final class Waiters {
   void await(long lsn, Epoch epoch, Settled condition, Runnable enlisted)
       throws InterruptedException {
     Waiter mine = enlist(lsn, epoch, Thread.currentThread().isVirtual() ? null : futex);
-    enlisted.run();
-    int wakeUps = mine.wakeUps(); // before the condition is checked
-    while (!mine.isOver(condition) && mine.state == WAITING) {
-      mine.sleep(wakeUps, this);
-      if (Thread.interrupted()) {
-        leave(mine);
-        throw new InterruptedException();
+    try {
+      enlisted.run();
+      int wakeUps = mine.wakeUps(); // before the condition is checked
+      while (!mine.isOver(condition)) {
+        leaveIfInterrupted(mine);
+        mine.sleep(wakeUps, this);
+        wakeUps = mine.wakeUps();
       }
-      wakeUps = mine.wakeUps();
+    } finally {
+      mine.left = true;
     }
-    leave(mine);
   }
 
   /**
@@ -156,151 +149,104 @@ public final class Waiters {
   public boolean await(long lsn, Epoch epoch, Settled condition, long deadlineNs)
       throws InterruptedException {
     Waiter mine = enlist(lsn, epoch, null);
-    long leftNs = deadlineNs - System.nanoTime();
-    while (leftNs > 0 && !mine.isOver(condition) && mine.state == WAITING) {
-      LockSupport.parkNanos(this, leftNs);
-      if (Thread.interrupted()) {
-        leave(mine);
-        throw new InterruptedException();
+    try {
+      while (!mine.isOver(condition)) {
+        long leftNs = deadlineNs - System.nanoTime();
+        if (leftNs <= 0) {
+          giveUp(mine);
+          break;
+        }
+        leaveIfInterrupted(mine);
+        LockSupport.parkNanos(this, leftNs);
       }
-      leftNs = deadlineNs - System.nanoTime();
+    } finally {
+      mine.left = true;
     }
-    leave(mine);
     return condition.settled(lsn) && !epoch.hasLost(lsn); // in this order: a cut gives LSNs again
   }
 
+  /**
+   * Waits for a record of a log that is never cut.
+   *
+   * @deprecated after a cut another record may have the LSN; use {@link #await(long, Epoch,
+   *     Settled, long)}
+   */
+  @Deprecated
+  public boolean await(long lsn, Settled condition, long deadlineNs) throws InterruptedException {
+    return await(lsn, ENDLESS, condition, deadlineNs);
+  }
+
   private Waiter enlist(long lsn, Epoch epoch, Futex sleepsOn) {
-    Waiter mine = MINE.get();
-    if (mine == null) {
-      mine = new Waiter();
-      mine.thread = Thread.currentThread();
-      MINE.set(mine);
-    }
-    mine.lsn = lsn;
-    mine.epoch = epoch;
-    mine.left = null;
-    mine.right = null;
-    mine.futex = sleepsOn;
-    mine.state = WAITING;
-    push(mine, mine);
+    Waiter mine = new Waiter(lsn, epoch, sleepsOn);
+    do {
+      mine.below = newest.get();
+    } while (!newest.compareAndSet(mine.below, mine));
     return mine;
   }
 
-  private void push(Waiter first, Waiter last) {
-    Waiter top;
-    do {
-      top = stack.get();
-      last.below = top;
-    } while (!stack.compareAndSet(top, first));
-  }
-
-  private void leave(Waiter mine) {
-    if (STATE.compareAndSet(mine, WAITING, ABANDONED)) {
-      MINE.remove(); // still on a list, so it can't be reused
-    } else {
-      wakeTree(mine.left);
-      wakeTree(mine.right);
+  private void leaveIfInterrupted(Waiter mine) throws InterruptedException {
+    if (Thread.interrupted()) {
+      giveUp(mine);
+      throw new InterruptedException();
     }
   }
 
-  /** Wakes the root of a tree, which wakes the rest. Skips abandoned nodes. */
-  private static void wakeTree(Waiter root) {
-    if (root == null) {
-      return;
-    }
-    Waiter left = root.left;
-    Waiter right = root.right;
-    Thread thread = root.thread;
-    if (STATE.compareAndSet(root, WAITING, WOKEN)) {
-      LockSupport.unpark(thread);
-    } else {
-      wakeTree(left);
-      wakeTree(right);
-    }
+  /** Leaves the list at once: while the device stands still, no other thread shortens it. */
+  private void giveUp(Waiter mine) {
+    mine.left = true;
+    wake(_ -> false);
   }
 
   /** Wakes every thread whose wait is over; {@code condition} must already hold for it. */
   public void wake(Settled condition) {
-    boolean missed;
-    do {
-      missed = wakeListed(condition);
-    } while (missed);
+    if (newest.get() == null) {
+      return;
+    }
+    synchronized (waking) {
+      int woken = release(condition);
+      if (woken > 0) {
+        lastWasLarge = woken >= LARGE_GROUP && Futex.isSupported();
+      }
+      unlinkEnded();
+    }
   }
 
-  /**
-   * Wakes the listed threads whose wait is over and puts the others back. Returns whether one of
-   * those must wake too: the thread that ended its wait meanwhile may have found the list empty.
-   */
-  private boolean wakeListed(Settled condition) {
-    long lowestKept = Long.MAX_VALUE;
-    long highestKept = Long.MIN_VALUE;
-    Epoch epoch = ENDLESS; // of the highest
-    Waiter next = stack.getAndSet(null);
-    Waiter settled = null; // the parked ones, longest wait first
-    Futex due = null;
+  private int release(Settled condition) {
     int woken = 0;
-    Waiter keptFirst = null;
-    Waiter keptLast = null;
-    while (next != null) {
-      Waiter below = next.below;
-      if (next.isOver(condition)) {
-        woken++;
-        if (next.futex == null) {
-          next.below = settled;
-          settled = next;
-        } else {
-          due = endSleep(next, due);
-        }
-      } else if (next.state == WAITING) {
-        next.below = keptFirst;
-        keptLast = keptLast == null ? next : keptLast;
-        keptFirst = next;
-        lowestKept = Math.min(lowestKept, next.lsn);
-        epoch = next.lsn > highestKept ? next.epoch : epoch;
-        highestKept = Math.max(highestKept, next.lsn);
+    Futex due = null;
+    for (Waiter next = newest.get(); next != null; next = next.below) {
+      if (next.left || !next.isOver(condition)) {
+        continue;
       }
-      next = below;
-    }
-    if (keptFirst != null) {
-      push(keptFirst, keptLast);
-    }
-    if (due != null) {
-      due.wakeAll();
-    }
-    wakeTree(tree(settled));
-    if (woken > 0) {
-      lastWasLarge = woken >= LARGE_GROUP && Futex.isSupported();
-    }
-    // A sync ends the lowest wait first, a cut the highest.
-    return keptFirst != null
-        && (condition.settled(lowestKept)
-            || condition.settled(highestKept)
-            || epoch.hasLost(highestKept));
-  }
-
-  /**
-   * Returns the futex whose threads must still be woken; wakes those of {@code due} if it differs.
-   */
-  private static Futex endSleep(Waiter sleeper, Futex due) {
-    Futex its = sleeper.futex; // once it is woken, its thread may use the node again
-    if (due != null && due != its) {
-      due.wakeAll();
-    }
-    STATE.compareAndSet(sleeper, WAITING, WOKEN);
-    return its;
-  }
-
-  /** Turns a list into a binary tree, level by level. */
-  private static Waiter tree(Waiter list) {
-    Waiter parent = list;
-    for (Waiter child = list == null ? null : list.below; child != null; child = child.below) {
-      if (parent.left == null) {
-        parent.left = child;
-      } else {
-        parent.right = child;
-        parent = parent.below;
+      woken++;
+      next.released = true;
+      if (next.futex == null) {
+        LockSupport.unpark(next.thread);
+      } else if (next.futex != due) {
+        wakeAll(due);
+        due = next.futex;
       }
     }
-    return list;
+    wakeAll(due);
+    return woken;
+  }
+
+  private static void wakeAll(Futex sleepers) {
+    if (sleepers != null) {
+      sleepers.wakeAll();
+    }
+  }
+
+  // Other threads change only which waiter is the newest.
+  private void unlinkEnded() {
+    Waiter kept;
+    while ((kept = newest.get()) != null && !kept.waits()) {
+      newest.compareAndSet(kept, kept.below);
+    }
+    for (; kept != null; kept = kept.below) {
+      while (kept.below != null && !kept.below.waits()) {
+        kept.below = kept.below.below;
+      }
+    }
   }
 }

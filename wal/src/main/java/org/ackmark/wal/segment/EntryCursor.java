@@ -25,19 +25,30 @@ public final class EntryCursor implements Closeable {
   private long endOffset = SegmentHeader.BYTES; // where the next one is expected
 
   public EntryCursor(Disk disk, String name, SegmentHeader header) throws IOException {
-    this.window = open(disk.open(name, FileMethod.FDATASYNC));
-    this.header = header;
-    this.place = new Place(header);
+    this(disk, name, header, null);
   }
 
-  private static FileWindow open(LogFile file) throws IOException {
+  /** Uses the memory of an earlier cursor, unless that is null. */
+  EntryCursor(Disk disk, String name, SegmentHeader header, FileWindow.Memory spare)
+      throws IOException {
+    this.header = header;
+    this.place = new Place(header);
+    this.window = open(disk.open(name, FileMethod.FDATASYNC), spare);
+  }
+
+  private static FileWindow open(LogFile file, FileWindow.Memory spare) throws IOException {
     try {
-      return new FileWindow(file);
+      return new FileWindow(file, spare);
     } catch (IOException | RuntimeException | Error e) {
       try (file) {
         throw e;
       }
     }
+  }
+
+  /** See {@link FileWindow#spare}. */
+  FileWindow.Memory spare() {
+    return window.spare();
   }
 
   public void moveTo(long fileOffset) {

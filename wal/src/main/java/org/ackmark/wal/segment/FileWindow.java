@@ -14,6 +14,9 @@ final class FileWindow implements Closeable {
   /** Fits into a processor's own cache, so that the bytes are still there when they are checked. */
   private static final int WINDOW_BYTES = 256 << 10;
 
+  /** A reader of a few records, or of the tail, needs no more than its first read brings. */
+  private static final int FIRST_READ_BYTES = 16 << 10;
+
   /** A short log, or one batch for a replica, is read in less time than a thread takes to start. */
   private static final int MOVES_BEFORE_READING_AHEAD = 8;
 
@@ -44,10 +47,21 @@ final class FileWindow implements Closeable {
 
   /** Closing the window closes {@code file}. */
   FileWindow(LogFile file) throws IOException {
+    this(file, null);
+  }
+
+  /** Uses the memory of an earlier window, unless that is null. */
+  FileWindow(LogFile file, Memory spare) throws IOException {
     this.file = file;
     this.sizeBytes = file.sizeBytes();
-    this.own = Memory.ofBytes((int) Math.min(WINDOW_BYTES, sizeBytes));
+    int bytes = (int) Math.min(WINDOW_BYTES, sizeBytes);
+    this.own = spare != null && spare.segment.byteSize() >= bytes ? spare : Memory.ofBytes(bytes);
     this.memory = own;
+  }
+
+  /** Memory for a later window, once this one is closed; null if it has grown for a record. */
+  Memory spare() {
+    return own.segment.byteSize() <= WINDOW_BYTES ? own : null;
   }
 
   long sizeBytes() {
@@ -88,10 +102,11 @@ final class FileWindow implements Closeable {
     if (bytes > own.segment.byteSize()) {
       own = Memory.ofBytes(bytes);
     }
+    long wanted = end == 0 ? Math.max(bytes, FIRST_READ_BYTES) : Long.MAX_VALUE;
     memory = own;
     base = at;
     start = at;
-    end = at + file.read(own.segment, 0, own.segment.byteSize(), at);
+    end = at + file.read(own.segment, 0, Math.min(wanted, own.segment.byteSize()), at);
     return at + bytes <= end;
   }
 

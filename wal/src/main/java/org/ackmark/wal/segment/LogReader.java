@@ -1,18 +1,28 @@
 package org.ackmark.wal.segment;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import org.ackmark.wal.CorruptLogException;
 import org.ackmark.wal.RecordVisitor;
 import org.ackmark.wal.format.EntryType;
 import org.ackmark.wal.io.Disk;
 
-/** Reads records by LSN. Their segments must not be recycled meanwhile. */
+/**
+ * Reads records by LSN. Their segments must not be recycled meanwhile. A replay that begins where
+ * the last one ended needs no search. Not thread-safe.
+ */
 public final class LogReader {
   private final Disk disk;
   private final List<Segment> segments;
 
+  private FileWindow.Memory spare;
   private long nextLsn;
+
+  // where the last record that was visited ends
+  private Segment resumeSegment;
+  private long resumeOffset;
+  private long resumeLsn; // of the record after it
 
   public LogReader(Disk disk, List<Segment> segments) {
     this.disk = disk;
@@ -22,11 +32,12 @@ public final class LogReader {
   /** Returns the last LSN visited, or {@code fromLsn - 1}; refuses a damaged record. */
   public long replay(long fromLsn, long toLsn, RecordVisitor visitor) throws IOException {
     nextLsn = fromLsn;
-    int index = Math.max(0, Segment.indexOf(fromLsn, segments));
+    List<Segment> present = new ArrayList<>(segments); // older ones may be retired meanwhile
+    int index = Math.max(0, Segment.indexOf(fromLsn, present));
     String last = "";
     long offset = 0;
-    for (; index < segments.size() && nextLsn <= toLsn; index++) {
-      Segment segment = segments.get(index);
+    for (; index < present.size() && nextLsn <= toLsn; index++) {
+      Segment segment = present.get(index);
       if (segment.firstLsn() != 0) {
         last = segment.name();
         offset = replay(segment, toLsn, visitor);
@@ -39,8 +50,9 @@ public final class LogReader {
   }
 
   private long replay(Segment segment, long toLsn, RecordVisitor visitor) throws IOException {
-    try (EntryCursor cursor = new EntryCursor(disk, segment.name(), segment.header())) {
-      cursor.moveTo(segment.offsetBefore(nextLsn));
+    try (EntryCursor cursor = new EntryCursor(disk, segment.name(), segment.header(), spare)) {
+      boolean resumes = segment == resumeSegment && nextLsn == resumeLsn;
+      cursor.moveTo(resumes ? resumeOffset : segment.offsetBefore(nextLsn));
       while (nextLsn <= toLsn && cursor.next()) {
         if (cursor.type() != EntryType.RECORD || cursor.lsn() < nextLsn) {
           continue;
@@ -50,7 +62,11 @@ public final class LogReader {
         }
         visitor.visit(nextLsn, cursor.payload());
         nextLsn++;
+        resumeSegment = segment;
+        resumeOffset = cursor.endOffset();
+        resumeLsn = nextLsn;
       }
+      spare = cursor.spare();
       return cursor.endOffset();
     }
   }

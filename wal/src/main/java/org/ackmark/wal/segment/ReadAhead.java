@@ -70,7 +70,7 @@ final class ReadAhead implements Closeable {
         offset += bytes;
         readCount = n + 1;
       }
-    } catch (IOException | RuntimeException | Error e) {
+    } catch (Throwable e) {
       failure = e;
     }
   }
@@ -91,13 +91,18 @@ final class ReadAhead implements Closeable {
   private static void await(BooleanSupplier condition) {
     long startNs = System.nanoTime();
     long sleepNs = SPIN_NS;
+    boolean interrupted = false;
     while (!condition.getAsBoolean()) {
       if (System.nanoTime() - startNs < SPIN_NS) {
         Thread.onSpinWait();
       } else {
+        interrupted |= Thread.interrupted(); // otherwise it would not sleep
         LockSupport.parkNanos(sleepNs);
         sleepNs = Math.min(2 * sleepNs, LONGEST_SLEEP_NS);
       }
+    }
+    if (interrupted) {
+      Thread.currentThread().interrupt();
     }
   }
 

@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.ackmark.wal.format.SegmentHeader;
@@ -42,11 +42,16 @@ final class SegmentSupply implements Closeable {
   private final SegmentFiles files;
   private final ScheduledThreadPoolExecutor background =
       new ScheduledThreadPoolExecutor(
-          1, Thread.ofPlatform().daemon().name("ackmark-segments").factory());
+          1,
+          Thread.ofPlatform()
+              .daemon()
+              .name("ackmark-segments")
+              .inheritInheritableThreadLocals(false)
+              .factory());
   private volatile SegmentHeader wanted; // the header of the next segment, unless ready
   private volatile Segment ready; // written under this, which is held while a segment is made
   private volatile long pauseNs = LONGEST_PAUSE_NS;
-  private volatile IOException failure; // the first one; written in the background
+  private volatile Throwable failure; // the first one; written in the background
 
   SegmentSupply(SegmentFiles files) {
     this.files = files;
@@ -149,21 +154,15 @@ final class SegmentSupply implements Closeable {
       if (header != null) {
         fillAfter(RETRY_NS, header);
       }
-    } catch (IOException e) {
-      fail(e);
-    } catch (RuntimeException | Error e) { // the caller that takes a segment must learn of it
-      fail(new IOException("a segment can't be made or retired: " + e, e));
+    } catch (Throwable e) { // the caller that takes a segment must learn of it
+      failure = failure == null ? e : failure;
     }
-  }
-
-  private void fail(IOException cause) {
-    failure = failure == null ? cause : failure;
   }
 
   /** Returns the segment last requested; makes it now if it is not ready or too small. */
   Segment take(long entryBytes) throws IOException {
     if (ready == null) { // on a full disk it needs the space of those that are about to be retired
-      CompletableFuture.runAsync(() -> {}, background).join();
+      awaitBackground();
     }
     synchronized (this) {
       requireWorking();
@@ -178,6 +177,14 @@ final class SegmentSupply implements Closeable {
       retire(List.of(prepared)); // it stays empty; a larger segment gets the next number
       return files.makeAtOnce(prepared.header().withNumber(prepared.number() + 1), entryBytes);
     }
+  }
+
+  // Not by a CompletableFuture: a worker of a ForkJoinPool that waits for one runs other tasks of
+  // its pool meanwhile, and those would enter the log in the middle of a change of segments.
+  private void awaitBackground() {
+    CountDownLatch reached = new CountDownLatch(1);
+    background.execute(reached::countDown);
+    Uninterrupted.run(() -> reached.await());
   }
 
   /** Gives up the prepared segment, because a cut ends its epoch; null when there is none. */
@@ -198,7 +205,9 @@ final class SegmentSupply implements Closeable {
 
   private void requireWorking() throws IOException {
     if (failure != null) {
-      throw failure;
+      throw failure instanceof IOException e
+          ? e
+          : new IOException("a segment can't be made or retired: " + failure, failure);
     }
   }
 

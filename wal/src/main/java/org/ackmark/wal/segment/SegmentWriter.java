@@ -203,10 +203,17 @@ public final class SegmentWriter implements Closeable {
   @Override
   public void close() throws IOException {
     supply.close();
-    for (LogFile old : unsynced) {
-      old.close();
+    try (LogFile _ = file) {
+      closeUnsynced();
     }
-    unsynced.clear();
-    file.close();
+  }
+
+  /** Closes every file, even if one of them throws. */
+  private void closeUnsynced() throws IOException {
+    if (!unsynced.isEmpty()) {
+      try (LogFile _ = unsynced.removeFirst()) {
+        closeUnsynced();
+      }
+    }
   }
 }

@@ -59,8 +59,8 @@
  *       Without them the log has an ordinary tail.
  * </ul>
  *
- * <p>{@code RecoveryCrashTest} crashes before each operation of a random workload and of its
- * recovery, twice nested. {@code CutCrashTest}, {@code SkipCrashTest}, {@code LowWaterTest}, {@code
+ * <p>{@code RecoveryCrashIT} crashes before each operation of a random workload and of its
+ * recovery, twice nested. {@code CutCrashIT}, {@code SkipCrashIT}, {@code LowWaterTest}, {@code
  * TakeoverCrashTest}, {@code RollDuringSyncTest}, {@code RecoveryTableTest}, {@code TornFileTest}
  * and {@code DamageTest} test single steps; {@code NegativeControlTest} shows that these tests can
  * fail.

@@ -2,33 +2,41 @@ package org.ackmark.wal.store;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.locks.LockSupport;
 import org.ackmark.wal.Wal;
 
 /**
- * The writes that were appended but are not visible yet, in LSN order, and the state that results
- * from the acknowledged ones.
+ * The writes that were appended but are not visible yet, and the state that results from the
+ * acknowledged ones.
  *
- * <p>A write is appended to the log and added to the queue under one lock, so both have the same
- * order. No thread waits for a commit while it holds this lock. A thread that learns that a record
- * is acknowledged applies every write up to that record under a second lock. Records are
- * acknowledged in LSN order, so all earlier writes are acknowledged too, and most threads of a
- * group find their write already applied. Readers take no lock.
+ * <p>No lock is held while the log appends: the log may wait there for a thread that wants to write
+ * too. So a write enters the queue first and gets its LSN afterwards, and the queue is only nearly
+ * in LSN order. A thread that learns that a record is acknowledged applies every write up to that
+ * record, under a lock. Records are acknowledged in LSN order, so all earlier writes are
+ * acknowledged too, and most threads of a group find their write already applied. Readers take no
+ * lock.
  */
 final class ApplyQueue {
+  /** In place of an LSN, until the log has returned. */
+  private static final long APPENDING = Long.MAX_VALUE;
+
+  /** In place of an LSN, when the log has thrown. */
+  private static final long REFUSED = 0;
+
+  /** The time that a thread gets to note the LSN of its write. */
+  private static final long PAUSE_NS = 10_000;
+
   private final Wal log;
 
-  private final ReentrantLock appendLock = new ReentrantLock();
-  private PendingWrite last; // guarded by appendLock
+  private final Object entering = new Object();
+  private volatile PendingWrite newest; // written under entering
 
-  private final ReentrantLock applyLock = new ReentrantLock();
-  private PendingWrite lastApplied; // guarded by applyLock
-  private volatile StoreState visible; // written under applyLock
+  private final PendingWrite head = new PendingWrite(null); // before the oldest; guarded by this
+  private volatile StoreState visible; // written under this
 
   ApplyQueue(Wal log, StoreState recovered) {
     this.log = log;
-    this.last = new PendingWrite(null, recovered.lsn());
-    this.lastApplied = last;
+    this.newest = head;
     this.visible = recovered;
   }
 
@@ -37,71 +45,117 @@ final class ApplyQueue {
     return visible;
   }
 
-  /** Blocks while the log's buffer is full. If it throws, nothing was queued. */
-  PendingWrite append(Batch batch) throws IOException {
-    ByteBuffer record = StoreRecord.encode(batch);
-    PendingWrite write = new PendingWrite(batch);
-    appendLock.lock();
+  /** Blocks while the log's buffer is full. If it throws, the write is never applied. */
+  void append(PendingWrite write) throws IOException {
+    ByteBuffer record = StoreRecord.encode(write.batch);
+    synchronized (entering) {
+      newest.next = write;
+      newest = write;
+    }
     try {
       write.lsn = log.append(record);
-      if (write.lsn != last.lsn + 1) {
-        throw new IllegalStateException(
-            "lsn=%s after %s: another writer has appended to this log or cut it"
-                .formatted(write.lsn, last.lsn));
-      }
-      last.next = write;
-      last = write;
-    } finally {
-      appendLock.unlock();
+    } catch (Throwable e) {
+      write.lsn = REFUSED;
+      forgetRefused(); // a log that refuses may never acknowledge again
+      throw e;
     }
-    return write;
   }
 
-  /** Makes every write up to {@code lsn} visible; the log has acknowledged that LSN. */
-  void acknowledged(long lsn) {
-    if (visible.lsn() >= lsn) {
-      return;
+  private synchronized void forgetRefused() {
+    PendingWrite last = newest;
+    for (PendingWrite before = head; before != last; ) {
+      PendingWrite write = before.next;
+      if (write.lsn == REFUSED && write != last) {
+        before.next = write.next;
+      } else {
+        before = write;
+      }
     }
-    applyLock.lock();
-    PendingWrite write = lastApplied;
+  }
+
+  /**
+   * Makes every write up to this one visible; the log has acknowledged it.
+   *
+   * @return whether the write changed anything: false when a version in it was not newer
+   */
+  boolean acknowledged(PendingWrite write) {
+    if (visible.lsn() < write.lsn) {
+      applyUpTo(write.lsn);
+    }
+    if (write.batch != null) {
+      throw notOurs(write.lsn);
+    }
+    return write.tookEffect;
+  }
+
+  private synchronized void applyUpTo(long lsn) {
     StoreState state = visible;
     try {
       while (state.lsn() < lsn) {
-        state = write.next.applyTo(state);
-        write = write.next;
+        state = awaitWrite(state.lsn() + 1).applyTo(state);
       }
-    } finally { // both must change together, also after an OutOfMemoryError
-      lastApplied = write;
+    } finally { // also after an OutOfMemoryError, because a write is applied only once
       visible = state;
-      applyLock.unlock();
     }
   }
 
-  static final class PendingWrite {
-    private Batch batch; // dropped under applyLock
-    private long lsn; // written under appendLock, before the previous write's next is set
-    private volatile PendingWrite next; // written under appendLock
-    private boolean tookEffect; // written under applyLock, before the state is visible
-
-    private PendingWrite(Batch batch) {
-      this.batch = batch;
+  /** The log has given out this LSN, but the thread that got it may not have noted it yet. */
+  private PendingWrite awaitWrite(long lsn) {
+    PendingWrite last = newest;
+    while (true) {
+      PendingWrite found = find(lsn, last);
+      if (found == null) {
+        throw notOurs(lsn);
+      } else if (found.lsn == lsn) {
+        return found;
+      }
+      boolean interrupted = Thread.interrupted(); // otherwise it would not pause
+      LockSupport.parkNanos(PAUSE_NS);
+      if (interrupted) {
+        Thread.currentThread().interrupt();
+      }
     }
+  }
 
-    private PendingWrite(Batch batch, long lsn) {
+  /**
+   * Looks for the write with this LSN up to {@code last}, and unlinks those with lower LSNs.
+   *
+   * @return that write; otherwise one that had no LSN yet; otherwise null
+   */
+  private PendingWrite find(long lsn, PendingWrite last) {
+    PendingWrite appending = null;
+    for (PendingWrite before = head; before != last; ) {
+      PendingWrite write = before.next;
+      long its = write.lsn;
+      if (its == lsn) {
+        return write;
+      } else if (its < lsn && write != last) { // the next write will be linked to the last one
+        before.next = write.next;
+      } else {
+        appending = its == APPENDING ? write : appending;
+        before = write;
+      }
+    }
+    return appending;
+  }
+
+  private static IllegalStateException notOurs(long lsn) {
+    return new IllegalStateException(
+        "lsn=" + lsn + ": another writer has appended to this log or cut it");
+  }
+
+  static final class PendingWrite {
+    private Batch batch; // null once it is applied, which comes before its state is visible
+    private boolean tookEffect; // set when it is applied
+    private volatile long lsn = APPENDING;
+    private volatile PendingWrite next;
+
+    PendingWrite(Batch batch) {
       this.batch = batch;
-      this.lsn = lsn;
     }
 
     long lsn() {
       return lsn;
-    }
-
-    /**
-     * Whether the write changed anything: false when a version in it was not newer. Known once the
-     * visible state has reached its LSN.
-     */
-    boolean tookEffect() {
-      return tookEffect;
     }
 
     private StoreState applyTo(StoreState state) {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import org.ackmark.wal.io.Joining;
+import org.ackmark.wal.io.Uninterrupted;
 
 /**
  * The thread that takes snapshots after a set number of records or bytes, and cleans the log at an
@@ -62,7 +63,8 @@ final class Housekeeper {
   private void run() {
     long intervalNs = options.cleanEvery().toNanos();
     long cleanedNs = System.nanoTime();
-    while (!stopping && !Thread.interrupted()) {
+    while (!stopping) {
+      Thread.interrupted(); // only closing stops this thread, and it could not sleep otherwise
       if (snapshotDue()) {
         attemptSnapshot();
       } else if (intervalNs > 0 && System.nanoTime() - cleanedNs >= intervalNs) {
@@ -83,22 +85,15 @@ final class Housekeeper {
     attempt(snapshots::take);
   }
 
-  private void attempt(Step step) {
+  private void attempt(Uninterrupted.Wait<IOException> step) {
     try {
-      step.run();
+      Uninterrupted.run(step);
       failure = null;
     } catch (IOException | RuntimeException e) {
       failure = e;
     } catch (Error e) { // such as too little memory for a snapshot: the next attempt may succeed
       failure = new IOException("the snapshot or the cleaning failed: " + e, e);
-    } catch (InterruptedException e) {
-      stopping = true;
     }
-  }
-
-  @FunctionalInterface
-  private interface Step {
-    void run() throws IOException, InterruptedException;
   }
 
   void close() {

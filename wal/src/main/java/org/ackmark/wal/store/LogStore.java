@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.ackmark.wal.AckListener;
 import org.ackmark.wal.CorruptLogException;
 import org.ackmark.wal.Guarantee;
 import org.ackmark.wal.Wal;
@@ -15,6 +16,7 @@ import org.ackmark.wal.WalCounters;
 import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.io.FailStopDisk;
 import org.ackmark.wal.io.NoSpaceException;
+import org.ackmark.wal.io.Uninterrupted;
 
 /**
  * A key-value store that keeps its data in memory and its changes in a log.
@@ -37,6 +39,7 @@ public final class LogStore implements KeyValue {
   private final Wal log;
   private final Acknowledgement acknowledgement;
   private final ApplyQueue queue;
+  private final Backlog backlog;
   private final Snapshots snapshots;
   private final Optional<Housekeeper> housekeeper;
   private final StoreRecovery recovery;
@@ -53,6 +56,7 @@ public final class LogStore implements KeyValue {
     this.acknowledgement = new Acknowledgement(log, options.level().orElse(log.level()));
     this.recovery = how;
     this.queue = new ApplyQueue(log, recovered);
+    this.backlog = new Backlog(log);
     this.snapshots = new Snapshots(log, queue, files, options, durableSnapshotLsn);
     this.housekeeper = Housekeeper.start(queue, snapshots, options);
   }
@@ -169,58 +173,89 @@ public final class LogStore implements KeyValue {
   /** {@inheritDoc} A write that has returned survives what {@link #guarantee} says. */
   @Override
   public boolean write(Batch batch) throws IOException, InterruptedException {
-    ApplyQueue.PendingWrite write = queue.append(batch);
+    backlog.awaitRoom();
+    ApplyQueue.PendingWrite write = new ApplyQueue.PendingWrite(batch);
+    queue.append(write);
     try {
       acknowledgement.await(write.lsn());
     } catch (InterruptedException e) {
-      CompletableFuture<Boolean> later = outcome(write); // it still becomes visible
+      CompletableFuture<Boolean> later = new Outcome(write, batch).later(); // it still gets visible
       if (later.isCompletedExceptionally()) {
         e.addSuppressed(later.exceptionNow());
       }
       throw e;
     }
-    acknowledged(write);
-    return write.tookEffect();
+    return acknowledged(write);
   }
 
   /**
    * {@inheritDoc} Stages complete on the log's completion thread, in LSN order, after their write
-   * has become visible.
+   * has become visible. The store's buffer is full while the log's is, and while the writes whose
+   * stages are not complete take 8 MiB. An interrupt does not end that wait, and the completion
+   * thread itself does not wait for stages.
    */
   @Override
   public CompletionStage<Boolean> writeAsync(Batch batch) {
+    Uninterrupted.run(backlog::awaitRoom);
+    ApplyQueue.PendingWrite write = new ApplyQueue.PendingWrite(batch);
+    Outcome outcome = new Outcome(write, batch);
     try {
-      return outcome(queue.append(batch));
+      queue.append(write);
     } catch (IOException e) {
       return CompletableFuture.failedFuture(e);
     }
+    return outcome.later();
   }
 
-  private CompletableFuture<Boolean> outcome(ApplyQueue.PendingWrite write) {
-    CompletableFuture<Boolean> outcome = new CompletableFuture<>();
-    try {
-      acknowledgement.await(write.lsn(), (lsn, failure) -> completed(write, failure, outcome));
-    } catch (IOException e) {
-      outcome.completeExceptionally(e);
+  /** The result of a write for which no thread waits. */
+  private final class Outcome implements AckListener {
+    private final CompletableFuture<Boolean> stage = new CompletableFuture<>();
+    private final ApplyQueue.PendingWrite write;
+    private final long bytes;
+
+    Outcome(ApplyQueue.PendingWrite write, Batch batch) {
+      this.write = write;
+      this.bytes = Backlog.bytes(batch);
     }
-    return outcome;
-  }
 
-  private void completed(
-      ApplyQueue.PendingWrite write, IOException failure, CompletableFuture<Boolean> outcome) {
-    if (failure == null) {
-      acknowledged(write);
-      outcome.complete(write.tookEffect());
-    } else {
-      outcome.completeExceptionally(failure);
+    /** The write must be appended. */
+    CompletableFuture<Boolean> later() {
+      backlog.add(bytes);
+      boolean listens = false;
+      try {
+        acknowledgement.await(write.lsn(), this);
+        listens = true;
+      } catch (IOException e) {
+        stage.completeExceptionally(e);
+      } finally {
+        if (!listens) {
+          backlog.remove(bytes);
+        }
+      }
+      return stage;
+    }
+
+    @Override
+    public void completed(long lsn, IOException failure) {
+      backlog.completed(bytes);
+      if (failure != null) {
+        stage.completeExceptionally(failure);
+        return;
+      }
+      try {
+        stage.complete(acknowledged(write));
+      } catch (RuntimeException | Error e) { // the next write that is acknowledged applies it
+        stage.completeExceptionally(e);
+      }
     }
   }
 
-  private void acknowledged(ApplyQueue.PendingWrite write) {
-    queue.acknowledged(write.lsn());
+  private boolean acknowledged(ApplyQueue.PendingWrite write) {
+    boolean tookEffect = queue.acknowledged(write);
     if (housekeeper.isPresent()) {
       housekeeper.get().wroteSome();
     }
+    return tookEffect;
   }
 
   /**
@@ -298,14 +333,24 @@ public final class LogStore implements KeyValue {
 
   /**
    * Waits for a snapshot in progress, then closes the log. That syncs every appended record and
-   * completes every waiting write. A second call does nothing.
+   * completes every waiting write. A second call does nothing, unless the first one threw an {@link
+   * Error}.
    */
   @Override
   public void close() throws IOException {
     if (closed.compareAndSet(false, true)) {
+      closeAll();
+    }
+  }
+
+  private void closeAll() throws IOException {
+    try {
       housekeeper.ifPresent(Housekeeper::close);
       snapshots.close();
       log.close();
+    } catch (Error e) {
+      closed.set(false); // the log may still hold the directory
+      throw e;
     }
   }
 }

@@ -1,10 +1,10 @@
 package org.ackmark.wal.store;
 
 import java.io.IOException;
-import java.util.concurrent.locks.ReentrantLock;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.WalClosedException;
+import org.ackmark.wal.io.Uninterrupted;
 
 /**
  * Takes snapshots of a store and cleans its log behind them, one at a time, while reads and writes
@@ -16,11 +16,12 @@ final class Snapshots {
   private final ApplyQueue queue;
   private final SnapshotFiles files;
   private final StoreOptions options;
-  private final LogAges ages = new LogAges(); // guarded by lock
+  private final LogAges ages = new LogAges(); // used by the thread whose turn it is
 
-  private final ReentrantLock lock = new ReentrantLock();
-  private volatile long durableLsn; // written under lock
-  private boolean closed; // guarded by lock
+  // Not a ReentrantLock, which a thread keeps if its stack overflows while it takes it.
+  private Thread working; // whose turn it is; guarded by this, like the next field
+  private boolean closed;
+  private volatile long durableLsn;
 
   /** Starts with the durable snapshot {@code durableLsn}; 0 when there is none. */
   Snapshots(Wal log, ApplyQueue queue, SnapshotFiles files, StoreOptions options, long durableLsn) {
@@ -37,9 +38,8 @@ final class Snapshots {
   }
 
   long take() throws IOException, InterruptedException {
-    lock.lockInterruptibly();
     try {
-      checkOpen();
+      awaitTurn();
       StoreState state = queue.visible();
       if (state.lsn() > durableLsn) {
         syncLog(log, state.lsn());
@@ -50,7 +50,7 @@ final class Snapshots {
       files.deleteOlder(durableLsn);
       return durableLsn;
     } finally {
-      lock.unlock();
+      endTurn();
     }
   }
 
@@ -64,12 +64,11 @@ final class Snapshots {
   }
 
   void clean() throws IOException, InterruptedException {
-    lock.lockInterruptibly();
     try {
-      checkOpen();
+      awaitTurn();
       raiseLowWaterMark();
     } finally {
-      lock.unlock();
+      endTurn();
     }
   }
 
@@ -82,19 +81,33 @@ final class Snapshots {
     }
   }
 
-  private void checkOpen() throws IOException {
+  private synchronized void awaitTurn() throws IOException, InterruptedException {
+    if (Thread.interrupted()) {
+      throw new InterruptedException();
+    }
+    awaitIdle();
     if (closed) {
       throw new WalClosedException("the store is closed");
+    }
+    working = Thread.currentThread();
+  }
+
+  private synchronized void awaitIdle() throws InterruptedException {
+    while (working != null) {
+      wait();
+    }
+  }
+
+  private synchronized void endTurn() {
+    if (working == Thread.currentThread()) {
+      working = null;
+      notifyAll();
     }
   }
 
   /** Waits for a snapshot in progress and refuses later ones. */
-  void close() {
-    lock.lock();
-    try {
-      closed = true;
-    } finally {
-      lock.unlock();
-    }
+  synchronized void close() {
+    closed = true;
+    Uninterrupted.run(this::awaitIdle);
   }
 }

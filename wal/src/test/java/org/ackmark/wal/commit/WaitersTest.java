@@ -56,6 +56,30 @@ class WaitersTest {
     assertFalse(waiter.isAlive(), "durable, and never woken");
   }
 
+  /** A policy that finds nobody waiting would go to sleep, and the thread would wait for ever. */
+  @Test
+  void shouldShowWhoStillWaitsWhileOthersAreWoken() throws Exception {
+    Thread waiter =
+        start(
+                1,
+                () -> {
+                  waiters.await(1, new Epoch(), lsn -> lsn <= durable.get(), () -> {});
+                  return null;
+                })
+            .getFirst();
+    awaitListed(waiters, 1);
+    AtomicBoolean seemedEmpty = new AtomicBoolean();
+    waiters.wake(_ -> {
+      seemedEmpty.compareAndSet(false, waiters.isEmpty());
+      return false;
+    });
+
+    waiter.interrupt();
+    waiter.join();
+    assertFalse(seemedEmpty.get());
+    assertTrue(waiters.isEmpty());
+  }
+
   @Test
   void shouldGiveUpAtItsDeadlineAndBeWokenBeforeIt() throws Exception {
     Waiters.Settled settled = lsn -> lsn <= durable.get();

@@ -45,6 +45,13 @@ record Edit(String type, String method) {
     return change(callOf(call), (code, element) -> returned(code, (InvokeInstruction) element, 0));
   }
 
+  /** Leaves out the assignment of an object to a field. */
+  Change notSetting(String field) {
+    return change(
+        element -> element instanceof FieldInstruction f && f.name().equalsString(field),
+        (code, _) -> code.pop2());
+  }
+
   /** Does not call, and takes it that {@code result} was returned. */
   Change taking(int result, String call) {
     return change(

@@ -33,7 +33,7 @@ enum Mutant {
       in("segment.SegmentWriter", "filesToSync").taking(1, "isEmpty")),
   FILLED_AFTER_SYNC(
       "takes a segment for synced that was filled after its sync",
-      Variant.GROUP,
+      Variant.ASYNC,
       in("segment.SegmentWriter", "synced").number(0, 1)),
   DSYNC_LOST_AT_ROLL(
       "opens the next segment without O_DSYNC",
@@ -60,11 +60,14 @@ enum Mutant {
   FAILURE_FORGOTTEN(
       "fails those who wait, and goes on with the next",
       Variant.GROUP,
-      in("commit.Progress", "failed").keepingArgument("end")),
+      in("commit.Progress", "failed").keepingArgument("end"),
+      in("commit.Progress", "failed").notSetting("thrown"),
+      in("commit.LogCore", "syncLocked").notSetting("thrown")),
   MARK_FAILURE_FORGOTTEN(
       "goes on when the sync of a mark has failed",
       Variant.GROUP,
-      in("commit.LogCore", "syncLocked").before("failed", Snippet::throwIfMarked)),
+      in("commit.LogCore", "syncLocked").before("failed", Snippet::throwIfMarked),
+      in("commit.LogCore", "syncLocked").notSetting("thrown")),
   FAILED_WRITE_IGNORED(
       "takes a failed write for written",
       Variant.GROUP,
@@ -110,7 +113,7 @@ enum Mutant {
   MARK_UNSYNCED(
       "deletes segments before the low-water mark is durable",
       Variant.GROUP,
-      in("commit.SegmentedLog", "truncateBefore").without("syncMark")),
+      in("commit.Truncations", "raiseMark").without("syncMark")),
   ONE_SEGMENT_TOO_MANY(
       "deletes one segment more than is below the low-water mark",
       Variant.GROUP,

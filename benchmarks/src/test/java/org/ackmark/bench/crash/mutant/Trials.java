@@ -49,8 +49,7 @@ final class Trials {
           Mutant.FAILED_SYNC_IGNORED, new Aim(Operation.Kind.SYNC, "LogCore.syncInOrder"),
           Mutant.FAILURE_FORGOTTEN, new Aim(Operation.Kind.SYNC, "LogCore.syncInOrder"),
           Mutant.REWRITE_UNSYNCED, new Aim(Operation.Kind.SYNC, "LogCore.syncInOrder"),
-          Mutant.MARK_FAILURE_FORGOTTEN,
-              new Aim(Operation.Kind.SYNC, "SegmentedLog.truncateBefore"),
+          Mutant.MARK_FAILURE_FORGOTTEN, new Aim(Operation.Kind.SYNC, "Truncations.raiseMark"),
           Mutant.FAILED_WRITE_IGNORED, new Aim(Operation.Kind.WRITE, "EntryWriter.writeRun"),
           Mutant.SNAPSHOT_FAILURE_IGNORED, new Aim(Operation.Kind.SYNC, "SnapshotFiles.write"));
 

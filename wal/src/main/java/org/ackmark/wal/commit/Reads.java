@@ -1,0 +1,138 @@
+package org.ackmark.wal.commit;
+
+import java.io.IOException;
+import java.util.concurrent.atomic.AtomicReference;
+import org.ackmark.wal.Level;
+import org.ackmark.wal.RecordVisitor;
+import org.ackmark.wal.io.Disk;
+import org.ackmark.wal.segment.LogReader;
+
+/** Replays a log, or follows its tail, while it is written, cleaned and cut. Thread-safe. */
+final class Reads {
+  /** Reads the segments that the log has in one epoch. */
+  private record Reader(LogReader segments, Epoch epoch) {}
+
+  private final Disk disk;
+  private final LogCore core;
+  private final Progress progress;
+  private final Replays replays;
+  private final Truncations truncations;
+
+  /** Kept for its memory and its position, which make a short replay cheap. */
+  private final AtomicReference<Reader> spare = new AtomicReference<>();
+
+  Reads(Disk disk, LogCore core, Replays replays, Truncations truncations) {
+    this.disk = disk;
+    this.core = core;
+    this.progress = core.progress();
+    this.replays = replays;
+    this.truncations = truncations;
+  }
+
+  long replay(long fromLsn, long toLsn, RecordVisitor visitor) throws IOException {
+    progress.completions().requireMayWait("replay");
+    progress.requireOpen();
+    return keeping(
+        fromLsn,
+        () -> {
+          progress.requireOpen();
+          requireFrom(fromLsn);
+          Reader own = takeSpare();
+          long lastLsn =
+              own.segments.replay(fromLsn, Math.min(toLsn, progress.acknowledgedLsn()), visitor);
+          spare.set(own);
+          return lastLsn;
+        });
+  }
+
+  private void requireFrom(long fromLsn) {
+    if (fromLsn < truncations.firstLsn()) {
+      throw new IllegalArgumentException(
+          "fromLsn=" + fromLsn + " firstLsn=" + truncations.firstLsn());
+    }
+  }
+
+  private long keeping(long fromLsn, Replays.Reading reading) throws IOException {
+    try {
+      return replays.run(fromLsn, reading);
+    } finally {
+      truncations.replayEnded();
+    }
+  }
+
+  private Reader takeSpare() {
+    return current(spare.getAndSet(null));
+  }
+
+  /** Returns {@code old} unless it is null or the log was cut since; no cut may be running. */
+  private Reader current(Reader old) {
+    Epoch epoch = progress.epoch();
+    return old != null && old.epoch == epoch
+        ? old
+        : new Reader(new LogReader(disk, core.segments()), epoch);
+  }
+
+  /** Lets go of the spare reader's memory; no replay may run any more. */
+  void free() {
+    spare.set(null);
+  }
+
+  long follow(long fromLsn, Level level, RecordVisitor visitor)
+      throws IOException, InterruptedException {
+    if (level == Level.RECEIVED) {
+      throw new IllegalArgumentException("level=" + level + ": only written records can be read");
+    }
+    progress.completions().requireMayWait("follow");
+    replays.requireOutside("follow");
+    progress.requireOpen();
+    Follower follower = new Follower(fromLsn, level, visitor);
+    while (!Thread.interrupted()) {
+      boolean working = progress.isWorking(); // first: what it has reached by then is visited
+      follower.visitedLsn = keeping(follower.visitedLsn + 1, follower);
+      if (progress.isClosing()) {
+        return follower.visitedLsn;
+      }
+      if (!working) {
+        progress.requireWorking();
+      }
+      progress.awaitPassively(follower.visitedLsn + 1, follower.epoch, level);
+    }
+    throw new InterruptedException();
+  }
+
+  /** Visits what has reached its level since it last ran. */
+  private final class Follower implements Replays.Reading {
+    private final Level level;
+    private final RecordVisitor visitor;
+    private Epoch epoch = progress.epoch(); // in which the visited record was last known to exist
+    private long visitedLsn;
+    private Reader own;
+
+    Follower(long fromLsn, Level level, RecordVisitor visitor) {
+      requireFrom(fromLsn);
+      if (fromLsn > progress.appendedLsn() + 1) {
+        throw new IllegalArgumentException(
+            "fromLsn=" + fromLsn + " appendedLsn=" + progress.appendedLsn());
+      }
+      this.level = level;
+      this.visitor = visitor;
+      this.visitedLsn = fromLsn - 1;
+    }
+
+    @Override
+    public long run() throws IOException {
+      if (progress.isClosing()) {
+        return visitedLsn;
+      }
+      epoch.requireKept(visitedLsn);
+      epoch = progress.epoch();
+      if (visitedLsn + 1 < truncations.firstLsn()) {
+        throw new IOException(
+            "lsn=%s was removed before it was visited, firstLsn=%s"
+                .formatted(visitedLsn + 1, truncations.firstLsn()));
+      }
+      own = current(own);
+      return own.segments.replay(visitedLsn + 1, progress.lsnAt(level), visitor);
+    }
+  }
+}
