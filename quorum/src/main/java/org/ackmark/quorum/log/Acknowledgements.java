@@ -1,9 +1,7 @@
 package org.ackmark.quorum.log;
 
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.EnumMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -32,7 +30,12 @@ final class Acknowledgements {
 
     /** Makes the log bring the record to the level; waiting callers learn of a failure. */
     void pursue(long lsn, Level level);
+
+    /** Fails the log for good, because listeners could otherwise be left waiting. */
+    void failed(Throwable cause);
   }
+
+  private static final long FOREVER_NS = Long.MAX_VALUE / 2;
 
   private record Waiting(AckListener listener, long deadlineNs) implements AckListener {
     @Override
@@ -48,6 +51,8 @@ final class Acknowledgements {
   private final Map<Level, ListenerQueue> queues = new EnumMap<>(Level.class);
   private final Map<Level, Waiters> waiters = new EnumMap<>(Level.class);
   private final Map<Level, Waiters.Settled> settled = new EnumMap<>(Level.class);
+  private final Map<Level, Waiters> followers = new EnumMap<>(Level.class); // of the log's tail
+  private final Map<Level, Waiters.Settled> reached = new EnumMap<>(Level.class);
   private final Queue<Runnable> deliveries = new ConcurrentLinkedQueue<>();
   private final AtomicBoolean delivering = new AtomicBoolean();
 
@@ -68,6 +73,8 @@ final class Acknowledgements {
       queues.put(level, new ListenerQueue(() -> source.lsnAt(level)));
       waiters.put(level, new Waiters());
       settled.put(level, lsn -> isSettled(lsn, level));
+      followers.put(level, new Waiters());
+      reached.put(level, lsn -> lsn <= source.lsnAt(level) || source.ended() != null);
     }
   }
 
@@ -86,10 +93,14 @@ final class Acknowledgements {
     if (!queues.get(level).add(lsn, since, new Waiting(listener, timer.nowNs() + timeoutNs))) {
       throw new WalClosedException("the log is closed, lsn=" + lsn);
     }
-    if (lsn <= source.lsnAt(level) || source.ended() != null) {
-      deliverSoon();
+    try {
+      if (lsn <= source.lsnAt(level) || source.ended() != null) {
+        deliverSoon();
+      }
+      watchUnlessWatched();
+    } catch (Error e) {
+      source.failed(e); // the listener learns of it
     }
-    watchUnlessWatched();
   }
 
   private void watchUnlessWatched() {
@@ -113,16 +124,19 @@ final class Acknowledgements {
 
   /** Runs rarely, because no listener can be late before the timeout has passed. */
   private void expire() {
-    deliveries.add(this::failLate);
-    deliverSoon();
+    try {
+      deliveries.add(this::failLate);
+      deliverSoon();
+    } catch (Error e) {
+      source.failed(e);
+    }
   }
 
   /** Fails late listeners; runs after the listeners whose record has reached its level. */
   private void failLate() {
     Look look = new Look();
-    List<Runnable> late = new ArrayList<>();
     queues.forEach((level, queue) ->
-        queue.removeIf(look, (each, lsn) -> late.add(() -> failLate(each, lsn, level))));
+        queue.removeIf(look, (each, lsn) -> deliveries.add(() -> failLate(each, lsn, level))));
     if (look.leftNs < Long.MAX_VALUE) {
       timer.schedule(look.leftNs, this::expire);
     } else {
@@ -131,11 +145,11 @@ final class Acknowledgements {
         watchUnlessWatched(); // for listeners added meanwhile, which relied on this check
       }
     }
-    late.forEach(Runnable::run);
   }
 
   private void failLate(AckListener late, long lsn, Level level) {
-    ListenerQueue.tell(late, lsn, source.tooLate(lsn, level));
+    IOException ended = source.ended();
+    ListenerQueue.tell(late, lsn, ended != null ? ended : source.tooLate(lsn, level));
   }
 
   /** Returns false after the timeout, when the log has ended, and when the record was cut off. */
@@ -147,13 +161,17 @@ final class Acknowledgements {
     return lsn <= source.lsnAt(level) && !since.hasLost(lsn); // in this order: LSNs are reused
   }
 
+  /** Sleeps until {@code lsn} is at the level, is cut off, or the log ends; without a timeout. */
+  void awaitPassively(long lsn, Epoch since, Level level) throws InterruptedException {
+    followers.get(level).await(lsn, since, reached.get(level), System.nanoTime() + FOREVER_NS);
+  }
+
   /** Must be called when a watermark has moved or the log has ended. */
   void moved() {
     boolean listened = !deliveries.isEmpty();
     for (Level level : Level.values()) {
-      if (!waiters.get(level).isEmpty()) {
-        waiters.get(level).wake(settled.get(level));
-      }
+      waiters.get(level).wake(settled.get(level));
+      followers.get(level).wake(reached.get(level));
       listened |= !queues.get(level).isEmpty();
     }
     if (listened) { // listeners added from now on check the watermarks first
@@ -163,7 +181,12 @@ final class Acknowledgements {
 
   private void deliverSoon() {
     if (delivering.compareAndSet(false, true)) {
-      workers.completions().execute(this::deliver);
+      try {
+        workers.completions().execute(this::deliver);
+      } catch (Throwable e) {
+        delivering.set(false);
+        throw e;
+      }
     }
   }
 
@@ -175,22 +198,30 @@ final class Acknowledgements {
    * @return false when the caller is not a listener
    */
   boolean noteIfListener(long lsn, Level level) {
-    if (Thread.currentThread() != listenerThread) {
+    if (!isListener()) {
       return false;
     }
     wantedByListeners.raise(level, lsn);
     return true;
   }
 
+  boolean isListener() {
+    return Thread.currentThread() == listenerThread;
+  }
+
   private void deliver() {
     delivering.set(false);
     listenerThread = Thread.currentThread();
     try {
-      callListeners();
-    } finally {
-      listenerThread = null;
+      try {
+        callListeners();
+      } finally {
+        listenerThread = null;
+      }
+      pursue();
+    } catch (Error e) {
+      source.failed(e); // which delivers again
     }
-    pursue();
   }
 
   private void pursue() {
@@ -209,8 +240,9 @@ final class Acknowledgements {
     for (Level level : Level.values()) {
       queues.get(level).tell(ended);
     }
-    for (Runnable delivery = deliveries.poll(); delivery != null; delivery = deliveries.poll()) {
-      delivery.run();
+    for (Runnable delivery = deliveries.peek(); delivery != null; delivery = deliveries.peek()) {
+      delivery.run(); // throws only before it has called its listener
+      deliveries.remove(delivery);
     }
   }
 
@@ -230,7 +262,7 @@ final class Acknowledgements {
   void close() {
     queues.values().forEach(ListenerQueue::close);
     moved();
-    if (workers.mayBlock() || Thread.currentThread() == listenerThread) {
+    if (workers.mayBlock() || isListener()) {
       workers.completions().execute(this::deliver); // an earlier delivery may be too late
     } else {
       deliver();

@@ -155,7 +155,7 @@ final class FollowerLink {
     flights.add(flight);
     flightBytes += bytes;
     try {
-      cluster.send(node, request, (_, reply) -> replied(flight, reply));
+      cluster.send(node, request, (_, reply) -> guarded(() -> replied(flight, reply)));
     } catch (MessageTooLargeException e) {
       fail(e.getMessage()); // reported to callers that wait for the record
     }
@@ -164,7 +164,18 @@ final class FollowerLink {
   private void read(long toLsn, Level level) {
     long afterLsn = sentLsn;
     reading = true;
-    lead.background(() -> readAndSend(afterLsn, toLsn, level));
+    lead.background(() -> guarded(() -> readAndSend(afterLsn, toLsn, level)));
+  }
+
+  /**
+   * Runs a step for another thread's executor, which would drop an error and leave it half done.
+   */
+  private void guarded(Runnable step) {
+    try {
+      step.run();
+    } catch (Error e) {
+      lead.over(e);
+    }
   }
 
   private void readAndSend(long afterLsn, long toLsn, Level level) {

@@ -23,6 +23,7 @@ final class Leader implements Acknowledgements.Source {
   private final Acknowledgements acknowledgements;
   private volatile LeaderStart starting; // the latest; null before the first one
   private volatile Leadership leadership; // null before the first one serves
+  private volatile boolean othersMayFill; // a thread that can wait for room has used much of it
   private volatile IOException ended; // set once, guarded by this
 
   Leader(LogCluster cluster, Replica own, Rules rules) {
@@ -68,6 +69,11 @@ final class Leader implements Acknowledgements.Source {
     }
   }
 
+  @Override
+  public void failed(Throwable cause) {
+    var _ = fail(cause);
+  }
+
   private TooFewReplicasException tooFew(String what) {
     return new TooFewReplicasException(cluster, what, leadership.troubles());
   }
@@ -94,13 +100,25 @@ final class Leader implements Acknowledgements.Source {
   /** Cuts the log and continues in a new term; if that is not possible, the log fails for good. */
   CompletableFuture<Long> cutAfter(long lsn) throws IOException {
     Leadership present = requireWorking();
-    present.stop();
-    return start(Optional.of(new Cut(present.term, lsn)))
+    try {
+      present.stop();
+      return restart(new Cut(present.term, lsn), lsn);
+    } catch (RuntimeException | Error e) { // no term serves now
+      throw fail(e);
+    }
+  }
+
+  private CompletableFuture<Long> restart(Cut cut, long lsn) {
+    return start(Optional.of(cut))
         .handle((_, failure) -> {
           if (failure != null) {
             throw new CompletionException(fail(cause(failure)));
           }
-          acknowledgements.cutAfter(lsn);
+          try {
+            acknowledgements.cutAfter(lsn);
+          } catch (Error e) {
+            throw new CompletionException(fail(e));
+          }
           return lsn;
         });
   }
@@ -110,8 +128,9 @@ final class Leader implements Acknowledgements.Source {
     return cause instanceof IOException e ? e : new IOException(cause);
   }
 
-  private IOException fail(IOException how) {
-    return end(new WalFailedException("the replicated log has failed: " + how.getMessage(), how));
+  private IOException fail(Throwable cause) {
+    Object what = cause instanceof IOException ? cause.getMessage() : cause;
+    return end(new WalFailedException("the replicated log has failed: " + what, cause));
   }
 
   /** Ends the log: nothing more is acknowledged. Returns how it ended, now or earlier. */
@@ -162,7 +181,7 @@ final class Leader implements Acknowledgements.Source {
     makeRoom(present, record.remaining());
     try {
       return present.append(record);
-    } catch (DeposedException | WalFailedException e) {
+    } catch (DeposedException | WalFailedException | Error e) {
       throw fail(e);
     }
   }
@@ -176,6 +195,10 @@ final class Leader implements Acknowledgements.Source {
     long most = cluster.options().bufferBytes();
     long waiting = present.bytesBeyond(level);
     while (waiting > 0 && waiting + bytes > most / 4) {
+      boolean mayBlock = cluster.workers().mayBlock();
+      if (mayBlock && !othersMayFill) {
+        othersMayFill = true;
+      }
       boolean full = waiting + bytes > most;
       long reachedLsn = present.lsnAt(level);
       long lastLsn = appendedLsn();
@@ -185,7 +208,10 @@ final class Leader implements Acknowledgements.Source {
       if (!full) {
         return;
       }
-      if (!cluster.workers().mayBlock()) {
+      if (!mayBlock) {
+        if (othersMayFill && waiting + bytes - most <= most) {
+          return; // threads that may block keep the buffer full, though the replicas answer
+        }
         throw tooFew("the record was not appended");
       }
       awaitUninterrupted(reachedLsn + (lastLsn - reachedLsn + 1) / 2, level);
@@ -197,7 +223,8 @@ final class Leader implements Acknowledgements.Source {
     Leadership present = requireWorking();
     try {
       present.want(level, lsn);
-    } catch (WalFailedException e) {
+    } catch (WalFailedException
+        | Error e) { // after an error a link may wait for what it never sent
       throw fail(e);
     } catch (DeposedException e) {
       if (present.isStopped()) { // by a cut in progress, or by the end of the log
@@ -240,6 +267,15 @@ final class Leader implements Acknowledgements.Source {
       }
       throw tooLate(lsn, level);
     }
+  }
+
+  /** Sleeps until W replicas have reached {@code lsn}, the log is cut below it, or it ends. */
+  void awaitPassively(long lsn, Epoch epoch, Level level) throws InterruptedException {
+    acknowledgements.awaitPassively(lsn, epoch, level);
+  }
+
+  boolean isCompletionThread() {
+    return !cluster.workers().mayBlock() || acknowledgements.isListener();
   }
 
   /** An interrupt does not end the wait; the thread stays interrupted. */

@@ -1,7 +1,6 @@
 package org.ackmark.quorum.log;
 
 import java.io.IOException;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -56,13 +55,22 @@ final class LeaderStart {
   /** The result is a leader that W replicas follow, or the reason why there is none. */
   CompletableFuture<Leadership> begin() {
     CompletionStage<Leadership> outcome = steps.outcome();
-    outcome.whenComplete((leader, failure) -> List.of(nextTick, deadline).forEach(Pending::cancel));
+    outcome.whenComplete((_, failure) -> ended(failure));
     steps.take(() -> {
       deadline = cluster.timer().schedule(cluster.options().timeout().toNanos(), this::giveUp);
       attempt(own.promised());
       tickLater();
     });
     return steps.outcome();
+  }
+
+  private void ended(Throwable failure) {
+    nextTick.cancel();
+    deadline.cancel();
+    Leadership present = leadership;
+    if (failure != null && present != null) {
+      present.stop();
+    }
   }
 
   /** Runs a step of attempt {@code present}; does nothing if another attempt has begun. */
@@ -89,12 +97,7 @@ final class LeaderStart {
   }
 
   boolean abandon(IOException how) {
-    boolean ends = steps.fail(how);
-    Leadership present = leadership;
-    if (ends && present != null) {
-      present.stop();
-    }
-    return ends;
+    return steps.fail(how);
   }
 
   private void tickLater() {
@@ -276,8 +279,8 @@ final class LeaderStart {
   }
 
   /** The end of the term belongs to the start until the start is over. */
-  private void over(IOException how) {
-    if (!abandon(how)) {
+  private void over(Throwable how) {
+    if (!abandon(how instanceof IOException e ? e : new IOException(how))) {
       events.over().accept(how);
     }
   }

@@ -23,9 +23,10 @@ final class Leadership {
    *
    * @param serving W replicas have adopted the term
    * @param moved a watermark has moved
-   * @param over the leader's own log has failed, or another leader has started
+   * @param over the leader's own log has failed, another leader has started, or an error has left
+   *     this term's state half changed
    */
-  record Events(Runnable serving, Runnable moved, Consumer<IOException> over) {}
+  record Events(Runnable serving, Runnable moved, Consumer<Throwable> over) {}
 
   final LogCluster cluster;
   final Replica own;
@@ -62,10 +63,15 @@ final class Leadership {
   }
 
   private void tick() {
-    if (!stopped) {
+    if (stopped) {
+      return;
+    }
+    try {
       links.forEach(FollowerLink::tick);
       update();
       nextTick = cluster.runLater(this::tick);
+    } catch (RuntimeException | Error e) { // without ticks a silent follower is never asked again
+      over(e);
     }
   }
 
@@ -100,6 +106,9 @@ final class Leadership {
   long append(ByteBuffer record) throws IOException {
     synchronized (appending) {
       long lsn = own.append(term, record);
+      if (lsn != tail.lastLsn() + 1) { // followers would get this record under another LSN
+        throw new WalFailedException("lsn=" + lsn + " follows an append that was not ended", null);
+      }
       tail.add(record, writtenByOwn(), marks.copiedLsn());
       return lsn;
     }
@@ -115,8 +124,8 @@ final class Leadership {
     AckListener.Brief reached = (_, failure) -> ownReached(failure);
     try {
       own.log().await(lsn, level, reached);
-    } catch (IllegalArgumentException e) { // the record existed, so the next leader has cut it off
-      throw new DeposedException(term, own.promised());
+    } catch (IllegalArgumentException e) {
+      throw cutOff(lsn);
     }
     wanted.raise(level, lsn);
     links.forEach(FollowerLink::pump);
@@ -126,8 +135,12 @@ final class Leadership {
   private void ownReached(IOException failure) {
     if (failure instanceof WalFailedException) {
       over(failure);
-    } else {
+      return;
+    }
+    try {
       update();
+    } catch (Error e) {
+      over(e);
     }
   }
 
@@ -139,8 +152,8 @@ final class Leadership {
     }
     try {
       own.log().truncateBefore(lsn);
-    } catch (IllegalArgumentException e) { // the record existed, so the next leader has cut it off
-      throw new DeposedException(term, own.promised());
+    } catch (IllegalArgumentException e) {
+      throw cutOff(lsn);
     }
   }
 
@@ -148,9 +161,16 @@ final class Leadership {
   void awaitOwn(long lsn, Level level) throws IOException {
     try {
       Uninterrupted.run(() -> own.log().await(lsn, level));
-    } catch (IllegalArgumentException e) { // the record existed, so the next leader has cut it off
-      throw new DeposedException(term, own.promised());
+    } catch (IllegalArgumentException e) {
+      throw cutOff(lsn);
     }
+  }
+
+  /** For a record that existed. A later leader has cut it off, or this one to begin this term. */
+  private IOException cutOff(long lsn) {
+    return own.promised().equals(term)
+        ? new IOException("lsn=" + lsn + " was cut off from the log")
+        : new DeposedException(term, own.promised());
   }
 
   /** Data read from the own copy before this check is this leader's and no other's. */
@@ -204,8 +224,10 @@ final class Leadership {
       over(new DeposedException(term, own.promised()));
       return;
     }
+    // Counted first: the watermarks must include what the adopters have before the log serves.
+    boolean adopted = !serving && marks.adopters() >= rules.adoptersNeeded(cluster.quorum());
     boolean moved = marks.update();
-    if (!serving && marks.adopters() >= rules.adoptersNeeded(cluster.quorum())) {
+    if (adopted) {
       serving = true;
       events.serving().run();
     }
@@ -215,7 +237,7 @@ final class Leadership {
   }
 
   /** Not reported for a new start on this node, which first stops this term. */
-  private void over(IOException how) {
+  void over(Throwable how) {
     if (!stopped) {
       events.over().accept(how);
     }

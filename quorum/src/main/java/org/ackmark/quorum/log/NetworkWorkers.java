@@ -8,12 +8,13 @@ import java.util.concurrent.RejectedExecutionException;
 final class NetworkWorkers implements Workers {
   private final WorkerThread background;
   private final Executor network;
-  private volatile Thread completionThread; // the network's thread; null before the first listener
+  private volatile Thread completionThread; // the network's thread; null before it has run a task
   private volatile boolean closed;
 
   NetworkWorkers(String name, Executor network) {
     this.background = new WorkerThread(name + "-background");
     this.network = network;
+    network.execute(() -> completionThread = Thread.currentThread());
   }
 
   @Override
@@ -52,7 +53,7 @@ final class NetworkWorkers implements Workers {
 
   private void awaitCompletions() {
     try {
-      CompletableFuture.runAsync(() -> {}, network).join();
+      Futures.join(CompletableFuture.runAsync(() -> {}, network));
     } catch (RejectedExecutionException e) {
       throw new IllegalStateException("the network was closed before the log", e);
     }

@@ -19,6 +19,7 @@ import org.ackmark.wal.WalClosedException;
 import org.ackmark.wal.WalCounters;
 import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.commit.Epoch;
+import org.ackmark.wal.io.Uninterrupted;
 import org.ackmark.wal.store.LogOpener;
 
 /**
@@ -41,7 +42,8 @@ import org.ackmark.wal.store.LogOpener;
  *
  * <p>When fewer than W replicas answer, waiting callers get a {@link TooFewReplicasException} after
  * the timeout, and the log stays usable. Appending also waits that long once too much is not
- * acknowledged. Thread-safe.
+ * acknowledged. On the thread of {@link Workers#onNetwork}, a call that would wait for replicas is
+ * refused with an {@link IllegalStateException}. Thread-safe.
  */
 public final class QuorumWal implements Wal {
   /** The most bytes of a request that brings one record, without the record. */
@@ -51,12 +53,15 @@ public final class QuorumWal implements Wal {
   private final Replica own;
   private final Leader leader;
   private final AtomicBoolean closed = new AtomicBoolean();
+  private final Reads reads;
   private final Object truncation = new Object();
+  private boolean cutting; // guarded by truncation, which is free while a cut waits for replicas
 
   private QuorumWal(LogCluster cluster, Replica own, Rules rules) {
     this.cluster = cluster;
     this.own = own;
     this.leader = new Leader(cluster, own, rules);
+    this.reads = new Reads(leader, own.log());
     requireReachable(cluster.quorum().level());
   }
 
@@ -89,7 +94,7 @@ public final class QuorumWal implements Wal {
   /** Waits for a result that always arrives. An interrupt does not end the wait. */
   private static <T> T outcome(CompletableFuture<T> future) throws IOException {
     try {
-      return future.join();
+      return Futures.join(future);
     } catch (CompletionException e) {
       if (e.getCause() instanceof IOException cause) {
         throw cause;
@@ -183,6 +188,11 @@ public final class QuorumWal implements Wal {
     leader.await(lsn, epoch, level, listener);
   }
 
+  @Override
+  public boolean isCompletionThread() {
+    return leader.isCompletionThread();
+  }
+
   /** The quorum's level. */
   @Override
   public Level level() {
@@ -225,13 +235,33 @@ public final class QuorumWal implements Wal {
   /** {@inheritDoc} Reads the leader's own log up to the LSN that W replicas have written. */
   @Override
   public long replay(long fromLsn, RecordVisitor visitor) throws IOException {
+    return replay(fromLsn, Long.MAX_VALUE, visitor);
+  }
+
+  @Override
+  public long replay(long fromLsn, long toLsn, RecordVisitor visitor) throws IOException {
     requireOpen();
-    if (fromLsn < firstLsn()) {
-      throw new IllegalArgumentException("fromLsn=" + fromLsn + " firstLsn=" + firstLsn());
+    return reads.replay(fromLsn, Math.min(toLsn, writtenLsn()), visitor);
+  }
+
+  /** {@inheritDoc} A record is at a level when W replicas have it there. */
+  @Override
+  public long follow(long fromLsn, Level level, RecordVisitor visitor)
+      throws IOException, InterruptedException {
+    if (level == Level.RECEIVED) {
+      throw new IllegalArgumentException("level=" + level + ": only written records can be read");
     }
-    long toLsn = writtenLsn();
-    leader.awaitOwnWritten(toLsn);
-    return BoundedReplay.replay(own.log(), fromLsn, toLsn, visitor);
+    requireReachable(level);
+    requireMayBlock("follow");
+    requireOpen();
+    return reads.follow(fromLsn, level, visitor);
+  }
+
+  private void requireMayBlock(String call) {
+    if (!cluster.workers().mayBlock()) {
+      throw new IllegalStateException(
+          "call=" + call + ": it would wait for replies that this thread must handle");
+    }
   }
 
   /**
@@ -241,6 +271,7 @@ public final class QuorumWal implements Wal {
   @Override
   public void truncateBefore(long lsn) throws IOException {
     synchronized (truncation) {
+      awaitCut("truncateBefore");
       requireOpen();
       if (lsn > durableLsn() + 1) {
         throw new IllegalArgumentException("lsn=" + lsn + " durableLsn=" + durableLsn());
@@ -258,10 +289,32 @@ public final class QuorumWal implements Wal {
    */
   @Override
   public void truncateAfter(long lsn) throws IOException {
+    requireMayBlock("truncateAfter");
+    reads.requireOutside("truncateAfter");
     synchronized (truncation) {
+      awaitCut("truncateAfter");
       requireOpen();
-      outcome(cutAfter(lsn));
+      cutting = true;
     }
+    try {
+      outcome(cutAfter(lsn));
+    } finally {
+      synchronized (truncation) {
+        cutting = false;
+        truncation.notifyAll();
+      }
+    }
+  }
+
+  /** Waits for a cut that is running, unless that cut waits for this thread. */
+  private void awaitCut(String call) {
+    Uninterrupted.run(() -> {
+      while (cutting) {
+        requireMayBlock(call);
+        reads.requireOutside(call + " during a cut");
+        truncation.wait();
+      }
+    });
   }
 
   /** Like {@link #truncateAfter}, but does not wait. */
@@ -294,6 +347,9 @@ public final class QuorumWal implements Wal {
    */
   @Override
   public void close() throws IOException {
+    if (!closed.get()) {
+      reads.requireOutside("close");
+    }
     if (!closed.compareAndSet(false, true)) {
       return;
     }
@@ -301,6 +357,9 @@ public final class QuorumWal implements Wal {
         Workers _ = cluster.workers();
         Closeable _ = this::end) {
       settle();
+    } catch (Error e) {
+      closed.set(false); // the own log may still hold the directory
+      throw e;
     }
   }
 

@@ -188,12 +188,12 @@ public final class Replica implements Service, Closeable {
       };
     } catch (IllegalArgumentException e) { // for example a level that this log can't reach
       return new Failed("the request is not valid for this replica: " + e.getMessage());
-    } catch (IOException | RuntimeException e) {
+    } catch (IOException | RuntimeException | Error e) {
       return fail(e);
     }
   }
 
-  private synchronized LogReply fail(Exception e) {
+  private synchronized LogReply fail(Throwable e) {
     failure = e instanceof WalFailedException ? e.getMessage() : e.toString();
     return new Failed(failure);
   }
@@ -262,7 +262,7 @@ public final class Replica implements Service, Closeable {
     try {
       copy.adopt(request.term(), request.history());
       return stands();
-    } catch (IOException | RuntimeException e) {
+    } catch (IOException | RuntimeException | Error e) {
       return fail(e);
     }
   }

@@ -1,5 +1,6 @@
 package org.ackmark.quorum.log;
 
+import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -21,12 +22,21 @@ final class Steps<T> {
     Runnable publishing;
     synchronized (this) {
       if (ending == null) {
-        step.run();
+        run(step);
       }
       publishing = ending;
     }
     if (publishing != null && !Thread.holdsLock(this)) {
       publishing.run();
+    }
+  }
+
+  /** An error ends the process, because later steps can't rely on one that is half done. */
+  private void run(Runnable step) {
+    try {
+      step.run();
+    } catch (Error e) {
+      ending = ending != null ? ending : () -> outcome.completeExceptionally(new IOException(e));
     }
   }
 

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import org.ackmark.wal.CorruptLogException;
 import org.ackmark.wal.Level;
+import org.ackmark.wal.RecordVisitor;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.io.Uninterrupted;
@@ -148,22 +149,50 @@ final class TermedLog {
 
   /** Reads as many written records above {@code afterLsn} as fit, but at least one. */
   Records read(long afterLsn, long toLsn, long maxBytes) throws IOException {
-    List<ByteBuffer> payloads = new ArrayList<>();
-    long[] bytes = {0};
-    BoundedReplay.replay(
-        log,
-        afterLsn + 1,
-        toLsn,
-        (lsn, record) -> {
-          bytes[0] += record.remaining();
-          if (bytes[0] > maxBytes && !payloads.isEmpty()) {
-            throw new BoundedReplay.Enough(lsn - 1);
-          }
-          byte[] payload = new byte[record.remaining()];
-          record.get(payload);
-          payloads.add(ByteBuffer.wrap(payload));
-        });
-    return new Records(afterLsn + 1, List.copyOf(payloads));
+    Collected collected = new Collected(maxBytes);
+    long readLsn = afterLsn;
+    while (readLsn < toLsn && !collected.isFull()) {
+      long stepLsn = Math.min(toLsn, readLsn + collected.expectedToFit());
+      readLsn = log.replay(readLsn + 1, stepLsn, collected);
+      if (readLsn < stepLsn) {
+        break; // no more is written
+      }
+    }
+    return new Records(afterLsn + 1, List.copyOf(collected.payloads));
+  }
+
+  /** Copies records until one does not fit. */
+  private static final class Collected implements RecordVisitor {
+    /** Limits what is read in vain when records get much larger. */
+    private static final int MAX_STEP_RECORDS = 256;
+
+    private final List<ByteBuffer> payloads = new ArrayList<>();
+    private final long maxBytes;
+    private long bytes; // also of those that did not fit
+
+    Collected(long maxBytes) {
+      this.maxBytes = maxBytes;
+    }
+
+    boolean isFull() {
+      return bytes >= maxBytes && !payloads.isEmpty();
+    }
+
+    /** How many records to read next, judged by the size of those so far. */
+    int expectedToFit() {
+      long fitting = bytes == 0 ? 1 : (maxBytes - bytes) * payloads.size() / bytes;
+      return Math.clamp(fitting, 1, MAX_STEP_RECORDS);
+    }
+
+    @Override
+    public void visit(long lsn, ByteBuffer record) {
+      bytes += record.remaining();
+      if (bytes <= maxBytes || payloads.isEmpty()) {
+        byte[] payload = new byte[record.remaining()];
+        record.get(payload);
+        payloads.add(ByteBuffer.wrap(payload));
+      }
+    }
   }
 
   Level safest() {

@@ -43,8 +43,8 @@ public interface Workers extends AutoCloseable {
   /**
    * Returns workers that call listeners on the network's thread. That thread also receives the
    * replies that listeners wait for and sends the records that they append, so no other thread has
-   * to be woken. Listeners must not block there: an append fails with a {@link
-   * TooFewReplicasException} when there is no space.
+   * to be woken. Nothing may block there: an append fails with a {@link TooFewReplicasException}
+   * when there is no space. If other threads fill the buffer, it may use as much again.
    *
    * @param network runs tasks one after another on one thread; must be closed after the log
    */

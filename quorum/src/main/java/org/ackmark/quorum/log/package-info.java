@@ -108,7 +108,7 @@
  *       given out again never meet old ones of the same term.
  * </ul>
  *
- * <p>{@code LogScheduleTest} crashes replicas at random moments and detects every rule that {@code
+ * <p>{@code LogScheduleIT} crashes replicas at random moments and detects every rule that {@code
  * LogMutant} breaks. {@code ReplicaCrashTest} crashes one replica before every operation on its
  * disk. {@code TermFileTest}, {@code PromiseTest}, {@code RestartTest}, {@code CatchUpTest} and
  * {@code IncompleteWriteTest} test single steps.

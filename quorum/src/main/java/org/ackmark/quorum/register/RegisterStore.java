@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import org.ackmark.quorum.net.Network;
 import org.ackmark.quorum.net.NodeId;
@@ -223,6 +224,9 @@ public final class RegisterStore implements KeyValue {
   }
 
   private static <T> T await(CompletionStage<T> stage) throws IOException, InterruptedException {
+    CountDownLatch done = new CountDownLatch(1);
+    stage.whenComplete((_, _) -> done.countDown());
+    done.await(); // in a future, a worker of a ForkJoinPool would run other tasks meanwhile
     try {
       return stage.toCompletableFuture().get();
     } catch (ExecutionException e) {

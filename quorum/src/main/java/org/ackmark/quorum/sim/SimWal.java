@@ -167,6 +167,17 @@ final class SimWal implements Wal {
   }
 
   @Override
+  public long replay(long fromLsn, long toLsn, RecordVisitor visitor) throws IOException {
+    return log.replay(fromLsn, toLsn, visitor);
+  }
+
+  /** A simulation has only one thread. */
+  @Override
+  public boolean isCompletionThread() {
+    return true;
+  }
+
+  @Override
   public void truncateBefore(long lsn) throws IOException {
     log.truncateBefore(lsn);
   }

@@ -1,0 +1,21 @@
+package org.ackmark.quorum.log;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import org.ackmark.wal.io.Uninterrupted;
+
+/** Waits for futures without running the caller's code. */
+final class Futures {
+  private Futures() {}
+
+  /**
+   * Like {@link CompletableFuture#join}. There a worker of a {@code ForkJoinPool} would run other
+   * tasks of its pool meanwhile, and those would enter the log in the middle of this call.
+   */
+  static <T> T join(CompletableFuture<T> future) {
+    CountDownLatch done = new CountDownLatch(1);
+    var _ = future.whenComplete((_, _) -> done.countDown());
+    Uninterrupted.run(() -> done.await());
+    return future.join();
+  }
+}
