@@ -44,16 +44,14 @@ public final class PublicSignatures {
     return signatures.lines;
   }
 
-  /** All types of these packages that were compiled together with {@code sample}. */
-  public static List<Class<?>> typesBeside(Class<?> sample, Set<String> packages)
-      throws IOException, URISyntaxException {
+  /** All types that were compiled together with {@code sample}. */
+  public static List<Class<?>> typesBeside(Class<?> sample) throws IOException, URISyntaxException {
     Path root = Path.of(sample.getProtectionDomain().getCodeSource().getLocation().toURI());
     try (Stream<Path> files = Files.walk(root)) {
       return files
           .map(file -> root.relativize(file).toString().replace('/', '.'))
           .filter(name -> name.endsWith(".class") && !name.endsWith("-info.class"))
           .map(name -> name.substring(0, name.length() - ".class".length()))
-          .filter(name -> packages.contains(name.substring(0, name.lastIndexOf('.'))))
           .sorted()
           .<Class<?>>map(name -> load(name, sample.getClassLoader()))
           .toList();

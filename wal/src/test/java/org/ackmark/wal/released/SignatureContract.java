@@ -1,17 +1,15 @@
 package org.ackmark.wal.released;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /**
- * Programs written against the released types of a module keep compiling and linking.
+ * Programs written against the released types of a module keep compiling and linking, in whichever
+ * package these are.
  *
  * <p>The module's {@code src/test/resources/signatures.txt} lists them. With {@code
  * -Dsignatures.write=true} the test brings the part on later additions up to date; the released
@@ -24,15 +22,12 @@ public interface SignatureContract {
   /** Any class of the module. */
   Class<?> sample();
 
-  /** The packages that are meant for programs; others are the module's own insides. */
-  Set<String> packages();
-
   /** {@link SignatureFile#releasedSum} of the latest release. */
   String releasedSum();
 
   /** The lines of the module as it is now. */
   default Set<String> present() throws Exception {
-    return PublicSignatures.of(PublicSignatures.typesBeside(sample(), packages()));
+    return PublicSignatures.of(PublicSignatures.typesBeside(sample()));
   }
 
   @Test
@@ -58,23 +53,5 @@ public interface SignatureContract {
           String.join("\n", listed.added()),
           "the part \"Added since\" of " + FILE + "; -Dsignatures.write=true updates it");
     }
-  }
-
-  @Test
-  default void shouldShowProgramsNoTypeOfThePackagesThatAreNotForThem() throws Exception {
-    Set<String> shown = new TreeSet<>();
-    Pattern.compile("(org\\.ackmark\\.[a-z.]+)\\.[A-Z]\\w*")
-        .matcher(String.join("\n", present()))
-        .results()
-        .forEach(name -> shown.add(name.group(1)));
-    assertTrue(shown.containsAll(packages()), "vacuous: " + shown);
-    shown.removeAll(packages());
-    shown.removeAll(packagesOfOthers());
-    assertEquals(Set.of(), shown);
-  }
-
-  /** Packages for programs in the modules that this one is built on. */
-  default Set<String> packagesOfOthers() {
-    return Set.of();
   }
 }
