@@ -48,6 +48,7 @@
 
     <chronicle-bytes.version>2026.4</chronicle-bytes.version>
     <commons-statistics.version>1.2</commons-statistics.version>
+    <fray.version>0.9.2</fray.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jackson.version>2.22.4</jackson.version>
     <jmh.version>1.37</jmh.version>
@@ -219,6 +220,28 @@
         <groupId>org.openjdk.jmh</groupId>
         <artifactId>jmh-core</artifactId>
         <version>${jmh.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.pastalab.fray</groupId>
+        <artifactId>fray-core</artifactId>
+        <version>${fray.version}</version>
+        <exclusions>
+          <!-- Its command line, which brings another version of JNA. -->
+          <exclusion>
+            <groupId>com.github.ajalt.clikt</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>org.pastalab.fray</groupId>
+        <artifactId>fray-jvmti-linux-x8664</artifactId>
+        <version>${fray.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.pastalab.fray.instrumentation</groupId>
+        <artifactId>fray-instrumentation-jdk</artifactId>
+        <version>${fray.version}</version>
       </dependency>
       <dependency>
         <groupId>org.rocksdb</groupId>

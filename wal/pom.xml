@@ -31,6 +31,42 @@
     </dependency>
   </dependencies>
 
+  <profiles>
+    <!-- Only where tests are compiled, so that other builds do not fetch them. -->
+    <profile>
+      <id>tests</id>
+      <activation>
+        <property>
+          <name>!buildOnly</name>
+        </property>
+      </activation>
+      <dependencies>
+        <!-- An event loop is one of the callers in the contract. -->
+        <dependency>
+          <groupId>io.netty</groupId>
+          <artifactId>netty-transport</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <!-- Fray controls the order of threads. ScheduleSearchIT makes a Java runtime for it. -->
+        <dependency>
+          <groupId>org.pastalab.fray</groupId>
+          <artifactId>fray-core</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.pastalab.fray</groupId>
+          <artifactId>fray-jvmti-linux-x8664</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.pastalab.fray.instrumentation</groupId>
+          <artifactId>fray-instrumentation-jdk</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
+
   <build>
     <plugins>
       <plugin>
