@@ -87,6 +87,14 @@ public final class Harness {
         .flatMap(home -> withFile().map(variant -> arguments(variant, home)));
   }
 
+  static Stream<Arguments> simulatedLogs() {
+    return withFile().map(variant -> arguments(variant, Home.SIM));
+  }
+
+  static Stream<Arguments> realLogs() {
+    return withFile().map(variant -> arguments(variant, Home.POSIX));
+  }
+
   /** Segments of 64 KiB, a ring of 64 KiB, groups of 32 KiB; no marks of its own accord. */
   static WalOptions small(Variant variant) {
     return WalOptions.of(variant)

@@ -9,7 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,61 +17,11 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.ackmark.wal.Harness.Background;
-import org.ackmark.wal.Harness.Home;
 import org.ackmark.wal.format.SegmentName;
-import org.ackmark.wal.io.Disk;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.Parameter;
 
-/**
- * What every log with a file must do. Tests of one kind of log extend it and say which variants run
- * in which homes, and how a log is opened.
- */
-@Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-public abstract class WalContract {
-  /** How each copy of the log syncs. */
-  @Parameter(0)
-  protected Variant variant;
-
-  /** Where the log lives. */
-  @Parameter(1)
-  protected Home home;
-
-  /** Empty, for logs that live on a real disk. */
-  @TempDir protected Path directory;
-
-  private final long seed = Seeds.of(WalContract.class);
-  private Disk disk;
-  private Wal wal;
-
-  /** Opens the log in {@code disk}. */
-  protected abstract Wal open(Disk disk, WalOptions options) throws IOException;
-
-  @BeforeEach
-  void openEmpty() throws IOException {
-    disk = home.disk(directory, variant);
-    open();
-  }
-
-  @AfterEach
-  void close() throws Exception {
-    Harness.close(wal);
-  }
-
-  private void open() throws IOException {
-    wal = open(disk, Harness.small(variant));
-  }
-
-  private void reopen() throws Exception {
-    Harness.close(wal);
-    open();
-  }
-
-  /** W4: segments are not seen: from every LSN a replay reads as if there were one file. */
+/** What every log with a file must do. */
+public abstract class WalContract extends LogFixture {
   @Test
   void shouldKeepRecordsOfEverySizeInOrder() throws Exception {
     int roomBytes = Harness.SEGMENT_BYTES - 4096 - 40;

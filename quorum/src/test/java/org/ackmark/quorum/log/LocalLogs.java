@@ -21,7 +21,7 @@ import org.ackmark.wal.store.LogOpener;
 /** A replicated log within this process, with real threads: one that leads, and its followers. */
 final class LocalLogs implements Closeable {
   /** The leader of so many replicas tells listeners on a thread that must never wait. */
-  private static final int MANY = 5;
+  static final int MANY = 5;
 
   private final WorkerThread leaders = new WorkerThread("leaders");
   private final LocalNetwork network = new LocalNetwork();
@@ -53,7 +53,7 @@ final class LocalLogs implements Closeable {
     try {
       logs.opener(disks, copies, quorum, options).open(disks.get(leader), knownDurableLsn);
       return logs;
-    } catch (IOException | RuntimeException e) {
+    } catch (IOException | RuntimeException | Error e) {
       try (logs) {
         throw e;
       }
@@ -134,13 +134,23 @@ final class LocalLogs implements Closeable {
 
   @Override
   public void close() throws IOException {
+    try {
+      if (log != null) {
+        log.close(); // one that it refuses, or that throws an error, leaves the log open
+      }
+    } catch (IOException e) {
+      try (Closeable _ = this::closeOthers) {
+        throw e;
+      }
+    }
+    closeOthers();
+  }
+
+  private void closeOthers() throws IOException {
     try (leaders;
         network;
-        timer;
-        Closeable _ = this::closeFollowers) {
-      if (log != null) {
-        log.close();
-      }
+        timer) {
+      closeFollowers();
     }
   }
 
