@@ -76,6 +76,7 @@ final class Hooks {
     }
   }
 
+  @SuppressWarnings("ReferenceEquality") // when it fails, Fray returns the array that it was given
   private byte[] withHooks(String name, byte[] plain) {
     byte[] hooked = new ApplicationCodeTransformer().transform(null, name, null, null, plain);
     if (hooked == plain) {
@@ -131,6 +132,11 @@ final class Hooks {
         }
         case InvokeInstruction call when SPINS.contains(call.name().stringValue()) ->
             code.invokestatic(SCHEDULER, "spin", MethodTypeDesc.of(CD_void));
+        case InvokeInstruction call when call.name().equalsString("unpark") -> {
+          step(code, false);
+          code.invokestatic(SCHEDULER, "unpark", call.typeSymbol());
+          return;
+        }
         case InvokeInstruction call when isConcurrent(call) ->
             step(code, call.name().stringValue().matches("(set|compareAnd|getAnd|add|put).*"));
         default -> {}

@@ -5,7 +5,10 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Random;
 import java.util.SplittableRandom;
+import java.util.concurrent.locks.LockSupport;
+import org.pastalab.fray.core.RunContext;
 import org.pastalab.fray.core.ThreadContext;
+import org.pastalab.fray.core.concurrency.operations.LockBlocked;
 import org.pastalab.fray.core.controllers.TimeController;
 import org.pastalab.fray.core.delegates.RuntimeDelegate;
 import org.pastalab.fray.core.randomness.ControlledRandom;
@@ -56,6 +59,7 @@ public final class StallingScheduler extends Scheduler {
   private int lastPlace;
   private boolean afterWrite;
   private int sliceSteps;
+  private RunContext fray;
   private TimeController clock;
   private long nowNs;
   private long switches;
@@ -83,8 +87,8 @@ public final class StallingScheduler extends Scheduler {
 
   /** Must be called on the schedule's first thread. */
   void begin() {
-    RuntimeDelegate fray = (RuntimeDelegate) org.pastalab.fray.runtime.Runtime.LOCK_DELEGATE;
-    clock = fray.getContext().getTimeController();
+    fray = ((RuntimeDelegate) org.pastalab.fray.runtime.Runtime.LOCK_DELEGATE).getContext();
+    clock = fray.getTimeController();
     nowNs = clock.getNanoTime() / MILLISECOND_NS * MILLISECOND_NS;
     present = this;
   }
@@ -110,6 +114,19 @@ public final class StallingScheduler extends Scheduler {
       present.pass(SPIN_NS);
       present.ask(Wish.YIELD);
     }
+  }
+
+  /**
+   * In place of {@link LockSupport#unpark}. Fray drops the permit of a thread that waits for a
+   * monitor; the JVM keeps it for the next park.
+   */
+  public static void unpark(Thread thread) {
+    ThreadContext its =
+        present == null ? null : present.fray.getRegisteredThreads().get(thread.threadId());
+    if (its != null && its.getPendingOperation() instanceof LockBlocked) {
+      its.setUnparkSignaled(true);
+    }
+    LockSupport.unpark(thread);
   }
 
   /** Called while the device works, which takes longer than everything else. */
