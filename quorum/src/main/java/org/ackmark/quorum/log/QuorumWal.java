@@ -19,7 +19,6 @@ import org.ackmark.wal.WalClosedException;
 import org.ackmark.wal.WalCounters;
 import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.commit.Epoch;
-import org.ackmark.wal.io.Uninterrupted;
 import org.ackmark.wal.store.LogOpener;
 
 /**
@@ -42,8 +41,9 @@ import org.ackmark.wal.store.LogOpener;
  *
  * <p>When fewer than W replicas answer, waiting callers get a {@link TooFewReplicasException} after
  * the timeout, and the log stays usable. Appending also waits that long once too much is not
- * acknowledged. On the thread of {@link Workers#onNetwork}, a call that would wait for replicas is
- * refused with an {@link IllegalStateException}. Thread-safe.
+ * acknowledged. No call waits for replicas on the thread of {@link Workers#onNetwork}: {@code
+ * append} fails at once if there is no space, {@code close} closes at once, and the others throw an
+ * {@link IllegalStateException}. Thread-safe.
  */
 public final class QuorumWal implements Wal {
   /** The most bytes of a request that brings one record, without the record. */
@@ -54,14 +54,14 @@ public final class QuorumWal implements Wal {
   private final Leader leader;
   private final AtomicBoolean closed = new AtomicBoolean();
   private final Reads reads;
-  private final Object truncation = new Object();
-  private boolean cutting; // guarded by truncation, which is free while a cut waits for replicas
+  private final CutGate gate;
 
   private QuorumWal(LogCluster cluster, Replica own, Rules rules) {
     this.cluster = cluster;
     this.own = own;
     this.leader = new Leader(cluster, own, rules);
-    this.reads = new Reads(leader, own.log());
+    this.gate = new CutGate(cluster.workers());
+    this.reads = new Reads(leader, own.log(), gate);
     requireReachable(cluster.quorum().level());
   }
 
@@ -241,7 +241,7 @@ public final class QuorumWal implements Wal {
   @Override
   public long replay(long fromLsn, long toLsn, RecordVisitor visitor) throws IOException {
     requireOpen();
-    return reads.replay(fromLsn, Math.min(toLsn, writtenLsn()), visitor);
+    return reads.replay(fromLsn, toLsn, visitor);
   }
 
   /** {@inheritDoc} A record is at a level when W replicas have it there. */
@@ -252,16 +252,8 @@ public final class QuorumWal implements Wal {
       throw new IllegalArgumentException("level=" + level + ": only written records can be read");
     }
     requireReachable(level);
-    requireMayBlock("follow");
     requireOpen();
     return reads.follow(fromLsn, level, visitor);
-  }
-
-  private void requireMayBlock(String call) {
-    if (!cluster.workers().mayBlock()) {
-      throw new IllegalStateException(
-          "call=" + call + ": it would wait for replies that this thread must handle");
-    }
   }
 
   /**
@@ -270,16 +262,18 @@ public final class QuorumWal implements Wal {
    */
   @Override
   public void truncateBefore(long lsn) throws IOException {
-    synchronized (truncation) {
-      awaitCut("truncateBefore");
-      requireOpen();
-      if (lsn > durableLsn() + 1) {
-        throw new IllegalArgumentException("lsn=" + lsn + " durableLsn=" + durableLsn());
-      }
-      if (lsn > firstLsn()) {
-        leader.requireWorking().truncateBefore(lsn);
-      }
+    gate.betweenCuts("truncateBefore", () -> raiseMark(lsn));
+  }
+
+  private long raiseMark(long lsn) throws IOException {
+    requireOpen();
+    if (lsn > durableLsn() + 1) {
+      throw new IllegalArgumentException("lsn=" + lsn + " durableLsn=" + durableLsn());
     }
+    if (lsn > firstLsn()) {
+      leader.requireWorking().truncateBefore(lsn);
+    }
+    return firstLsn();
   }
 
   /**
@@ -289,32 +283,18 @@ public final class QuorumWal implements Wal {
    */
   @Override
   public void truncateAfter(long lsn) throws IOException {
-    requireMayBlock("truncateAfter");
-    reads.requireOutside("truncateAfter");
-    synchronized (truncation) {
-      awaitCut("truncateAfter");
-      requireOpen();
-      cutting = true;
-    }
-    try {
-      outcome(cutAfter(lsn));
-    } finally {
-      synchronized (truncation) {
-        cutting = false;
-        truncation.notifyAll();
-      }
-    }
+    requireOpen();
+    gate.cut("truncateAfter", () -> cutAndWait(lsn));
   }
 
-  /** Waits for a cut that is running, unless that cut waits for this thread. */
-  private void awaitCut(String call) {
-    Uninterrupted.run(() -> {
-      while (cutting) {
-        requireMayBlock(call);
-        reads.requireOutside(call + " during a cut");
-        truncation.wait();
-      }
-    });
+  private long cutAndWait(long lsn) throws IOException {
+    requireOpen();
+    try {
+      return outcome(cutAfter(lsn));
+    } catch (Error e) { // the cut may go on, and callers would append meanwhile
+      leader.failed(e);
+      throw e;
+    }
   }
 
   /** Like {@link #truncateAfter}, but does not wait. */
@@ -348,7 +328,7 @@ public final class QuorumWal implements Wal {
   @Override
   public void close() throws IOException {
     if (!closed.get()) {
-      reads.requireOutside("close");
+      gate.requireOutside("close");
     }
     if (!closed.compareAndSet(false, true)) {
       return;

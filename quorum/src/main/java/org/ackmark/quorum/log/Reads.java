@@ -10,36 +10,30 @@ import org.ackmark.wal.commit.Epoch;
 
 /** Reads what W replicas have from the leader's own log. Thread-safe. */
 final class Reads {
-  private final ScopedValue<Boolean> visiting = ScopedValue.newInstance();
   private final Leader leader;
   private final Wal own;
+  private final CutGate gate;
 
-  Reads(Leader leader, Wal own) {
+  Reads(Leader leader, Wal own, CutGate gate) {
     this.leader = leader;
     this.own = own;
+    this.gate = gate;
   }
 
-  /** Whether the calling thread is in a visitor of this log. */
-  boolean isInside() {
-    return visiting.isBound();
-  }
-
-  /** Refuses a visitor, because the call would wait for the visitor's own replay. */
-  void requireOutside(String call) {
-    if (isInside()) {
-      throw new IllegalStateException(
-          "call=" + call + ": it waits for all replays, so a visitor must not make it");
-    }
+  long replay(long fromLsn, long toLsn, RecordVisitor visitor) throws IOException {
+    return gate.betweenCuts(
+        "replay",
+        () -> read(fromLsn, Math.min(toLsn, leader.leadership().lsnAt(Level.WRITTEN)), visitor));
   }
 
   /** W replicas must have written {@code toLsn}. */
-  long replay(long fromLsn, long toLsn, RecordVisitor visitor) throws IOException {
+  private long read(long fromLsn, long toLsn, RecordVisitor visitor) throws IOException {
     requireFrom(fromLsn);
     if (fromLsn > toLsn) {
       return fromLsn - 1;
     }
     leader.awaitOwnWritten(toLsn);
-    return ScopedValue.where(visiting, true).call(() -> own.replay(fromLsn, toLsn, visitor));
+    return own.replay(fromLsn, toLsn, visitor);
   }
 
   private void requireFrom(long fromLsn) {
@@ -50,12 +44,12 @@ final class Reads {
 
   long follow(long fromLsn, Level level, RecordVisitor visitor)
       throws IOException, InterruptedException {
-    requireOutside("follow");
+    gate.requireMayWait("follow");
     Follower follower = new Follower(fromLsn, visitor);
     try {
       while (!Thread.interrupted()) {
         IOException ended = leader.ended(); // first: what it has reached by then is visited
-        follower.visitUpTo(level);
+        gate.betweenCuts("follow", () -> follower.visitUpTo(level));
         if (ended != null) {
           leader.requireWorking();
         }
@@ -85,12 +79,11 @@ final class Reads {
       this.visitedLsn = fromLsn - 1;
     }
 
-    void visitUpTo(Level level) throws IOException {
-      Epoch present = leader.epoch();
+    long visitUpTo(Level level) throws IOException {
       epoch.requireKept(visitedLsn);
-      epoch = present;
+      epoch = leader.epoch();
       try {
-        replay(visitedLsn + 1, leader.lsnAt(level), this::visit);
+        return read(visitedLsn + 1, leader.lsnAt(level), this::visit);
       } catch (IllegalArgumentException e) {
         if (visitedLsn + 1 >= own.firstLsn()) {
           throw e;
@@ -100,7 +93,6 @@ final class Reads {
     }
 
     private void visit(long lsn, ByteBuffer record) throws IOException {
-      epoch.requireKept(lsn); // otherwise this is a later record with the same LSN
       visitor.visit(lsn, record);
       visitedLsn = lsn;
     }

@@ -44,7 +44,13 @@ public final class Replica implements Service, Closeable {
   private final Rules rules;
 
   private Term agreed = Term.NONE; // the log is a prefix of its leader's; guarded by this
-  private String failure = ""; // guarded by this
+  private volatile String failure = ""; // written under this
+
+  /**
+   * Keeps the leader's appends apart from a promise, and so from all that a later leader does here.
+   * Not this object's monitor: a cut holds that while it waits for a visitor, which may append.
+   */
+  private final Object appending = new Object();
 
   private Replica(TermedLog copy, Installer installer, Workers workers, Rules rules) {
     this.copy = copy;
@@ -111,14 +117,22 @@ public final class Replica implements Service, Closeable {
   }
 
   /** Throws {@link DeposedException} when this replica has promised a higher term. */
-  synchronized long append(Term term, ByteBuffer record) throws IOException {
-    if (!promised().equals(term)) {
-      throw new DeposedException(term, promised());
+  long append(Term term, ByteBuffer record) throws IOException {
+    synchronized (appending) {
+      if (!promised().equals(term)) {
+        throw new DeposedException(term, promised());
+      }
+      if (!failure.isEmpty()) {
+        throw new WalFailedException("the leader's own replica has failed: " + failure, null);
+      }
+      return log().append(record);
     }
-    if (!failure.isEmpty()) {
-      throw new WalFailedException("the leader's own replica has failed: " + failure, null);
+  }
+
+  private void promise(Term term) throws IOException {
+    synchronized (appending) {
+      copy.promise(term);
     }
-    return log().append(record);
   }
 
   /**
@@ -203,7 +217,7 @@ public final class Replica implements Service, Closeable {
   }
 
   private LogReply prepare(LogRequest.Prepare request) throws IOException {
-    copy.promise(request.term());
+    promise(request.term());
     copy.write(); // the leader may fetch the records that the promise reports
     return new Promise(request.term(), stands().standing(), copy.history());
   }
@@ -222,7 +236,7 @@ public final class Replica implements Service, Closeable {
   }
 
   private LogReply adopt(LogRequest.Adopt request, Replier replier) throws IOException {
-    copy.promise(request.term());
+    promise(request.term());
     if (copy.adopted().equals(request.term())) {
       return stands();
     }

@@ -6,6 +6,7 @@ import static org.ackmark.quorum.log.SimLogs.CYRENE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -158,5 +159,30 @@ class QuorumCallersTest {
       });
       assertInstanceOf(IllegalStateException.class, refusal.get());
     }
+  }
+
+  @Test
+  void shouldRefuseTheAppendOfAVisitorForWhichANewLeadersCutWaits() throws Exception {
+    Replica own = Replica.open(new SimDisk("athens"), COPIES, false, followers);
+    replicas.add(own);
+    Term old = ((LogReply.Promise) own.promiseAbove(Term.NONE, ATHENS)).term();
+    own.handle(ATHENS, new LogRequest.Adopt(old, new History(List.of(), 0)), _ -> {});
+    own.log().commit(own.append(old, ByteBuffer.allocate(8)));
+    Term next = Rules.SOUND.next(old, BYZANTIUM);
+    LogRequest cut = new LogRequest.Adopt(next, new History(List.of(), 0));
+    Thread handling = Thread.ofPlatform().unstarted(() -> own.handle(BYZANTIUM, cut, _ -> {}));
+
+    own.log()
+        .replay(
+            1,
+            (_, _) -> {
+              handling.start();
+              while (handling.isAlive() && handling.getState() != Thread.State.TIMED_WAITING) {
+                Thread.yield();
+              }
+              assertThrows(DeposedException.class, () -> own.append(old, ByteBuffer.allocate(8)));
+            });
+    handling.join();
+    assertEquals(0, own.log().appendedLsn());
   }
 }
