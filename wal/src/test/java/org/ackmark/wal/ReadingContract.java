@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -56,6 +57,40 @@ public abstract class ReadingContract extends LogFixture {
     assertEquals(6, wal.replay(7, 3, checking), "nothing");
     assertEquals(lsns(5, 30), visited);
     assertThrows(IllegalArgumentException.class, () -> wal.replay(0, 3, checking));
+  }
+
+  @Test
+  void shouldNotPassOneVisitorsByteOrderOnToTheNext() throws Exception {
+    appendDurable(1);
+    wal.replay(1, (_, record) -> record.order(ByteOrder.LITTLE_ENDIAN));
+    wal.replay(1, (_, record) -> assertEquals(ByteOrder.BIG_ENDIAN, record.order()));
+  }
+
+  @Test
+  void shouldLetAConsumerCleanAndFollowOnWhileACutWaitsForIt() throws Exception {
+    appendDurable(5);
+    List<Background<?>> cut = new CopyOnWriteArrayList<>();
+    RecordVisitor consumer =
+        (lsn, record) -> {
+          checking.visit(lsn, record);
+          if (lsn == 2) {
+            cut.add(
+                Background.start(() -> {
+                  wal.truncateAfter(5);
+                  return null;
+                }));
+            Uninterrupted.run(cut.getFirst()::awaitBlocked);
+          }
+          wal.truncateBefore(lsn + 1);
+        };
+    Background<Long> follower = Background.start(() -> wal.follow(1, Level.SYNCED, consumer));
+    Harness.await("it follows", () -> visited.size() == 5 || follower.isDone());
+    cut.getFirst().join();
+    appendDurable(1);
+    Harness.await("it follows on", () -> wal.firstLsn() == 7 || follower.isDone());
+
+    Harness.close(wal);
+    assertEquals(6, follower.join());
   }
 
   @Test

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.lang.management.BufferPoolMXBean;
 import java.lang.management.ManagementFactory;
-import java.lang.ref.Reference;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -83,7 +82,7 @@ class ResourcesTest {
           System.gc();
           return directBytes() < bytesBefore + LARGE_BYTES / 2;
         });
-    Reference.reachabilityFence(wal);
+    assertEquals(2, wal.appendedLsn());
   }
 
   @ParameterizedTest

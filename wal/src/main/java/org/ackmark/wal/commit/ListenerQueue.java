@@ -1,36 +1,65 @@
 package org.ackmark.wal.commit;
 
 import java.io.IOException;
-import java.util.Arrays;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Iterator;
+import java.util.List;
+import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Predicate;
 import org.ackmark.wal.AckListener;
 
 /**
- * The listeners for one level, sorted by LSN. They come nearly in that order, so the queue is an
- * array that is filled at its end; a listener for an earlier record moves the later ones.
- * Thread-safe, except that only one thread at a time may call {@link #tell(IOException)}.
+ * The listeners for one level, by LSN. They are kept in pages with a slot for each of 64 LSNs, so
+ * that neighbours are cheap and the distance between two listeners costs nothing. Thread-safe,
+ * except that only one thread at a time may call {@link #tell(IOException)}.
  *
  * <p>The queue reads the watermark itself, under its lock. After a cut, LSNs are given out again,
  * and a watermark read before the cut would report success to the listener of a new record.
  */
 public final class ListenerQueue {
-  private static final int MIN_SLOTS = 1024;
-  private static final int BATCH = 256;
+  private static final int PAGE_SLOTS = Long.SIZE;
+
+  private static final class Page {
+    private final long firstLsn;
+    private final AckListener[] slots = new AckListener[PAGE_SLOTS];
+    private long occupied; // a bit for each slot
+
+    Page(long firstLsn) {
+      this.firstLsn = firstLsn;
+    }
+  }
+
+  /** The listeners of one LSN, in the order added; guarded by the queue until taken out. */
+  private static final class Several implements AckListener {
+    private final List<AckListener> listeners = new ArrayList<>();
+
+    Several(AckListener first, AckListener second) {
+      listeners.add(first);
+      listeners.add(second);
+    }
+
+    @Override
+    public void completed(long lsn, IOException failure) {
+      for (int i = 0; i < listeners.size(); i++) { // allocates nothing, so it can't fail halfway
+        tell(listeners.get(i), lsn, failure);
+      }
+    }
+  }
 
   private final LongSupplier reachedLsn;
 
-  // guarded by this; the listeners are in size slots from first on
-  private AckListener[] listeners = new AckListener[MIN_SLOTS];
-  private long[] lsns = new long[MIN_SLOTS];
-  private int first;
-  private volatile int size;
-  private volatile long lowestLsn; // of a listener, while there is any
+  // guarded by this
+  private final TreeMap<Long, Page> pages = new TreeMap<>(); // by their first LSN; some are empty
+  private Page latest; // of the last listener that was added; null if that page is gone
+  private volatile int size; // slots with a listener
+  private volatile long lowestLsn; // no listener has a lower LSN
   private boolean closed;
 
-  private final AckListener[] batch = new AckListener[BATCH]; // used by the thread in tell
-  private final long[] batchLsns = new long[BATCH];
+  private final AckListener[] batch = new AckListener[PAGE_SLOTS]; // used by the thread in tell
+  private final long[] batchLsns = new long[PAGE_SLOTS];
 
   /** {@code reachedLsn} is the watermark of the queue's level; it must not wait for a lock. */
   public ListenerQueue(LongSupplier reachedLsn) {
@@ -55,46 +84,24 @@ public final class ListenerQueue {
     if (closed) {
       return false;
     }
-    if (first + size == listeners.length) {
-      makeRoom();
+    long firstLsn = lsn & -PAGE_SLOTS;
+    if (latest == null || latest.firstLsn != firstLsn) {
+      latest = pages.computeIfAbsent(firstLsn, Page::new);
     }
-    int end = first + size;
-    int slot = size == 0 || lsns[end - 1] <= lsn ? end : slotAbove(lsn);
-    for (int i = end; i > slot; i--) {
-      listeners[i] = listeners[i - 1];
-      lsns[i] = lsns[i - 1];
-    }
-    listeners[slot] = listener;
-    lsns[slot] = lsn;
-    if (slot == first) {
-      lowestLsn = lsn;
-    }
-    size = end + 1 - first;
-    return true;
-  }
-
-  /** Moves the listeners to the start of arrays of twice their number; may throw, unchanged. */
-  private void makeRoom() {
-    int end = first + Math.max(MIN_SLOTS, Math.multiplyExact(size, 2));
-    AckListener[] movedListeners = Arrays.copyOfRange(listeners, first, end);
-    lsns = Arrays.copyOfRange(lsns, first, end);
-    listeners = movedListeners;
-    first = 0;
-  }
-
-  /** The slot of the first listener above {@code lsn}, or else the one after the last listener. */
-  private int slotAbove(long lsn) {
-    int low = first;
-    int high = first + size;
-    while (low < high) {
-      int middle = (low + high) >>> 1;
-      if (lsns[middle] <= lsn) {
-        low = middle + 1;
-      } else {
-        high = middle;
+    int slot = (int) (lsn - firstLsn);
+    switch (latest.slots[slot]) {
+      case null -> {
+        latest.slots[slot] = listener;
+        latest.occupied |= 1L << slot;
+        if (size == 0 || lsn < lowestLsn) {
+          lowestLsn = lsn;
+        }
+        size++;
       }
+      case Several several -> several.listeners.add(listener);
+      case AckListener other -> latest.slots[slot] = new Several(other, listener);
     }
-    return low;
+    return true;
   }
 
   public synchronized void close() {
@@ -130,43 +137,70 @@ public final class ListenerQueue {
 
   /** The lowest LSN above the watermark that has a listener; {@link Long#MAX_VALUE} without any. */
   synchronized long lowestAwaited() {
-    int slot = slotAbove(reachedLsn.getAsLong());
-    return slot < first + size ? lsns[slot] : Long.MAX_VALUE;
+    long fromLsn = reachedLsn.getAsLong() + 1;
+    if (size > 0) {
+      for (Page page : pagesFrom(fromLsn)) {
+        long awaited = slotsFrom(page, fromLsn);
+        if (awaited != 0) {
+          return page.firstLsn + Long.numberOfTrailingZeros(awaited);
+        }
+      }
+    }
+    return Long.MAX_VALUE;
   }
 
-  public synchronized void removeAbove(long lsn, ObjLongConsumer<AckListener> removed) {
-    removeFrom(slotAbove(lsn), _ -> true, removed);
+  private Collection<Page> pagesFrom(long lsn) {
+    return pages.tailMap(lsn & -PAGE_SLOTS).values();
   }
 
-  public synchronized void removeIf(
-      Predicate<AckListener> condition, ObjLongConsumer<AckListener> removed) {
-    removeFrom(first, condition, removed);
+  /** The occupied slots from {@code lsn} on, which must not lie above the page. */
+  private static long slotsFrom(Page page, long lsn) {
+    return lsn <= page.firstLsn ? page.occupied : page.occupied & -1L << (lsn - page.firstLsn);
+  }
+
+  public void removeAbove(long lsn, ObjLongConsumer<AckListener> removed) {
+    removeFrom(lsn + 1, _ -> true, removed);
+  }
+
+  public void removeIf(Predicate<AckListener> condition, ObjLongConsumer<AckListener> removed) {
+    removeFrom(0, condition, removed);
   }
 
   /** If a function throws, exactly the listeners that {@code removed} has accepted are gone. */
-  private void removeFrom(
-      int slot, Predicate<AckListener> condition, ObjLongConsumer<AckListener> removed) {
-    int end = first + size;
-    try {
-      for (int i = slot; i < end; i++) {
-        if (condition.test(listeners[i])) {
-          removed.accept(listeners[i], lsns[i]);
-          listeners[i] = null;
+  private synchronized void removeFrom(
+      long lsn, Predicate<AckListener> condition, ObjLongConsumer<AckListener> removed) {
+    for (Page page : pagesFrom(lsn)) {
+      for (long left = slotsFrom(page, lsn); left != 0; left &= left - 1) {
+        int slot = Long.numberOfTrailingZeros(left);
+        if (removesAll(page.slots[slot], page.firstLsn + slot, condition, removed)) {
+          page.slots[slot] = null;
+          page.occupied &= ~(1L << slot);
+          size--;
         }
       }
-    } finally {
-      int kept = slot;
-      for (int i = slot; i < end; i++) {
-        AckListener listener = listeners[i];
-        listeners[i] = null;
-        if (listener != null) {
-          listeners[kept] = listener;
-          lsns[kept++] = lsns[i];
-        }
-      }
-      lowestLsn = kept > first ? lsns[first] : 0;
-      size = kept - first;
     }
+    latest = null;
+    pagesFrom(lsn).removeIf(page -> page.occupied == 0);
+  }
+
+  private static boolean removesAll(
+      AckListener present,
+      long lsn,
+      Predicate<AckListener> condition,
+      ObjLongConsumer<AckListener> removed) {
+    if (present instanceof Several several) {
+      for (Iterator<AckListener> each = several.listeners.iterator(); each.hasNext(); ) {
+        if (removesAll(each.next(), lsn, condition, removed)) {
+          each.remove();
+        }
+      }
+      return several.listeners.isEmpty();
+    }
+    boolean removes = condition.test(present);
+    if (removes) {
+      removed.accept(present, lsn);
+    }
+    return removes;
   }
 
   /**
@@ -189,22 +223,36 @@ public final class ListenerQueue {
     }
   }
 
-  /** Moves listeners to the batch; {@code any} includes those whose level is not reached. */
+  /** Moves listeners of one page to the batch; {@code any} includes those not at their level. */
   private synchronized int take(long upTo, boolean any) {
     long lastLsn = any ? upTo : Math.min(upTo, reachedLsn.getAsLong()); // a cut may have lowered it
-    int left = size;
+    if (size == 0) {
+      return 0;
+    }
+    Page page = firstOccupied();
     int taken = 0;
-    for (; left > 0 && taken < BATCH && lsns[first] <= lastLsn; left--) {
-      batch[taken] = listeners[first];
-      batchLsns[taken++] = lsns[first];
-      listeners[first++] = null;
+    long lsn = page.firstLsn + Long.numberOfTrailingZeros(page.occupied);
+    for (; page.occupied != 0 && lsn <= lastLsn; lsn++) { // no call here can overflow the stack
+      int slot = (int) (lsn - page.firstLsn);
+      if (page.slots[slot] != null) {
+        batch[taken] = page.slots[slot];
+        batchLsns[taken++] = lsn;
+        page.slots[slot] = null;
+        page.occupied &= ~(1L << slot);
+      }
     }
-    if (left > 0) {
-      lowestLsn = lsns[first];
-    } else if (listeners.length == MIN_SLOTS) {
-      first = 0; // larger arrays are used up, and then replaced
-    }
-    size = left;
+    lowestLsn = lsn;
+    size -= taken;
     return taken;
+  }
+
+  /** Drops the empty pages before it. The last page stays when it is empty, for the next LSNs. */
+  private Page firstOccupied() {
+    Page page = pages.firstEntry().getValue();
+    for (; page.occupied == 0; page = pages.firstEntry().getValue()) {
+      latest = latest == page ? null : latest;
+      pages.pollFirstEntry();
+    }
+    return page;
   }
 }

@@ -27,8 +27,6 @@ final class Parking {
 
   private static final int TRIED_ONCE_OF = 64;
 
-  private static final LongSupplier UNTIL_SIGNALLED = () -> 0;
-
   private volatile Thread parked;
   private int
       inVain; // spins in a row without work; used by the waiting thread, like the next field
@@ -39,7 +37,7 @@ final class Parking {
    * thread.
    */
   void await(BooleanSupplier ready, long spinNs) {
-    await(ready, spinNs, UNTIL_SIGNALLED);
+    await(ready, spinNs, () -> 0);
   }
 
   /**

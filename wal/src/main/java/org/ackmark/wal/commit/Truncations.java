@@ -125,7 +125,7 @@ final class Truncations {
         }));
   }
 
-  private void paused(long lastLsn, Step cut) throws IOException {
+  private synchronized void paused(long lastLsn, Step cut) throws IOException {
     retire(); // the last replay may not have come to it yet
     policy.pause();
     try {

@@ -61,7 +61,8 @@ final class FileWindow implements Closeable {
 
   /** Memory for a later window, once this one is closed; null if it has grown for a record. */
   Memory spare() {
-    return own.segment.byteSize() <= WINDOW_BYTES ? own : null;
+    ByteBuffer unused = own.view.duplicate(); // a visitor may have changed the byte order
+    return own.segment.byteSize() <= WINDOW_BYTES ? new Memory(own.segment, unused) : null;
   }
 
   long sizeBytes() {

@@ -1,6 +1,9 @@
 package org.ackmark.wal.store;
 
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.ackmark.wal.Wal;
 
 /**
@@ -14,16 +17,18 @@ final class Backlog {
   /** About what a write takes beside its keys and values. */
   private static final int BYTES_PER_WRITE = 256;
 
-  /**
-   * A thread that has run out of stack can't notify, so those that wait also look by themselves.
-   */
-  private static final long POLL_MS = 1000;
+  /** How long the stages must stand still before a writer looks at what they wait for. */
+  private static final long POLL_MS = 100;
+
+  /** Set on threads that complete stages of any store; two stores may write to each other. */
+  private static final ThreadLocal<Boolean> COMPLETES = new ThreadLocal<>();
 
   private final Wal log;
   private final AtomicLong addedBytes = new AtomicLong();
   private final AtomicLong removedBytes = new AtomicLong();
   private volatile long wakeAtBytes = Long.MAX_VALUE; // of removedBytes; written under this
-  private volatile Thread completionThread; // for logs that can't tell which one it is
+  private volatile long lockedAtBytes = -1; // of removedBytes, when a stage waited for a lock
+  private volatile Thread completionThread; // null before the first stage
 
   Backlog(Wal log) {
     this.log = log;
@@ -39,33 +44,52 @@ final class Backlog {
    */
   void awaitRoom() throws InterruptedException {
     long added = addedBytes.get();
-    if (added - removedBytes.get() >= MAX_BYTES
-        && Thread.currentThread() != completionThread
+    long removed = removedBytes.get();
+    if (added - removed >= MAX_BYTES
+        && removed != lockedAtBytes
+        && COMPLETES.get() == null
         && !log.isCompletionThread()) {
       awaitRemoved(added - MAX_BYTES / 2);
     }
   }
 
   private synchronized void awaitRemoved(long bytes) throws InterruptedException {
+    long before = -1;
     while (true) {
       wakeAtBytes = Math.min(wakeAtBytes, bytes); // before the check
-      if (removedBytes.get() >= bytes) {
+      long removed = removedBytes.get();
+      if (removed >= bytes) {
+        return;
+      } else if (removed == before && waitsForLock(completionThread)) {
+        lockedAtBytes = removed; // the writer may hold that lock, so none waits for this stage
         return;
       }
+      before = removed;
       wait(POLL_MS);
     }
+  }
+
+  private static boolean waitsForLock(Thread thread) {
+    if (thread == null) {
+      return false;
+    }
+    Object blocker = LockSupport.getBlocker(thread);
+    Class<?> owner = blocker == null ? null : blocker.getClass().getEnclosingClass();
+    return thread.getState() == Thread.State.BLOCKED
+        || owner == ReentrantLock.class
+        || owner == ReentrantReadWriteLock.class;
   }
 
   void add(long bytes) {
     addedBytes.addAndGet(bytes);
   }
 
-  /** For a write of which the log has called the listener, on this thread. */
-  void completed(long bytes) {
+  /** Notes that this thread completes a stage. */
+  void completing() {
     if (completionThread != Thread.currentThread()) {
       completionThread = Thread.currentThread();
+      COMPLETES.set(true);
     }
-    remove(bytes);
   }
 
   void remove(long bytes) {

@@ -173,7 +173,9 @@ public final class LogStore implements KeyValue {
   /** {@inheritDoc} A write that has returned survives what {@link #guarantee} says. */
   @Override
   public boolean write(Batch batch) throws IOException, InterruptedException {
-    backlog.awaitRoom();
+    if (Thread.currentThread().isInterrupted()) {
+      backlog.awaitRoom(); // this write would join the backlog
+    }
     ApplyQueue.PendingWrite write = new ApplyQueue.PendingWrite(batch);
     queue.append(write);
     try {
@@ -191,8 +193,8 @@ public final class LogStore implements KeyValue {
   /**
    * {@inheritDoc} Stages complete on the log's completion thread, in LSN order, after their write
    * has become visible. The store's buffer is full while the log's is, and while the writes whose
-   * stages are not complete take 8 MiB. An interrupt does not end that wait, and the completion
-   * thread itself does not wait for stages.
+   * stages are not complete take 8 MiB. An interrupt does not end that wait. Nobody waits in a
+   * stage of any store, or while a stage waits for a lock, which the writer may hold.
    */
   @Override
   public CompletionStage<Boolean> writeAsync(Batch batch) {
@@ -237,13 +239,14 @@ public final class LogStore implements KeyValue {
 
     @Override
     public void completed(long lsn, IOException failure) {
-      backlog.completed(bytes);
-      if (failure != null) {
-        stage.completeExceptionally(failure);
-        return;
-      }
+      backlog.remove(bytes);
       try {
-        stage.complete(acknowledged(write));
+        backlog.completing();
+        if (failure == null) {
+          stage.complete(acknowledged(write));
+        } else {
+          stage.completeExceptionally(failure);
+        }
       } catch (RuntimeException | Error e) { // the next write that is acknowledged applies it
         stage.completeExceptionally(e);
       }
@@ -348,7 +351,7 @@ public final class LogStore implements KeyValue {
       housekeeper.ifPresent(Housekeeper::close);
       snapshots.close();
       log.close();
-    } catch (Error e) {
+    } catch (IllegalStateException | Error e) {
       closed.set(false); // the log may still hold the directory
       throw e;
     }

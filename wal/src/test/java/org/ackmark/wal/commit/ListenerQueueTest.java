@@ -6,9 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.LongStream;
 import org.ackmark.wal.AckListener;
 import org.junit.jupiter.api.Test;
 
@@ -83,6 +86,19 @@ class ListenerQueueTest {
     assertEquals(told.stream().sorted().toList(), told);
     assertEquals(1001, queue.lowestAwaited());
     assertEquals(500, queue.size());
+  }
+
+  @Test
+  void shouldTellInOrderWhateverOrderTheyCameIn() {
+    List<Long> lsns = LongStream.rangeClosed(1, 5000).map(i -> i * i).boxed().toList();
+    List<Long> shuffled = new ArrayList<>(lsns);
+    Collections.shuffle(shuffled, new Random(1));
+    shuffled.forEach(lsn -> queue.add(lsn, noting));
+    assertEquals(225, queue.lowestAwaited());
+
+    reachedLsn.set(Long.MAX_VALUE - 1);
+    queue.tell(null);
+    assertEquals(lsns, told);
   }
 
   /** Of two listeners of one record only the other one stays. */

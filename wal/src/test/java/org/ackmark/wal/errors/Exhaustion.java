@@ -87,6 +87,7 @@ final class Exhaustion {
   }
 
   /** Makes the call so many frames before the end of the stack. */
+  @SuppressWarnings("InfiniteRecursion")
   private void overflow(Call call) {
     try {
       overflow(call);

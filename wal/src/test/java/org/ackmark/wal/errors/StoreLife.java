@@ -1,6 +1,7 @@
 package org.ackmark.wal.errors;
 
 import static org.ackmark.wal.errors.ShortOfMemory.attempt;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.util.Set;
@@ -50,7 +51,7 @@ public final class StoreLife implements Callable<Void> {
     ShortOfMemory.close(store);
     try (LogStore again = open(disk)) {
       for (String key : written) {
-        again.get(Bytes.utf8(key)).orElseThrow(() -> new AssertionError("lost: key=" + key));
+        assertTrue(again.get(Bytes.utf8(key)).isPresent(), "lost: key=" + key);
       }
     }
   }
@@ -67,7 +68,7 @@ public final class StoreLife implements Callable<Void> {
           store.putAsync(Bytes.utf8(key), value).toCompletableFuture().get();
         }
         written.add(key);
-        store.get(Bytes.utf8(key)).orElseThrow(() -> new AssertionError("hidden: key=" + key));
+        assertTrue(store.get(Bytes.utf8(key)).isPresent(), "hidden: key=" + key);
       });
     }
   }
