@@ -181,7 +181,8 @@ public interface Wal extends AutoCloseable {
    *
    * @param fromLsn from {@code firstLsn()} to {@code appendedLsn() + 1}
    * @param level {@link Level#WRITTEN} or {@link Level#SYNCED}
-   * @return the LSN of the last record visited, {@code fromLsn - 1} when there was none
+   * @return the LSN of the last record for which the visitor returned, {@code fromLsn - 1} when
+   *     there was none; also if a call of the visitor was refused because the log is being closed
    * @throws IllegalArgumentException when {@code fromLsn} is outside that range, or no record of
    *     this log can be read at {@code level}
    * @throws IOException when the log has failed and its durable records were visited; when a cut

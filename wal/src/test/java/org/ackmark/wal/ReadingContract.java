@@ -162,6 +162,24 @@ public abstract class ReadingContract extends LogFixture {
     assertEquals(lsns(2, 33), visited);
   }
 
+  @Test
+  void shouldReturnToAConsumerThatIsClosedBeforeItHasCleaned() throws Exception {
+    appendDurable(5);
+    List<Background<?>> closing = new CopyOnWriteArrayList<>();
+    RecordVisitor consumer =
+        (lsn, _) -> {
+          if (lsn == 3) {
+            closing.add(Harness.closing(wal));
+            Uninterrupted.run(closing.getFirst()::awaitBlocked);
+          }
+          wal.truncateBefore(lsn + 1);
+        };
+    assertEquals(2, wal.follow(1, Level.SYNCED, consumer));
+    closing.getFirst().join();
+    open();
+    assertEquals(3, wal.firstLsn());
+  }
+
   private static boolean isIn(Thread thread, String method) {
     return List.of(thread.getStackTrace()).stream().anyMatch(f -> f.getMethodName().equals(method));
   }

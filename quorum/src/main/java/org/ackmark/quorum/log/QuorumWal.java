@@ -61,7 +61,7 @@ public final class QuorumWal implements Wal {
     this.own = own;
     this.leader = new Leader(cluster, own, rules);
     this.gate = new CutGate(cluster.workers());
-    this.reads = new Reads(leader, own.log(), gate);
+    this.reads = new Reads(leader, own.log(), gate, closed::get);
     requireReachable(cluster.quorum().level());
   }
 

@@ -2,6 +2,7 @@ package org.ackmark.quorum.log;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.function.BooleanSupplier;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.RecordVisitor;
 import org.ackmark.wal.Wal;
@@ -10,11 +11,16 @@ import org.ackmark.wal.commit.Epoch;
 
 /** Reads what W replicas have from the leader's own log. Thread-safe. */
 final class Reads {
+  /** After so many records a follower that is behind looks for an interrupt, and frees segments. */
+  private static final int FOLLOWED_AT_ONCE = 256;
+
+  private final BooleanSupplier closing;
   private final Leader leader;
   private final Wal own;
   private final CutGate gate;
 
-  Reads(Leader leader, Wal own, CutGate gate) {
+  Reads(Leader leader, Wal own, CutGate gate, BooleanSupplier closing) {
+    this.closing = closing;
     this.leader = leader;
     this.own = own;
     this.gate = gate;
@@ -49,14 +55,14 @@ final class Reads {
     try {
       while (!Thread.interrupted()) {
         IOException ended = leader.ended(); // first: what it has reached by then is visited
-        gate.betweenCuts("follow", () -> follower.visitUpTo(level));
-        if (ended != null) {
+        long visitedLsn = gate.betweenCuts("follow", () -> follower.visitUpTo(level));
+        if (ended != null && visitedLsn >= leader.lsnAt(level)) {
           leader.requireWorking();
         }
         leader.awaitPassively(follower.visitedLsn + 1, follower.epoch, level);
       }
     } catch (WalClosedException e) {
-      if (leader.ended() == null) {
+      if (!closing.getAsBoolean()) {
         throw e; // the visitor's, of another log
       }
       return follower.visitedLsn;
@@ -83,7 +89,8 @@ final class Reads {
       epoch.requireKept(visitedLsn);
       epoch = leader.epoch();
       try {
-        return read(visitedLsn + 1, leader.lsnAt(level), this::visit);
+        long toLsn = Math.min(leader.lsnAt(level), visitedLsn + FOLLOWED_AT_ONCE);
+        return read(visitedLsn + 1, toLsn, this::visit);
       } catch (IllegalArgumentException e) {
         if (visitedLsn + 1 >= own.firstLsn()) {
           throw e;
@@ -93,6 +100,9 @@ final class Reads {
     }
 
     private void visit(long lsn, ByteBuffer record) throws IOException {
+      if (closing.getAsBoolean()) {
+        throw new WalClosedException("the replicated log is closed, lsn=" + lsn);
+      }
       visitor.visit(lsn, record);
       visitedLsn = lsn;
     }

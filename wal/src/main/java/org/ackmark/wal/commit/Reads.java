@@ -1,14 +1,19 @@
 package org.ackmark.wal.commit;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicReference;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.RecordVisitor;
+import org.ackmark.wal.WalClosedException;
 import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.segment.LogReader;
 
 /** Replays a log, or follows its tail, while it is written, cleaned and cut. Thread-safe. */
 final class Reads {
+  /** After so many records a follower that is behind looks for an interrupt, and frees segments. */
+  private static final int FOLLOWED_AT_ONCE = 256;
+
   /** Reads the segments that the log has in one epoch. */
   private record Reader(LogReader segments, Epoch epoch) {}
 
@@ -86,16 +91,19 @@ final class Reads {
     replays.requireOutside("follow");
     progress.requireOpen();
     Follower follower = new Follower(fromLsn, level, visitor);
-    while (!Thread.interrupted()) {
-      boolean working = progress.isWorking(); // first: what it has reached by then is visited
-      follower.visitedLsn = keeping(follower.visitedLsn + 1, follower);
-      if (progress.isClosing()) {
-        return follower.visitedLsn;
+    try {
+      while (!Thread.interrupted()) {
+        boolean working = progress.isWorking(); // first: what it has reached by then is visited
+        if (keeping(follower.visitedLsn + 1, follower) >= progress.lsnAt(level) && !working) {
+          progress.requireWorking();
+        }
+        progress.awaitPassively(follower.visitedLsn + 1, follower.epoch, level);
       }
-      if (!working) {
-        progress.requireWorking();
+    } catch (WalClosedException e) { // also of a visitor that has called this log
+      if (!progress.isClosing()) {
+        throw e;
       }
-      progress.awaitPassively(follower.visitedLsn + 1, follower.epoch, level);
+      return follower.visitedLsn;
     }
     throw new InterruptedException();
   }
@@ -121,9 +129,7 @@ final class Reads {
 
     @Override
     public long run() throws IOException {
-      if (progress.isClosing()) {
-        return visitedLsn;
-      }
+      progress.requireOpen();
       epoch.requireKept(visitedLsn);
       epoch = progress.epoch();
       if (visitedLsn + 1 < truncations.firstLsn()) {
@@ -132,7 +138,14 @@ final class Reads {
                 .formatted(visitedLsn + 1, truncations.firstLsn()));
       }
       own = current(own);
-      return own.segments.replay(visitedLsn + 1, progress.lsnAt(level), visitor);
+      long toLsn = Math.min(progress.lsnAt(level), visitedLsn + FOLLOWED_AT_ONCE);
+      return own.segments.replay(visitedLsn + 1, toLsn, this::visit);
+    }
+
+    private void visit(long lsn, ByteBuffer record) throws IOException {
+      progress.requireOpen();
+      visitor.visit(lsn, record);
+      visitedLsn = lsn;
     }
   }
 }
