@@ -91,8 +91,10 @@ public final class Harness {
     return withFile().map(variant -> arguments(variant, Home.SIM));
   }
 
+  /** One variant for each kind of real file. */
   static Stream<Arguments> realLogs() {
-    return withFile().map(variant -> arguments(variant, Home.POSIX));
+    return Stream.of(Variant.GROUP, Variant.DSYNC, Variant.GROUP_DIRECT, Variant.MMAP_ASYNC)
+        .map(variant -> arguments(variant, Home.POSIX));
   }
 
   /** Segments of 64 KiB, a ring of 64 KiB, groups of 32 KiB; no marks of its own accord. */

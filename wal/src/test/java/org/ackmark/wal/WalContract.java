@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /** What every log with a file must do. */
 public abstract class WalContract extends LogFixture {
+  /** W4: segments are not seen: from every LSN a replay reads as if there were one file. */
   @Test
   void shouldKeepRecordsOfEverySizeInOrder() throws Exception {
     int roomBytes = Harness.SEGMENT_BYTES - 4096 - 40;

@@ -32,7 +32,7 @@ class QuorumAllocationIT {
 
     @Override
     protected Wal open(Disk disk) throws IOException {
-      if (disks.put(SimLogs.ATHENS, disk) != disk) {
+      if (!disk.equals(disks.put(SimLogs.ATHENS, disk))) {
         disks.put(SimLogs.BYZANTIUM, new SimDisk("byzantium"));
         disks.put(SimLogs.CYRENE, new SimDisk("cyrene"));
       }

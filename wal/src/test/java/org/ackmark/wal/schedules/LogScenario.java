@@ -202,10 +202,14 @@ final class LogScenario implements Scenario {
   private void end() throws IOException {
     if (random.nextBoolean()) {
       callers.mayFail = true;
-      disk.failAfter(random.nextInt(4));
+      if (random.nextBoolean()) {
+        disk.failAfter(random.nextInt(4));
+      } else {
+        disk.failBesideOthers();
+      }
       story.append(" failing");
     }
-    if (callers.mayFail && random.nextInt(3) == 0) { // the failure alone must end every wait
+    if (callers.mayFail && random.nextInt(4) == 0) { // the failure alone must end every wait
       startCalls();
       endRound();
     }
@@ -213,7 +217,7 @@ final class LogScenario implements Scenario {
     startCalls();
     if (random.nextInt(6) == 0 && ledger.newest() != null) {
       start("closing-listener", this::closeInListener);
-    } else if (random.nextBoolean()) {
+    } else if (!callers.mayFail || random.nextInt(4) == 0) {
       start("close", this::close);
     } else {
       start("commit-and-close", this::commitAndClose);

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * <ul>
  *   <li>{@code -Dschedules.minutes=60} searches for that long, from {@code -Dseed} on
  *   <li>{@code -Dschedules.only=N} repeats the schedule that a failure names
- *   <li>{@code -Dschedules.bugs=true} shows that the usual seeds find every {@link Bug}
+ *   <li>{@code -Dschedules.bugs=true} must find every {@link Bug}, and says in which schedule
  * </ul>
  */
 class ScheduleSearchIT {
@@ -100,14 +100,14 @@ class ScheduleSearchIT {
       bug.source();
     }
     boolean all = Boolean.getBoolean("schedules.bugs");
-    return all ? Stream.of(Bug.values()) : Stream.of(Bug.CLOSED_DURING_WRITE);
+    return all ? Stream.of(Bug.values()) : Stream.of(Bug.LISTENER_FORGOTTEN);
   }
 
   @ParameterizedTest
   @MethodSource("bugs")
   void shouldFind(Bug bug, @TempDir Path classes) throws Exception {
     bug.compile(classes);
-    String said = search(List.of(fray.withHooks(classes)), 1, SCHEDULES, 10L * MAX_SECONDS);
+    String said = search(List.of(fray.withHooks(classes)), 1, 5L * SCHEDULES, 10L * MAX_SECONDS);
 
     assertTrue(said.contains(Search.FOUND), said);
     System.out.println(

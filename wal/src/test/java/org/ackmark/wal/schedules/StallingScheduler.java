@@ -130,8 +130,8 @@ public final class StallingScheduler extends Scheduler {
   }
 
   /** Called while the device works, which takes longer than everything else. */
-  static void device() {
-    if (present.random.nextInt(DEVICE_STALLS_ONCE_OF) == 0) {
+  static void device(boolean slow) {
+    if (slow || present.random.nextInt(DEVICE_STALLS_ONCE_OF) == 0) {
       present.stall();
     }
   }

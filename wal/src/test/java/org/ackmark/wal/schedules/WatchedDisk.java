@@ -26,6 +26,7 @@ final class WatchedDisk extends ForwardingDisk {
   private final Map<String, BitSet> writtenTo = new HashMap<>();
   private int openFiles;
   private int callsInFlight;
+  private boolean failsBesideOthers;
   private int callsBeforeFailure = -1; // below 0: none fails
 
   WatchedDisk(Disk below) {
@@ -43,6 +44,11 @@ final class WatchedDisk extends ForwardingDisk {
   /** Lets so many writes and syncs of the log's own files begin, and fails the next one. */
   void failAfter(int calls) {
     callsBeforeFailure = calls;
+  }
+
+  /** Makes the device slow, and fails each write and sync that begins during another one. */
+  void failBesideOthers() {
+    failsBesideOthers = true;
   }
 
   boolean has(int number, Level level) {
@@ -100,10 +106,11 @@ final class WatchedDisk extends ForwardingDisk {
     }
 
     private void onDevice(Call call) throws IOException {
-      boolean fails = isSegment && callsBeforeFailure-- == 0;
+      boolean fails =
+          isSegment && (callsBeforeFailure-- == 0 || failsBesideOthers && callsInFlight > 0);
       callsInFlight++;
       try {
-        StallingScheduler.device();
+        StallingScheduler.device(failsBesideOthers && !fails);
         if (fails) {
           throw new IOException("Input/output error (planned)");
         }
@@ -116,7 +123,7 @@ final class WatchedDisk extends ForwardingDisk {
     @Override
     public long read(MemorySegment target, long targetOffset, long lengthBytes, long fileOffset)
         throws IOException {
-      StallingScheduler.device();
+      StallingScheduler.device(false);
       return super.read(target, targetOffset, lengthBytes, fileOffset);
     }
 
