@@ -94,7 +94,8 @@ def check(run):
             rate = entry.get("commitsPerSecond")
             require(is_rate(rate), f"{where}: {variant} has no positive commitsPerSecond but {rate!r}")
             outcome = "measured"
-        require(found.setdefault(variant, outcome).startswith(outcome[:7]), f"{where}: {variant} was also {found[variant]}")
+        first = found.setdefault(variant, outcome)
+        require(first.startswith(outcome[:7]), f"{where}: {variant} was also {first}")
     missing = [v for v in VARIANTS if v not in found]
     require(not missing, f"observations.jsonl: no result for {' '.join(missing)}")
     return found
@@ -109,7 +110,8 @@ def good_run(run, direct="measured"):
     lines = [{"variant": v, **(skip if v in DIRECT and direct == "skipped" else rate)} for v in VARIANTS]
     write_lines(run, lines)
     ops = {"sizeBytes": 4096, "opsPerSecond": 900.0}
-    write_probe(run, [{"method": "fdatasync", **ops}, {"method": "direct-dsync", **(ops if direct == "measured" else skip)}])
+    of_direct = ops if direct == "measured" else skip
+    write_probe(run, [{"method": "fdatasync", **ops}, {"method": "direct-dsync", **of_direct}])
     return lines
 
 
