@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -19,6 +18,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.ackmark.wal.store.Batch;
@@ -111,21 +111,24 @@ class ReplicaIT {
 
   @Test
   void shouldServeWhileAFollowerIsDownAndFailWithinTheTimeoutWhileAMajorityIs() throws Exception {
-    Duration timeout = Duration.ofSeconds(1);
+    // After a failure the store connects anew, and has a quarter of this for each attempt.
+    Duration timeout = Duration.ofSeconds(4);
     try (Replicas replicas = Replicas.start(directory, 3, Replicas.SMALL);
         RatisStore store = replicas.store(RatisReads.LINEARIZABLE, timeout);
         RatisStore stale = replicas.store(RatisReads.DEFAULT, timeout)) {
       int leader = replicas.leader();
       replicas.stop((leader + 1) % 3);
-      try (RatisStore patient = replicas.store()) { // a second is little for a first request
+      try (RatisStore patient = replicas.store()) {
         patient.put(A, Bytes.utf8("1"));
         assertEquals(Optional.of(Bytes.utf8("1")), patient.get(A));
       }
       replicas.stop((leader + 2) % 3);
-      assertFailsInTime(() -> store.put(A, Bytes.utf8("2")));
-      assertFailsInTime(() -> store.read(A));
-      assertFailsInTime(() -> stale.write(Batch.delete(key(1))));
+      assertAllFailInTime(
+          () -> store.put(A, Bytes.utf8("2")),
+          () -> store.read(A),
+          () -> stale.write(Batch.delete(key(1))));
       replicas.open((leader + 1) % 3);
+      replicas.leader();
       Replicas.await("the store to serve again", () -> succeeds(store));
       try (RatisStore patient = replicas.store()) {
         Bytes found = patient.get(A).orElseThrow();
@@ -139,9 +142,15 @@ class ReplicaIT {
   }
 
   /** Far longer than the timeout, because a busy machine may stand still; a hang lasts for ever. */
-  private static void assertFailsInTime(Call call) {
-    assertTimeoutPreemptively(
-        Duration.ofSeconds(15), () -> assertThrows(IOException.class, call::run));
+  private static void assertAllFailInTime(Call... calls) throws Exception {
+    List<FutureTask<IOException>> failures = new ArrayList<>();
+    for (Call call : calls) {
+      failures.add(new FutureTask<>(() -> assertThrows(IOException.class, call::run)));
+      Thread.ofPlatform().daemon().start(failures.getLast());
+    }
+    for (FutureTask<IOException> failure : failures) {
+      failure.get(40, TimeUnit.SECONDS);
+    }
   }
 
   private static boolean succeeds(RatisStore store) {
