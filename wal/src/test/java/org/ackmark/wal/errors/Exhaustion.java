@@ -47,7 +47,8 @@ final class Exhaustion {
       if (stack) {
         logs.overflowEverywhere();
       } else {
-        logs.besideAnother(logs::fillHeap);
+        logs.warmUp();
+        logs.besideAnother(logs::fillHeap); // on this thread, which could not even wait for it
       }
       logs.reopen();
       failures += logs.failures;
@@ -69,6 +70,15 @@ final class Exhaustion {
     log.truncateBefore(log.durableLsn() + 1);
   }
 
+  /** A class that fails to initialize stays unusable, in the JDK too. */
+  private void warmUp() throws Exception {
+    for (int i = 0; i < 100; i++) { // more than a segment
+      promises.listen(3000);
+    }
+    promises.commit(100, Level.SYNCED);
+    log.truncateBefore(log.durableLsn());
+  }
+
   private void overflowEverywhere() throws Exception {
     List<Call> calls =
         List.of(
@@ -77,11 +87,11 @@ final class Exhaustion {
             () -> log.replay(log.firstLsn(), (_, _) -> {}),
             () -> log.truncateBefore(log.durableLsn()));
     for (Call call : calls) {
-      promises.commit(100, Level.SYNCED);
-      call.run(); // the JDK does not survive an overflow while it initializes a class
+      warmUp();
+      call.run();
       for (int frames = 0; frames < MAX_FRAMES; frames += 1 + frames / 12) {
         framesLeft = frames;
-        besideAnother(() -> overflow(call));
+        besideAnother(() -> ShortOfMemory.inBackground(() -> overflow(call)).call());
       }
     }
   }
@@ -130,7 +140,7 @@ final class Exhaustion {
   private void besideAnother(Call trial) throws Exception {
     trying = true;
     Callable<Void> other = ShortOfMemory.inBackground(this::commitWhileTrying);
-    ShortOfMemory.inBackground(trial).call();
+    trial.run();
     trying = false;
     other.call();
     boolean[] works = {false};
