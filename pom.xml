@@ -328,6 +328,8 @@
             <argLine>${ackmark.test-jvm}</argLine>
             <!-- Fewer than for unit tests: these start JVMs of their own, which have deadlines to keep. -->
             <forkCount>2</forkCount>
+            <!-- The same on every machine, and the longest classes do not come last. -->
+            <runOrder>reversealphabetical</runOrder>
             <trimStackTrace>false</trimStackTrace>
             <excludedEnvironmentVariables>${ackmark.hidden-from-tests}</excludedEnvironmentVariables>
             <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>

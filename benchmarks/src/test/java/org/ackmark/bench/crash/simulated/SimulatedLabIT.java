@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.ackmark.bench.crash.Failures;
 import org.ackmark.bench.crash.RecoveryFinding;
 import org.ackmark.bench.crash.SavedState;
@@ -19,10 +20,9 @@ import org.ackmark.wal.WalOptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.EnumSource.Mode;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/** {@code -Dcrash.states=100000} tries more states of each variant than the build does. */
+/** {@code -Dcrash.states=100000} tries more states than the build does, and of every variant. */
 class SimulatedLabIT {
   private static final long STATES = Long.getLong("crash.states", 100);
 
@@ -42,8 +42,20 @@ class SimulatedLabIT {
         .outcome(false);
   }
 
+  /** One of each policy, on each kind of file. {@code ackmark crash} tries all of them in CI. */
+  static Stream<Variant> variants() {
+    return System.getProperty("crash.states") == null
+        ? Stream.of(
+            Variant.BUFFERED,
+            Variant.DSYNC,
+            Variant.GROUP,
+            Variant.GROUP_DIRECT,
+            Variant.MMAP_ASYNC)
+        : Stream.of(Variant.values()).filter(variant -> variant != Variant.MEMORY);
+  }
+
   @ParameterizedTest
-  @EnumSource(mode = Mode.EXCLUDE, names = "MEMORY")
+  @MethodSource("variants")
   void shouldLoseNoMoreThanIsPromised(Variant variant) throws Exception {
     TestedLog subject = SimulatedLab.small(TestedLog.of(WalOptions.of(variant)));
     Failures failures = new Failures(folder);
