@@ -124,9 +124,9 @@ class ReplicaIT {
       }
       replicas.stop((leader + 2) % 3);
       assertAllFailInTime(
-          () -> store.put(A, Bytes.utf8("2")),
-          () -> store.read(A),
-          () -> stale.write(Batch.delete(key(1))));
+          () -> store.put(A, Bytes.utf8("2")), () -> stale.write(Batch.delete(key(1))));
+      // Only now has the leader stepped down. Until then Ratis may answer a read by itself.
+      assertAllFailInTime(() -> store.read(A));
       replicas.open((leader + 1) % 3);
       replicas.leader();
       Replicas.await("the store to serve again", () -> succeeds(store));
