@@ -5,7 +5,8 @@ public enum RatisReads {
   /**
    * The leader first asks a majority whether it still leads, and applies everything that was
    * committed when the read arrived (ReadIndex; Ongaro's thesis, 6.4). Reads are linearizable with
-   * the writes.
+   * the writes, with one gap: Ratis 3.3.0 asks only once for each commit index, so a leader that is
+   * cut off may answer until it steps down.
    */
   LINEARIZABLE,
   /**
