@@ -125,6 +125,7 @@ final class Parking {
     boolean interrupted = Thread.interrupted();
     LockSupport.parkNanos(ns);
     if (interrupted) {
+      LockSupport.parkNanos(ns); // an interrupt leaves a permit too, which ended the first at once
       Thread.currentThread().interrupt();
     }
   }

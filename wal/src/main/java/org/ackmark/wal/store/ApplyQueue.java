@@ -102,15 +102,19 @@ final class ApplyQueue {
   /** The log has given out this LSN, but the thread that got it may not have noted it yet. */
   private PendingWrite awaitWrite(long lsn) {
     PendingWrite last = newest;
-    while (true) {
-      PendingWrite found = find(lsn, last);
-      if (found == null) {
-        throw notOurs(lsn);
-      } else if (found.lsn == lsn) {
-        return found;
+    boolean interrupted = false;
+    try {
+      while (true) {
+        PendingWrite found = find(lsn, last);
+        if (found == null) {
+          throw notOurs(lsn);
+        } else if (found.lsn == lsn) {
+          return found;
+        }
+        interrupted |= Thread.interrupted(); // otherwise it would not pause
+        LockSupport.parkNanos(PAUSE_NS);
       }
-      boolean interrupted = Thread.interrupted(); // otherwise it would not pause
-      LockSupport.parkNanos(PAUSE_NS);
+    } finally {
       if (interrupted) {
         Thread.currentThread().interrupt();
       }

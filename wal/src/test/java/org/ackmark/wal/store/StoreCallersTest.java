@@ -45,7 +45,11 @@ class StoreCallersTest {
           number -> {
             Bytes key = Bytes.utf8("key" + number);
             store.putAsync(KEY, key);
-            Uninterrupted.run(() -> store.put(key, Bytes.of(new byte[3000])));
+            try {
+              store.put(key, Bytes.of(new byte[3000]));
+            } catch (InterruptedException e) { // it gets visible all the same, before a later one
+              store.putAsync(KEY, key).toCompletableFuture().join();
+            }
             assertTrue(store.get(key).isPresent());
             if (number % 20 == 0) {
               Uninterrupted.run(store::snapshot);
