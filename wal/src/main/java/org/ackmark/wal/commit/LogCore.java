@@ -141,7 +141,10 @@ final class LogCore {
   void writeTo(long lsn) throws IOException {
     Epoch epoch = progress.epochOf(lsn);
     while (progress.writtenLsn() < lsn) {
-      epoch.requireKept(lsn);
+      if (epoch.hasLost(lsn)) {
+        progress.announce(); // this loop may have written records that came after the cut
+        throw Epoch.cutOff(lsn);
+      }
       if (write(lsn, Long.MAX_VALUE) == 0) {
         Parking.rest(); // a thread is still copying a record at or below lsn
       }
