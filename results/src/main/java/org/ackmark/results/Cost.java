@@ -12,6 +12,10 @@ package org.ackmark.results;
  * @param efficiency commits/s × device floor ÷ writers, where the floor is the time of one write
  *     and one sync for the records of all writers: 1 is ideal
  * @param allocatedBytesPerCommit bytes of heap allocated per commit
+ * @param deviceBytesPerCommit bytes that the kernel wrote to the block device, per commit: whole
+ *     pages, the file system's journal and the writes of other processes included. Since 1.3
+ * @param cpuNsPerCommit processor time, user and system, of the measured processes per commit.
+ *     Since 1.3
  */
 public record Cost(
     Long commits,
@@ -21,7 +25,9 @@ public record Cost(
     Double bytesPerCommit,
     Double deviceFlushesPerSync,
     Double efficiency,
-    Double allocatedBytesPerCommit) {
+    Double allocatedBytesPerCommit,
+    Double deviceBytesPerCommit,
+    Double cpuNsPerCommit) {
   private static final Cost NONE = new Cost(null, null, null, null, null, null, null, null);
 
   public Cost {
@@ -33,9 +39,34 @@ public record Cost(
     Checks.quantity("deviceFlushesPerSync", deviceFlushesPerSync);
     Checks.quantity("efficiency", efficiency);
     Checks.quantity("allocatedBytesPerCommit", allocatedBytesPerCommit);
+    Checks.quantity("deviceBytesPerCommit", deviceBytesPerCommit);
+    Checks.quantity("cpuNsPerCommit", cpuNsPerCommit);
     if ((commits == null) != (commitsPerSecond == null)) {
       throw new IllegalArgumentException("commits and commitsPerSecond belong together");
     }
+  }
+
+  /** Creates a cost without device bytes and processor time. */
+  public Cost(
+      Long commits,
+      Double commitsPerSecond,
+      Double writesPerCommit,
+      Double syncsPerCommit,
+      Double bytesPerCommit,
+      Double deviceFlushesPerSync,
+      Double efficiency,
+      Double allocatedBytesPerCommit) {
+    this(
+        commits,
+        commitsPerSecond,
+        writesPerCommit,
+        syncsPerCommit,
+        bytesPerCommit,
+        deviceFlushesPerSync,
+        efficiency,
+        allocatedBytesPerCommit,
+        null,
+        null);
   }
 
   public static Cost none() {
@@ -77,6 +108,23 @@ public record Cost(
         bytesPerCommit,
         deviceFlushesPerSync,
         efficiency,
-        allocatedBytesPerCommit);
+        allocatedBytesPerCommit,
+        deviceBytesPerCommit,
+        cpuNsPerCommit);
+  }
+
+  /** Returns a copy with the usage that the kernel counted; null where unknown. */
+  public Cost withUsage(Double deviceBytesPerCommit, Double cpuNsPerCommit) {
+    return new Cost(
+        commits,
+        commitsPerSecond,
+        writesPerCommit,
+        syncsPerCommit,
+        bytesPerCommit,
+        deviceFlushesPerSync,
+        efficiency,
+        allocatedBytesPerCommit,
+        deviceBytesPerCommit,
+        cpuNsPerCommit);
   }
 }

@@ -50,7 +50,8 @@ public final class Samples {
   public static Observation full() {
     return observation(group(), 1)
         .arm("base")
-        .cost(new Cost(82_400L, 41_200.0, 0.03125, 0.015625, 288.5, 1.02, 0.86, 0.0))
+        .cost(
+            new Cost(82_400L, 41_200.0, 0.03125, 0.015625, 288.5, 1.02, 0.86, 0.0, 352.0, 9_500.0))
         .latency(latency(1_200_000))
         .probe(360_000L, 365_000L)
         .knobs(Parameters.of(Map.of("segmentBytes", 67_108_864, "lingerUs", 12.5)))

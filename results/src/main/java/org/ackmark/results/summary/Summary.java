@@ -145,7 +145,9 @@ public record Summary(
         median(costs, Cost::bytesPerCommit),
         median(costs, Cost::deviceFlushesPerSync),
         median(costs, Cost::efficiency),
-        median(costs, Cost::allocatedBytesPerCommit));
+        median(costs, Cost::allocatedBytesPerCommit),
+        median(costs, Cost::deviceBytesPerCommit),
+        median(costs, Cost::cpuNsPerCommit));
   }
 
   private static Latency latency(List<Observation> used) {

@@ -24,7 +24,8 @@ class JsonTextTest {
         "status":"disturbed","reason":"probe p50 rose by 31 %","commits":82400,\
         "commitsPerSecond":41200.0,"writesPerCommit":0.03125,"syncsPerCommit":0.015625,\
         "bytesPerCommit":288.5,"deviceFlushesPerSync":1.02,"efficiency":0.86,\
-        "allocatedBytesPerCommit":0.0,"p50Ns":1200000,"p99Ns":2400000,"p999Ns":3600000,\
+        "allocatedBytesPerCommit":0.0,"deviceBytesPerCommit":352.0,"cpuNsPerCommit":9500.0,\
+        "p50Ns":1200000,"p99Ns":2400000,"p999Ns":3600000,\
         "maxNs":12000000,"probeBeforeP50Ns":360000,"probeAfterP50Ns":365000,\
         "knobs":{"lingerUs":12.5,"segmentBytes":67108864},"metrics":{"responseP99Ns":2900000.0},\
         "histogram":"group-64-1"}
@@ -81,7 +82,7 @@ class JsonTextTest {
     String text =
         """
         {
-          "schemaVersion": "1.2",
+          "schemaVersion": "1.3",
           "methodVersion": 1,
           "toolVersion": "0.1.0",
           "id": "2026-01-31T120000Z-quick",
