@@ -39,6 +39,12 @@ public final class LibC {
   static final int O_CLOEXEC = 0x80000;
   static final int MS_SYNC = 4;
 
+  /** Since Linux 5.4. */
+  static final int MADV_COLD = 20;
+
+  /** Since Linux 5.14. */
+  static final int MADV_POPULATE_READ = 22;
+
   /** Since Linux 6.17: linux/falloc.h. */
   private static final int FALLOC_FL_WRITE_ZEROES = 0x80;
 
@@ -93,6 +99,7 @@ public final class LibC {
       link("lseek64", FunctionDescriptor.of(JAVA_LONG, JAVA_INT, JAVA_LONG, JAVA_INT));
   private static final MethodHandle FCNTL = link("fcntl64", of(JAVA_INT, JAVA_INT, ADDRESS), 2);
   private static final MethodHandle MSYNC = link("msync", of(JAVA_LONG, JAVA_LONG, JAVA_INT));
+  private static final MethodHandle MADVISE = link("madvise", of(JAVA_LONG, JAVA_LONG, JAVA_INT));
   private static final MethodHandle STATX = // null before glibc 2.28
       Linker.nativeLinker().defaultLookup().find("statx").isEmpty()
           ? null
@@ -357,6 +364,15 @@ public final class LibC {
       check(result, "msync", path);
     } catch (Throwable t) {
       throw rethrown(t);
+    }
+  }
+
+  /** Gives advice about pages of a mapping; returns false if the kernel does not take it. */
+  static boolean madvise(long address, long length, int advice) {
+    try {
+      return (int) MADVISE.invokeExact(CALL_STATE.get(), address, length, advice) == 0;
+    } catch (Throwable t) {
+      throw new IllegalStateException(t);
     }
   }
 

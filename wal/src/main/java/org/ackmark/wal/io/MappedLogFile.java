@@ -25,6 +25,9 @@ final class MappedLogFile implements LogFile {
   /** Bytes copied at a time; writes are hardly ever larger. */
   private static final long CHUNK_BYTES = 64 << 20;
 
+  /** A folio covers at most what one page of the page table does: 2 MiB with pages of 4 KiB. */
+  private static final long MAX_FOLIO_BYTES = LibC.PAGE_BYTES / Long.BYTES * LibC.PAGE_BYTES;
+
   private final PosixFile file;
   private final MappedBytes bytes;
   private final long address;
@@ -158,7 +161,27 @@ final class MappedLogFile implements LogFile {
       }
       if (to > from) {
         LibC.msync(address + from, to - from, file.toString());
+        splitFoliosAfter(to, to - from);
       }
+    }
+  }
+
+  /**
+   * Makes the pages of the next syncs small. The page cache holds a file in folios of up to 2 MiB,
+   * and a store through a mapping dirties its whole folio: a sync of 1 KiB would write all of it.
+   *
+   * <p>The kernel splits a mapped folio of which only a part is advised to be cold. That takes no
+   * I/O, unlike dropping the file from the cache, and works however the file came into the cache. A
+   * folio wholly inside the range stays, but it is no larger than the syncs that will write it.
+   * Where the kernel refuses, syncs only write more than they need to.
+   */
+  private void splitFoliosAfter(long offset, long lastSyncBytes) {
+    long from = firstPageAt(offset, LibC.PAGE_BYTES);
+    long to = Math.min(sizeBytes, offset + 2 * lastSyncBytes + LibC.PAGE_BYTES);
+    if (from < to
+        && lastSyncBytes < MAX_FOLIO_BYTES
+        && LibC.madvise(address + from, to - from, LibC.MADV_POPULATE_READ)) {
+      var _ = LibC.madvise(address + from, to - from, LibC.MADV_COLD);
     }
   }
 
