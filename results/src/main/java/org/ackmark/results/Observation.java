@@ -25,6 +25,7 @@ import java.util.TreeMap;
  * @param probeBeforeP50Ns median of the device probe before its block; absent if not taken
  * @param probeAfterP50Ns median of the device probe after its block; absent if not taken
  * @param conditions what the machine was like just before, during and just after it
+ * @param limit what held it back; absent if that was not examined. Since 1.3
  * @param knobs every setting of the variant, resolved
  * @param metrics other figures; each name carries its unit, as in {@code responseP99Ns}
  * @param histogram base name of its histogram files; absent if there are none
@@ -44,6 +45,7 @@ public record Observation(
     Long probeBeforeP50Ns,
     Long probeAfterP50Ns,
     @JsonUnwrapped Conditions conditions,
+    Limit limit,
     Parameters knobs,
     SortedMap<String, Double> metrics,
     String histogram) {
@@ -95,6 +97,7 @@ public record Observation(
         probeBeforeP50Ns,
         probeAfterP50Ns,
         conditions,
+        limit,
         knobs,
         metrics,
         histogram);

@@ -21,6 +21,7 @@ public final class ObservationBuilder {
   private Long probeBeforeP50Ns;
   private Long probeAfterP50Ns;
   private Conditions conditions = Conditions.unknown();
+  private Limit limit;
   private Parameters knobs = Parameters.none();
   private String histogram;
 
@@ -61,6 +62,12 @@ public final class ObservationBuilder {
 
   public ObservationBuilder conditions(Conditions conditions) {
     this.conditions = conditions;
+    return this;
+  }
+
+  /** Sets what held it back; null if that was not examined. */
+  public ObservationBuilder limit(Limit limit) {
+    this.limit = limit;
     return this;
   }
 
@@ -116,6 +123,7 @@ public final class ObservationBuilder {
         probeBeforeP50Ns,
         probeAfterP50Ns,
         conditions,
+        limit,
         knobs,
         metrics,
         histogram);

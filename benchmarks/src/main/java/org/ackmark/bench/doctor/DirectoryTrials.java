@@ -6,12 +6,14 @@ import java.util.Optional;
 import org.ackmark.bench.env.FlushCounter;
 import org.ackmark.bench.env.KernelFiles;
 import org.ackmark.bench.env.MeasuredDirectory;
+import org.ackmark.bench.limit.MachineUse;
 import org.ackmark.bench.probe.DirectTrial;
 import org.ackmark.bench.probe.FlushTrial;
 
 /**
  * The results of tests in the directory; absent if they are not possible.
  *
+ * @param underLoad what the machine did under load; absent if it was not watched
  * @param directRefusal why {@code O_DIRECT} is refused; absent if it is accepted
  * @param directCached whether {@code O_DIRECT} is accepted, but writes go through the page cache
  * @param failure why a test failed; absent if none did
@@ -19,6 +21,7 @@ import org.ackmark.bench.probe.FlushTrial;
 record DirectoryTrials(
     Optional<IdleWatch> watch,
     Optional<FlushTrial> flush,
+    Optional<MachineUse> underLoad,
     Optional<String> directRefusal,
     boolean directCached,
     Optional<String> failure) {
@@ -27,7 +30,10 @@ record DirectoryTrials(
   /** The result without any tests. */
   static final DirectoryTrials NONE = failed(Optional.empty(), null);
 
-  /** Watches the disk, then writes a megabyte. */
+  /**
+   * Watches the idle disk, then writes to a file of 1 MiB, and watches the machine under load for
+   * half as long.
+   */
   static DirectoryTrials run(MeasuredDirectory directory, KernelFiles files, long watchNs) {
     Optional<IdleWatch> watch =
         watchNs == 0
@@ -39,6 +45,7 @@ record DirectoryTrials(
       return new DirectoryTrials(
           watch,
           Optional.of(FlushTrial.run(path, counter, SYNCS)),
+          watchNs == 0 ? Optional.empty() : Optional.of(StallTrial.run(directory, watchNs / 2)),
           DirectTrial.refusal(path),
           DirectTrial.isCached(path),
           Optional.empty());
@@ -49,6 +56,11 @@ record DirectoryTrials(
 
   private static DirectoryTrials failed(Optional<IdleWatch> watch, String failure) {
     return new DirectoryTrials(
-        watch, Optional.empty(), Optional.empty(), false, Optional.ofNullable(failure));
+        watch,
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        false,
+        Optional.ofNullable(failure));
   }
 }

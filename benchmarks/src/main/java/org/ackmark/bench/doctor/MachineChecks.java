@@ -7,6 +7,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.ackmark.bench.limit.MachineUse;
+import org.ackmark.bench.limit.Pauses;
+import org.ackmark.bench.limit.Wait;
 import org.ackmark.results.Quantities;
 
 /** Checks whether the machine, its kernel and this JVM run steadily, as in production. */
@@ -22,17 +25,18 @@ final class MachineChecks {
   private MachineChecks() {}
 
   static Map<String, Function<ExaminedMachine, Symptom>> all() {
-    return Map.of(
-        "D21", MachineChecks::dirtyRatio,
-        "D23", MachineChecks::processorLimit,
-        "D24", MachineChecks::governor,
-        "D25", MachineChecks::turbo,
-        "D26", MachineChecks::steal,
-        "D27", MachineChecks::virtual,
-        "D28", MachineChecks::battery,
-        "D29", MachineChecks::clock,
-        "D30", MachineChecks::assertions,
-        "D31", MachineChecks::slowing);
+    return Map.ofEntries(
+        Map.entry("D21", MachineChecks::dirtyRatio),
+        Map.entry("D23", MachineChecks::processorLimit),
+        Map.entry("D24", MachineChecks::governor),
+        Map.entry("D25", MachineChecks::turbo),
+        Map.entry("D26", MachineChecks::steal),
+        Map.entry("D27", MachineChecks::virtual),
+        Map.entry("D28", MachineChecks::battery),
+        Map.entry("D29", MachineChecks::clock),
+        Map.entry("D30", MachineChecks::assertions),
+        Map.entry("D31", MachineChecks::slowing),
+        Map.entry("D39", MachineChecks::stalls));
   }
 
   private static Symptom dirtyRatio(ExaminedMachine s) {
@@ -102,6 +106,23 @@ final class MachineChecks {
             "the hypervisor gives processor time to other machines",
             evidence,
             "use a dedicated machine, or more blocks");
+  }
+
+  private static Symptom stalls(ExaminedMachine s) {
+    Optional<MachineUse> use =
+        s.trials().underLoad().filter(seen -> seen.pauses().containsKey(Wait.PAUSED_MACHINE));
+    if (use.isEmpty()) {
+      return Symptom.unknown("stalls under load");
+    }
+    Pauses pauses = use.get().pauses(Wait.PAUSED_MACHINE);
+    String evidence =
+        pauses.count() == 0 ? "no pause" : "stood still " + pauses.describe(use.get().elapsedNs());
+    return use.get().stalls()
+        ? Symptom.warning(
+            "the machine stalls under load, which sets the p99 of every log",
+            evidence,
+            "look for a CPU quota of the container or the host; fewer syncs may stay below it")
+        : Symptom.fine("the machine does not stall under load", evidence);
   }
 
   private static Symptom virtual(ExaminedMachine s) {

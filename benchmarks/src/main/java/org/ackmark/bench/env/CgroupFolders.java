@@ -76,7 +76,7 @@ record CgroupFolders(Map<String, List<Path>> byController) {
     return new Cgroup(cpus().orElse(null), memoryBytes().orElse(null), ioLimits().toList());
   }
 
-  private Optional<Double> cpus() {
+  Optional<Double> cpus() {
     Stream<String> unified = texts(unified(), "cpu.max");
     Stream<String> older =
         of("cpu").stream()
@@ -101,7 +101,7 @@ record CgroupFolders(Map<String, List<Path>> byController) {
   }
 
   /** Returns the limits in the format of version 2: {@code 8:0 wbps=1048576}. */
-  private Stream<String> ioLimits() {
+  Stream<String> ioLimits() {
     Stream<String> unified =
         unified().stream()
             .flatMap(f -> KernelFiles.lines(f.resolve("io.max")).stream())

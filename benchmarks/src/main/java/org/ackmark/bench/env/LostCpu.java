@@ -55,8 +55,14 @@ public final class LostCpu {
     return percent.isPresent() ? percent.getAsDouble() : null;
   }
 
-  /** Groups are nested, so the longest time includes the others. */
-  private long withheldNs() {
+  /** Returns the processors that the control groups allow; empty if they set no limit. */
+  public Optional<Double> quota() {
+    return groups.cpus();
+  }
+
+  /** Returns the time since boot that limits took from this process's groups. */
+  public long withheldNs() {
+    // Groups are nested, so the longest time includes the others.
     Stream<Long> unified = values(groups.unified(), "throttled_usec ").map(us -> us * NS_PER_US);
     Stream<Long> older = values(groups.of("cpu"), "throttled_time ");
     return Stream.concat(unified, older).mapToLong(Long::longValue).max().orElse(0);

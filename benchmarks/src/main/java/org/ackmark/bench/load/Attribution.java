@@ -2,70 +2,84 @@ package org.ackmark.bench.load;
 
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import org.ackmark.bench.limit.SlowCommits;
+import org.ackmark.bench.limit.Span;
+import org.ackmark.bench.limit.Wait;
 
 /**
  * Finds out what slow commits waited for. A cause applies if it covers at least half of the time
- * from intended start to acknowledgement. If two do, the one that explains the other applies: a
- * pause makes a sync look long, and a change of segment includes waits for the device. If none
- * does, the commit waited behind other records, provided that some were under way when it was sent.
- * Immutable.
+ * from intended start to acknowledgement. A pause makes a sync look long, so paused time does not
+ * count for the device; a change of segment includes waits for the device. If no cause applies, the
+ * record was sent late, or it waited behind other records that were under way. Immutable.
  */
 final class Attribution {
   /** The metric that counts the examined commits: the 20,000 slowest if there are more. */
   static final String SLOW_COMMITS = "slowCommits";
 
-  private enum Cause {
-    JVM_PAUSE("slowByJvmPause"),
-    ROLL("slowByRoll"),
-    DEVICE("slowByDevice"),
-    QUEUE("slowByQueue"),
-    UNKNOWN("slowByUnknown");
+  /** The note of a commit that waited longer for its sender than for the log. */
+  static final long SENT_LATE = -1;
 
-    private final String metric;
+  /** A commit that spans many more calls than this waited for the records in front of it. */
+  private static final int MAX_CALLS_PER_COMMIT = 20;
 
-    Cause(String metric) {
-      this.metric = metric;
-    }
-  }
-
-  private final Coverage pauses;
+  private final Map<Wait, Coverage> pauses = new EnumMap<>(Wait.class);
   private final Coverage rolls;
-  private final Coverage stalls;
+  private final List<Span> calls;
 
-  /** Stalls are calls to the device that took far longer than usual. */
-  Attribution(List<Span> pauses, List<Span> rolls, List<Span> stalls) {
-    this.pauses = new Coverage(pauses);
+  /** Takes the pauses by kind, the changes of segment, and the longest calls to the device. */
+  Attribution(Map<Wait, List<Span>> pauses, List<Span> rolls, List<Span> calls) {
+    Wait.PAUSES.forEach(
+        kind -> this.pauses.put(kind, new Coverage(pauses.getOrDefault(kind, List.of()))));
     this.rolls = new Coverage(rolls);
-    this.stalls = new Coverage(stalls);
+    this.calls = List.copyOf(calls);
   }
 
   /**
-   * Returns the number of slow commits in all and by cause, under the names of their metrics. The
-   * note of a commit is the number of records in front of it.
+   * Counts the commits that took at least {@code fromNs}. The note of a commit is the number of
+   * records in front of it, or {@link #SENT_LATE}.
    */
-  Map<String, Long> of(List<Span> slow) {
-    Map<String, Long> counts = new HashMap<>();
-    counts.put(SLOW_COMMITS, (long) slow.size());
-    for (Cause cause : Cause.values()) {
-      counts.put(cause.metric, slow.stream().filter(each -> cause(each) == cause).count());
-    }
-    return counts;
+  SlowCommits of(List<Span> commits, long fromNs) {
+    Coverage device =
+        new Coverage(
+            calls.stream()
+                .filter(call -> MAX_CALLS_PER_COMMIT * call.lengthNs() >= fromNs)
+                .toList());
+    return new SlowCommits(
+        fromNs,
+        commits.stream()
+            .filter(commit -> commit.lengthNs() >= fromNs)
+            .collect(
+                Collectors.groupingBy(commit -> cause(commit, device), Collectors.counting())));
   }
 
-  private Cause cause(Span commit) {
-    if (pauses.coversHalfOf(commit)) {
-      return Cause.JVM_PAUSE;
+  private Wait cause(Span commit, Coverage device) {
+    long pausedNs = pauses.values().stream().mapToLong(kind -> kind.coveredNs(commit)).sum();
+    if (isHalf(pausedNs, commit)) {
+      return Wait.PAUSES.stream()
+          .max(Comparator.comparingLong(kind -> pauses.get(kind).coveredNs(commit)))
+          .orElseThrow();
     }
-    if (rolls.coversHalfOf(commit)) {
-      return Cause.ROLL;
+    if (isHalf(rolls.coveredNs(commit) - pausedNs, commit)) {
+      return Wait.ROLL;
     }
-    if (stalls.coversHalfOf(commit)) {
-      return Cause.DEVICE;
+    if (isHalf(device.coveredNs(commit) - pausedNs, commit)) {
+      return Wait.DEVICE;
     }
-    return commit.note() > 0 ? Cause.QUEUE : Cause.UNKNOWN;
+    if (isHalf(2 * pausedNs, commit)) {
+      return Wait.UNKNOWN; // no cause has half of it, but the rest is not all queue either
+    }
+    if (commit.note() == SENT_LATE) {
+      return Wait.SENDER;
+    }
+    return commit.note() > 0 ? Wait.QUEUE : Wait.UNKNOWN;
+  }
+
+  private static boolean isHalf(long ns, Span commit) {
+    return ns > 0 && 2 * ns >= commit.lengthNs();
   }
 
   /** A union of time spans. Immutable. */
@@ -83,20 +97,16 @@ final class Attribution {
       }
     }
 
-    long coveredNs(long fromNs, long toNs) {
+    long coveredNs(Span stretch) {
       long covered = 0;
-      for (int i = firstEndingAfter(fromNs);
-          i < apart.size() && apart.get(i).startNs() < toNs;
+      for (int i = firstEndingAfter(stretch.startNs());
+          i < apart.size() && apart.get(i).startNs() < stretch.endNs();
           i++) {
         Span span = apart.get(i);
-        covered += Math.min(toNs, span.endNs()) - Math.max(fromNs, span.startNs());
+        covered +=
+            Math.min(stretch.endNs(), span.endNs()) - Math.max(stretch.startNs(), span.startNs());
       }
       return covered;
-    }
-
-    boolean coversHalfOf(Span stretch) {
-      long covered = coveredNs(stretch.startNs(), stretch.endNs());
-      return covered > 0 && 2 * covered >= stretch.lengthNs();
     }
 
     private int firstEndingAfter(long ns) {

@@ -3,6 +3,7 @@ package org.ackmark.bench.load;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.SplittableRandom;
+import org.ackmark.bench.limit.LongestSpans;
 import org.ackmark.results.ThreadKind;
 import org.ackmark.results.latency.LatencyHistogram;
 import org.ackmark.results.latency.LatencyRecorder;
@@ -120,7 +121,8 @@ final class InFlight implements OpenLoop.Target, AutoCloseable {
       if (cause == null) {
         service.record(nowNs - sentNs);
         response.record(nowNs - intended);
-        slowest.add(intended, nowNs, inFront);
+        boolean sentLate = sentNs - intended > nowNs - sentNs && inFront < bound / 2;
+        slowest.add(intended, nowNs, sentLate ? Attribution.SENT_LATE : inFront);
         acknowledgedInTime += nowNs <= endNs ? 1 : 0;
       } else if (failure == null) {
         failure = cause;
@@ -182,7 +184,7 @@ final class InFlight implements OpenLoop.Target, AutoCloseable {
     return response;
   }
 
-  /** Returns the slowest commits, with the number of records in front of each as the note. */
+  /** Returns the slowest commits, with the notes that {@link Attribution} reads. */
   LongestSpans slowest() {
     return slowest;
   }

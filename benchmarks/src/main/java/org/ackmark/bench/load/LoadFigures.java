@@ -3,16 +3,20 @@ package org.ackmark.bench.load;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
+import org.ackmark.bench.limit.LogUse;
+import org.ackmark.bench.limit.MachineUse;
 import org.ackmark.bench.profile.Replication;
 import org.ackmark.bench.run.LogSetup;
 import org.ackmark.bench.session.BlockRecord;
 import org.ackmark.bench.session.Floors;
 import org.ackmark.results.Conditions;
 import org.ackmark.results.Cost;
+import org.ackmark.results.Limit;
 import org.ackmark.results.Observation;
 import org.ackmark.results.ObservationBuilder;
 import org.ackmark.results.Parameters;
 import org.ackmark.results.Point;
+import org.ackmark.wal.Level;
 import org.ackmark.wal.WalOptions;
 
 /**
@@ -84,7 +88,28 @@ record LoadFigures(
                 .metric("plateauChangeAtSeconds", plateaus.changeAtSeconds()));
     RateVerdict verdict =
         new RateVerdict(ratePerSecond, result.offered(), result.acknowledgedInTime());
+    builder.limit(limit(verdict.missed(), beforeNs));
     return verdict.missed() ? builder.missed(verdict.reason()) : builder.ok();
+  }
+
+  private Limit limit(boolean missed, Long smallSyncNs) {
+    LoadEvidence evidence = result.evidence();
+    WatchedDisk.Calls calls = evidence.calls();
+    double seconds = evidence.machine().elapsedNs() / 1e9;
+    boolean seenWhole = subject.replication().isEmpty() && subject.foreign().isEmpty();
+    LogUse log =
+        new LogUse(
+            calls.syncs() / seconds,
+            seenWhole ? result.writtenBytes() / seconds : 0,
+            calls.totalNs() / 1e9 / seconds,
+            calls.medianSyncNs(),
+            calls.maxNs(),
+            smallSyncNs,
+            subject.level() == Level.SYNCED,
+            seenWhole);
+    return missed
+        ? evidence.ofMissedRate(log, result.counts().getOrDefault("blockedSends", 0L) > 0)
+        : evidence.ofResponse(log, result.response(), plan.slo());
   }
 
   private String failure() {
@@ -118,18 +143,30 @@ record LoadFigures(
         result.deviceFlushes() == null || result.syncs() == 0
             ? null
             : (double) result.deviceFlushes() / result.syncs();
-    return subject.known(
-        new Cost(
-            result.acknowledgedInTime(),
-            result.achievedPerSecond(),
-            result.writes() / all,
-            result.syncs() / all,
-            result.writtenBytes() / all,
-            flushes,
-            null,
-            null),
-        true,
-        result.deviceFlushes() == null ? null : result.deviceFlushes() / all);
+    Cost cost =
+        subject.known(
+            new Cost(
+                result.acknowledgedInTime(),
+                result.achievedPerSecond(),
+                result.writes() / all,
+                result.syncs() / all,
+                result.writtenBytes() / all,
+                flushes,
+                null,
+                null),
+            true,
+            result.deviceFlushes() == null ? null : result.deviceFlushes() / all);
+    MachineUse machine = result.evidence().machine();
+    double secondsEach = machine.elapsedNs() / 1e9 / all;
+    // Replicas in other processes would be missing from the processor time.
+    boolean cpuKnown = machine.usedCpus() != null && subject.replication().isEmpty();
+    return cost.withUsage(
+        machine.device() == null
+                || machine.device().bytesPerSecond() == 0
+                || subject.options().variant().fileMethod() == null
+            ? null
+            : machine.device().bytesPerSecond() * secondsEach,
+        cpuKnown && machine.usedCpus() > 0 ? machine.usedCpus() * 1e9 * secondsEach : null);
   }
 
   private void addResponse(ObservationBuilder builder) {

@@ -17,6 +17,7 @@ import org.ackmark.results.Latency;
  * @param deviceFlushes number of flushes that the kernel counted; null if it counts none
  * @param perSecond acknowledgements per second, one value for each second
  * @param counts metrics of the observation, such as how often the sender waited
+ * @param evidence what names the limit; null if there are no figures
  */
 record LoadResult(
     String failure,
@@ -32,10 +33,25 @@ record LoadResult(
     long writtenBytes,
     Long deviceFlushes,
     List<Double> perSecond,
-    Map<String, Long> counts) {
+    Map<String, Long> counts,
+    LoadEvidence evidence) {
   static LoadResult failed(String why) {
     return new LoadResult(
-        why, 0, 0, 0, 0, 0, Latency.none(), Latency.none(), 0, 0, 0, null, List.of(), Map.of());
+        why,
+        0,
+        0,
+        0,
+        0,
+        0,
+        Latency.none(),
+        Latency.none(),
+        0,
+        0,
+        0,
+        null,
+        List.of(),
+        Map.of(),
+        null);
   }
 
   double achievedPerSecond() {

@@ -20,7 +20,7 @@ import org.ackmark.results.Status;
 
 /** Measures one log after another at several rates. For one thread, once. */
 public final class LoadSession implements Experiment {
-  private static final int METHOD_VERSION = 2;
+  private static final int METHOD_VERSION = 3;
 
   private final LoadPlan plan;
   private final BlockProbe probe;

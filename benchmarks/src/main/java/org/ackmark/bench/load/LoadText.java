@@ -1,8 +1,14 @@
 package org.ackmark.bench.load;
 
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.ackmark.bench.run.LogSetup;
 import org.ackmark.results.Cost;
+import org.ackmark.results.Limit;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Replication;
@@ -98,6 +104,7 @@ public final class LoadText {
       addTable();
       addRemarks();
       addVerdicts();
+      addLimits();
       text.line("");
       return text.shown();
     }
@@ -150,7 +157,6 @@ public final class LoadText {
                 + " leader");
       }
       for (RateTrial trial : outcome.trials()) {
-        addSlow(trial);
         addPlateaus(trial);
         addOddities(trial);
       }
@@ -164,21 +170,32 @@ public final class LoadText {
       }
     }
 
-    private void addSlow(RateTrial trial) {
-      double slow = trial.count(Attribution.SLOW_COMMITS);
-      if (slow > 0) {
-        add(
-            trial,
-            String.format(
-                Locale.ROOT,
-                "slow commits (beyond p99.9): %,.0f; JVM pause %,.0f, segment roll %,.0f, device"
-                    + " %,.0f, queue %,.0f, unknown %,.0f",
-                slow,
-                trial.count("slowByJvmPause"),
-                trial.count("slowByRoll"),
-                trial.count("slowByDevice"),
-                trial.count("slowByQueue"),
-                trial.count("slowByUnknown")));
+    /** Explains the highest rate with each cause, and names the other rates that have it. */
+    private void addLimits() {
+      Map<Limit.Cause, List<RateTrial>> byCause =
+          outcome.trials().stream()
+              .filter(trial -> trial.observation().limit() != null)
+              .sorted(Comparator.comparingLong(RateTrial::ratePerSecond))
+              .collect(
+                  Collectors.groupingBy(
+                      trial -> trial.observation().limit().cause(),
+                      LinkedHashMap::new,
+                      Collectors.toList()));
+      for (List<RateTrial> trials : byCause.values()) {
+        List<String> rates =
+            trials.reversed().stream()
+                .map(RateTrial::ratePerSecond)
+                .distinct()
+                .map(Quantities::number)
+                .toList();
+        String also =
+            rates.size() == 1
+                ? ""
+                : " (also at " + String.join(", ", rates.subList(1, rates.size())) + ")";
+        text.paragraph(
+            "Limit at %s/s%s: %s"
+                .formatted(
+                    rates.getFirst(), also, trials.getLast().observation().limit().details()));
       }
     }
 
@@ -217,8 +234,7 @@ public final class LoadText {
         add(
             trial,
             ("1 % of the records were sent more than " + Quantities.time(late) + " late,")
-                + " which is in their response time: append blocked, or the sender got no"
-                + " processor");
+                + " which is in their response time");
       }
       if (givenUp > 0) {
         add(

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,11 @@ import org.ackmark.bench.jmh.HelperThread;
 import org.ackmark.bench.jmh.MeasuredLog;
 import org.ackmark.bench.jmh.OpenedLog;
 import org.ackmark.bench.jmh.Recycler;
+import org.ackmark.bench.limit.MachineWatch;
+import org.ackmark.bench.limit.SlowCommits;
+import org.ackmark.bench.limit.Span;
+import org.ackmark.bench.limit.Wait;
+import org.ackmark.results.Latency;
 import org.ackmark.results.ThreadKind;
 import org.ackmark.results.latency.LatencyHistogram;
 import org.ackmark.results.latency.LatencyInterval;
@@ -57,7 +63,6 @@ final class Measurement {
     try (OpenedLog opened =
             OpenedLog.log(measured, each -> each.equals(own) ? disk : new PosixDisk(each));
         Recycler _ = new Recycler(opened.log());
-        PauseMeter pauses = PauseMeter.start(ticker);
         InFlight inFlight =
             new InFlight(
                 opened.log(),
@@ -67,7 +72,10 @@ final class Measurement {
                 assignment.bound())) {
       SystemTicker.shortenSlack(); // only now, because the log's own threads would inherit it
       warmUp(inFlight);
-      return measure(opened, disk, inFlight, pauses);
+      try (MachineWatch watch =
+          MachineWatch.start(MeasuredDirectory.of(Path.of(measured.directory())), ticker::nowNs)) {
+        return measure(opened, disk, inFlight, watch);
+      }
     }
   }
 
@@ -86,7 +94,8 @@ final class Measurement {
   }
 
   private LoadResult measure(
-      OpenedLog opened, WatchedDisk disk, InFlight inFlight, PauseMeter pauses) throws IOException {
+      OpenedLog opened, WatchedDisk disk, InFlight inFlight, MachineWatch watch)
+      throws IOException {
     disk.begin();
     WalCounters before = opened.counters().get();
     OptionalLong flushesBefore = flushCount();
@@ -98,13 +107,17 @@ final class Measurement {
     OpenLoop loop = new OpenLoop(ticker, inFlight);
     loop.run(arrivals(startNs, assignment.seed()), startNs, endNs, PATIENCE_NS);
     inFlight.drain();
+    MachineWatch.Seen seen = watch.stop();
     series.stop();
     WalCounters counted = opened.counters().get().since(before);
     List<LatencyInterval> intervals = series.intervals();
     measured.writeHistograms(intervals);
     LatencyHistogram service = LatencyInterval.merged(intervals, Timing.SERVICE);
     LatencyHistogram response = LatencyInterval.merged(intervals, Timing.RESPONSE);
-    Map<String, Long> counts = slow(inFlight.slowest().spans(), response, pauses, disk);
+    Attribution attribution = new Attribution(seen.pauses(), disk.rolls(), disk.longestCalls());
+    Map<Slo.Figure, SlowCommits> slow =
+        slow(attribution, inFlight.slowest().spans(), response.latency());
+    Map<String, Long> counts = counts(slow.get(Slo.Figure.P999));
     loop.lateness().quantileNs(Quantile.P99).ifPresent(ns -> counts.put("lateSendP99Ns", ns));
     counts.put("clampedValues", service.clampedCount() + response.clampedCount());
     counts.put("blockedSends", inFlight.blockedSends());
@@ -124,7 +137,8 @@ final class Measurement {
         counted.writtenBytes(),
         flushesSince(flushesBefore),
         series.perSecond(assignment.windowNs()),
-        counts);
+        counts,
+        new LoadEvidence(seen.use(), disk.calls(), slow));
   }
 
   private OptionalLong flushCount() {
@@ -136,19 +150,30 @@ final class Measurement {
     return before.isPresent() && after.isPresent() ? after.getAsLong() - before.getAsLong() : null;
   }
 
-  /**
-   * Returns what the slowest 0.1 % of the commits waited for; empty if there are too few values to
-   * tell which are slow.
-   */
-  private static Map<String, Long> slow(
-      List<Span> slowest, LatencyHistogram response, PauseMeter pauses, WatchedDisk disk) {
-    OptionalLong limitNs = response.quantileNs(Quantile.P999);
-    if (limitNs.isEmpty()) {
-      return new HashMap<>();
+  /** Returns what the commits beyond each percentile waited for, where there are enough values. */
+  private static Map<Slo.Figure, SlowCommits> slow(
+      Attribution attribution, List<Span> slowest, Latency response) {
+    long maxNs = slowest.stream().mapToLong(Span::lengthNs).max().orElse(0);
+    Map<Slo.Figure, SlowCommits> slow = new EnumMap<>(Slo.Figure.class);
+    for (Slo.Figure figure : Slo.Figure.values()) {
+      Long fromNs = figure.of(response);
+      if (fromNs != null) { // a histogram rounds up
+        slow.put(figure, attribution.of(slowest, Math.min(fromNs, maxNs)));
+      }
     }
-    List<Span> slow =
-        slowest.stream().filter(commit -> commit.lengthNs() > limitNs.getAsLong()).toList();
-    return new Attribution(pauses.pauses(), disk.rolls(), disk.stalls()).of(slow);
+    return slow;
+  }
+
+  /** Returns the counts as metrics; none for null. */
+  private static Map<String, Long> counts(SlowCommits slow) {
+    Map<String, Long> counts = new HashMap<>();
+    if (slow != null) {
+      counts.put(Attribution.SLOW_COMMITS, slow.count());
+      for (Wait wait : Wait.values()) {
+        counts.put(wait.metric(), slow.count(wait));
+      }
+    }
+    return counts;
   }
 
   /**

@@ -5,6 +5,8 @@ import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
+import org.ackmark.bench.limit.LongestSpans;
+import org.ackmark.bench.limit.Span;
 import org.ackmark.results.latency.LatencyHistogram;
 import org.ackmark.results.latency.Quantile;
 import org.ackmark.wal.format.SegmentName;
@@ -20,6 +22,9 @@ import org.ackmark.wal.io.LogFile;
  * the disk below.
  */
 final class WatchedDisk extends ForwardingDisk {
+  /** A call is a stall if it takes more than this many times the median. */
+  private static final int STALL_FACTOR = 10;
+
   private final Ticker ticker;
   private final CallTimes writes = new CallTimes();
   private final CallTimes syncs = new CallTimes();
@@ -47,11 +52,34 @@ final class WatchedDisk extends ForwardingDisk {
     }
   }
 
-  /** Returns the calls that took far longer than usual for their kind. */
-  List<Span> stalls() {
-    List<Span> stalls = new ArrayList<>(writes.stalls());
-    stalls.addAll(syncs.stalls());
-    return stalls;
+  /**
+   * The sum of the calls since {@link #begin}.
+   *
+   * @param syncs syncs, and writes that are durable when they return
+   * @param totalNs time in all writes and syncs
+   * @param medianSyncNs null if there were too few syncs
+   * @param maxNs the longest write or sync
+   */
+  record Calls(long syncs, long totalNs, Long medianSyncNs, long maxNs) {}
+
+  Calls calls() {
+    OptionalLong medianNs = syncs.medianNs();
+    return new Calls(
+        syncs.count(),
+        writes.totalNs() + syncs.totalNs(),
+        medianNs.isPresent() ? medianNs.getAsLong() : null,
+        Math.max(writes.maxNs(), syncs.maxNs()));
+  }
+
+  /**
+   * Returns the longest calls that a commit can have waited for. Where syncs run in the background,
+   * they hold up commits only when they take far longer than usual.
+   */
+  List<Span> longestCalls() {
+    long minSyncNs = acknowledgesSynced ? 0 : STALL_FACTOR * syncs.medianNs().orElse(0);
+    List<Span> calls = new ArrayList<>(writes.longerThan(0));
+    calls.addAll(syncs.longerThan(minSyncNs));
+    return calls;
   }
 
   /**
@@ -87,7 +115,7 @@ final class WatchedDisk extends ForwardingDisk {
         throws IOException {
       long startNs = ticker.nowNs();
       super.write(source, sourceOffset, lengthBytes, fileOffset);
-      called(writes, startNs, syncsOnWrite || !acknowledgesSynced);
+      called(syncsOnWrite ? syncs : writes, startNs, syncsOnWrite || !acknowledgesSynced);
     }
 
     @Override
@@ -114,32 +142,45 @@ final class WatchedDisk extends ForwardingDisk {
 
   /** Records the duration of one kind of call, and keeps the longest calls. Thread-safe. */
   private static final class CallTimes {
-    /** A call is a stall if it takes more than this many times the median. */
-    private static final int STALL_FACTOR = 10;
-
-    private static final int MOST_STALLS = 4096;
+    private static final int MAX_KEPT = 4096;
 
     private final LatencyHistogram all = new LatencyHistogram();
-    private final LongestSpans longest = new LongestSpans(MOST_STALLS);
+    private final LongestSpans longest = new LongestSpans(MAX_KEPT);
+    private long totalNs;
+    private long maxNs;
 
     synchronized void add(long startNs, long endNs) {
       all.record(endNs - startNs);
       longest.add(startNs, endNs, 0);
+      totalNs += endNs - startNs;
+      maxNs = Math.max(maxNs, endNs - startNs);
     }
 
     synchronized void clear() {
       all.reset();
       longest.clear();
+      totalNs = 0;
+      maxNs = 0;
     }
 
-    /** Returns the calls that stalled; none if there are too few calls for a median. */
-    synchronized List<Span> stalls() {
-      OptionalLong medianNs = all.quantileNs(Quantile.P50);
-      return medianNs.isEmpty()
-          ? List.of()
-          : longest.spans().stream()
-              .filter(call -> call.lengthNs() > STALL_FACTOR * medianNs.getAsLong())
-              .toList();
+    synchronized long count() {
+      return all.count();
+    }
+
+    synchronized long totalNs() {
+      return totalNs;
+    }
+
+    synchronized long maxNs() {
+      return maxNs;
+    }
+
+    synchronized OptionalLong medianNs() {
+      return all.quantileNs(Quantile.P50);
+    }
+
+    synchronized List<Span> longerThan(long ns) {
+      return longest.spans().stream().filter(call -> call.lengthNs() > ns).toList();
     }
   }
 }

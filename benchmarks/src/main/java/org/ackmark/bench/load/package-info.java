@@ -7,7 +7,7 @@
  *      ├── Rates (GivenRates, Search): which rate comes next
  *      └── RateObserver ── RateRunner ── ChildJvm, in a JVM of its own ── Measurement
  *             └── LoadFigures, RateVerdict        OpenLoop ── InFlight ── OpenedLog: one, or replicas
- *                                                 PauseMeter, WatchedDisk ── Attribution
+ *                                                 MachineWatch, WatchedDisk ── Attribution
  * </pre>
  *
  * <p>This avoids coordinated omission (G. Tene, wrk2): a loop that waits for a stalled log sends

@@ -27,26 +27,37 @@ public record FlushTrial(int syncs, long medianNs, OptionalLong flushes) {
   /** Writes and deletes a file of 1 MiB; throws an IOException if a write or a sync failed. */
   public static FlushTrial run(Path directory, Optional<FlushCounter> counter, int syncs)
       throws IOException {
+    return run(directory, counter, Long.MAX_VALUE, syncs);
+  }
+
+  /** Writes and syncs likewise for a time. */
+  public static void keepSyncing(Path directory, long durationNs) throws IOException {
+    var _ = run(directory, Optional.empty(), durationNs, Integer.MAX_VALUE);
+  }
+
+  private static FlushTrial run(
+      Path directory, Optional<FlushCounter> counter, long durationNs, int maxSyncs)
+      throws IOException {
     Disk disk = new PosixDisk(directory);
     ZeroedFile.delete(disk, FILE_NAME);
     try {
       ZeroedFile.create(disk, FILE_NAME, FILE_BYTES);
-      return run(disk, counter, syncs);
+      return run(disk, counter, durationNs, maxSyncs);
     } finally {
       ZeroedFile.delete(disk, FILE_NAME); // also an incomplete file on a full disk
     }
   }
 
-  private static FlushTrial run(Disk disk, Optional<FlushCounter> counter, int syncs)
-      throws IOException {
+  private static FlushTrial run(
+      Disk disk, Optional<FlushCounter> counter, long durationNs, int maxSyncs) throws IOException {
     try (LogFile file = disk.open(FILE_NAME, FileMethod.FDATASYNC)) {
       OptionalLong before = counter.map(FlushCounter::read).orElse(OptionalLong.empty());
       LatencyHistogram times = new LatencyHistogram();
-      new WriteLoop(file, SIZE_BYTES, FILE_BYTES, true, true).run(Long.MAX_VALUE, syncs, times);
+      new WriteLoop(file, SIZE_BYTES, FILE_BYTES, true, true).run(durationNs, maxSyncs, times);
       OptionalLong after = counter.map(FlushCounter::read).orElse(OptionalLong.empty());
       boolean counted = before.isPresent() && after.isPresent();
       return new FlushTrial(
-          syncs,
+          (int) times.count(),
           times.nsOfShare(0.5),
           counted ? OptionalLong.of(after.getAsLong() - before.getAsLong()) : OptionalLong.empty());
     }

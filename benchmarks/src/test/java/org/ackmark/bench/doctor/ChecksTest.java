@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.ackmark.bench.env.CannedTree;
 import org.ackmark.bench.env.DirectoryException.Reason;
+import org.ackmark.bench.limit.Pauses;
 import org.ackmark.results.Finding;
 import org.ackmark.results.Finding.Severity;
 import org.junit.jupiter.api.Test;
@@ -112,6 +113,15 @@ class ChecksTest {
         "fdatasync takes 120 µs, yet vda says rotational=1", finding(diagnosis, "D15").evidence());
   }
 
+  @ParameterizedTest
+  @CsvSource({"10, 140, WARNING", "1, 140, OK", "4, 5, OK"})
+  void shouldWarnOfAMachineThatStallsOftenAndLong(long count, long totalMs, Severity severity) {
+    Pauses stalls = new Pauses(count, totalMs * 1_000_000, totalMs * 1_000_000 / count);
+    DirectoryTrials trials = Subjects.trials(120_000, 100, 0, stalls);
+    Diagnosis diagnosis = Doctor.diagnose(Subjects.of("md-raid1", "/no/such", root, trials));
+    assertEquals(severity, finding(diagnosis, "D39").severity());
+  }
+
   @Test
   void shouldWarnOfASyncFasterThanAnyDevice() {
     DirectoryTrials fast = Subjects.trials(900, 100, 0);
@@ -135,7 +145,12 @@ class ChecksTest {
   void shouldWarnOfDirectWritesThatGoThroughThePageCache() {
     DirectoryTrials cached =
         new DirectoryTrials(
-            Subjects.GOOD.watch(), Subjects.GOOD.flush(), Optional.empty(), true, Optional.empty());
+            Subjects.GOOD.watch(),
+            Subjects.GOOD.flush(),
+            Optional.empty(),
+            Optional.empty(),
+            true,
+            Optional.empty());
     Diagnosis diagnosis = Doctor.diagnose(Subjects.of("nvme-multipath", "/no/such", root, cached));
     assertEquals("D19", ids(diagnosis, Severity.WARNING));
   }
@@ -152,6 +167,7 @@ class ChecksTest {
         new DirectoryTrials(
             Optional.of(new IdleWatch(Optional.empty(), 0, Optional.of(7.5), 0)),
             Optional.empty(),
+            Optional.empty(),
             Optional.of("open: Invalid argument"),
             false,
             Optional.of("fdatasync: Input/output error"));
@@ -167,8 +183,8 @@ class ChecksTest {
         Subjects.of(
             CannedTree.lay("proc/", root), "/no/such", DirectoryTrials.NONE, Subjects.OPTIONS);
     Diagnosis diagnosis = Doctor.diagnose(subject);
-    assertEquals(37, diagnosis.findings().size());
-    assertEquals(37, diagnosis.findings().stream().map(Finding::id).distinct().count());
+    assertEquals(38, diagnosis.findings().size());
+    assertEquals(38, diagnosis.findings().stream().map(Finding::id).distinct().count());
     assertEquals("D11 D12 D13", ids(diagnosis, Severity.WARNING));
   }
 

@@ -23,6 +23,7 @@ class NetworkChecksTest {
             Optional.of(new IdleWatch(Optional.of(0.0), 0, Optional.of(0.0), errors)),
             Optional.empty(),
             Optional.empty(),
+            Optional.empty(),
             false,
             Optional.empty());
     return Doctor.diagnose(

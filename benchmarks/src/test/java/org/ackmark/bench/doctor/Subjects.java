@@ -3,6 +3,7 @@ package org.ackmark.bench.doctor;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.ackmark.bench.env.CannedTree;
@@ -10,6 +11,9 @@ import org.ackmark.bench.env.DirectoryException;
 import org.ackmark.bench.env.KernelFiles;
 import org.ackmark.bench.env.MeasuredDirectory;
 import org.ackmark.bench.env.Surroundings;
+import org.ackmark.bench.limit.MachineUse;
+import org.ackmark.bench.limit.Pauses;
+import org.ackmark.bench.limit.Wait;
 import org.ackmark.bench.probe.FlushTrial;
 
 /** Subjects for the doctor's rules: canned machines, and trials that went as told. */
@@ -22,9 +26,16 @@ final class Subjects {
   private Subjects() {}
 
   static DirectoryTrials trials(long medianNs, long flushes, double busyPercent) {
+    return trials(medianNs, flushes, busyPercent, Pauses.NONE);
+  }
+
+  static DirectoryTrials trials(long medianNs, long flushes, double busyPercent, Pauses stalls) {
     return new DirectoryTrials(
         Optional.of(new IdleWatch(Optional.of(busyPercent), 42, Optional.of(0.1), 0)),
         Optional.of(new FlushTrial(100, medianNs, OptionalLong.of(flushes))),
+        Optional.of(
+            new MachineUse(
+                1_000_000_000, Map.of(Wait.PAUSED_MACHINE, stalls), 0, null, null, 2, null, null)),
         Optional.empty(),
         false,
         Optional.empty());

@@ -13,10 +13,15 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.ackmark.bench.limit.MachineUse;
+import org.ackmark.bench.limit.Pauses;
+import org.ackmark.bench.limit.SlowCommits;
+import org.ackmark.bench.limit.Wait;
 import org.ackmark.bench.run.LogSetup;
 import org.ackmark.bench.session.Floors;
 import org.ackmark.bench.session.SessionOptions;
 import org.ackmark.results.Latency;
+import org.ackmark.results.Limit;
 import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.RunStatus;
 import org.ackmark.results.ThreadKind;
@@ -33,13 +38,19 @@ class LoadTextTest {
       Map.of(
           "clampedValues", 2L,
           "lateSendP99Ns", 1_000L,
-          "blockedSends", 3L,
-          "slowCommits", 100L,
-          "slowByJvmPause", 1L,
-          "slowByRoll", 2L,
-          "slowByDevice", 40L,
-          "slowByQueue", 50L,
-          "slowByUnknown", 7L);
+          "blockedSends", 3L);
+
+  /** The machine stood still now and then, and the slowest commits waited for that. */
+  private static LoadEvidence evidence(Latency response) {
+    Map<Wait, Pauses> pauses = Map.of(Wait.PAUSED_MACHINE, new Pauses(5, 70_000_000, 14_000_000));
+    Map<Wait, Long> waits = Map.of(Wait.PAUSED_MACHINE, 93L, Wait.DEVICE, 7L);
+    return new LoadEvidence(
+        new MachineUse(5_000_000_000L, pauses, 0, null, 0.5, 2, null, null),
+        new WatchedDisk.Calls(500, 4_000_000_000L, 8_000_000L, 20_000_000),
+        response.p99Ns() == null
+            ? Map.of()
+            : Map.of(Slo.Figure.P99, new SlowCommits(response.p99Ns(), waits)));
+  }
 
   private final LoadPlan plan = plan(Optional.of(Slo.parse("p99<2ms")));
 
@@ -79,7 +90,8 @@ class LoadTextTest {
             10_000_000,
             500L,
             perSecond,
-            COUNTS);
+            COUNTS,
+            evidence(response));
     LogSetup group = plan.subjects().getFirst();
     LoadFigures figures =
         new LoadFigures(
@@ -119,13 +131,25 @@ class LoadTextTest {
     String text = render(OptionalLong.of(20_000), trial(20_000, 100_000, RESPONSE, List.of()));
     assertTrue(text.contains("group 20,000/s  p99 1.41 ms < 2 ms  PASS"), text);
     assertTrue(text.contains("group meets p99<2ms by response time up to 20,000/s here"), text);
-    assertTrue(
-        text.contains(
-            "slow commits (beyond p99.9): 100; JVM pause 1, segment roll 2, device 40, queue 50,"
-                + " unknown 7"),
-        text);
+    assertTrue(text.contains("Limit at 20,000/s: none."), text);
     assertTrue(text.contains("20,000/s 2 times of more than an hour count as an hour"), text);
     assertTrue(text.contains("the sender waited 3 times because 4,096 records"), text);
+  }
+
+  @Test
+  void shouldNameEachLimitOnceWithItsRates() {
+    Latency slow = new Latency(612_000L, 14_000_000L, 15_000_000L, 16_000_000L, null);
+    RateTrial missed = trial(40_000, 150_000, slow, List.of());
+    String text =
+        render(
+            400,
+            OptionalLong.empty(),
+            trial(10_000, 50_000, slow, List.of()),
+            trial(20_000, 100_000, slow, List.of()),
+            missed);
+    assertTrue(text.contains("Limit at 20,000/s (also at 10,000): a paused machine."), text);
+    assertTrue(text.contains("waited for: paused machine 93, device 7."), text);
+    assertEquals(Limit.Cause.SYNC_TIME, missed.observation().limit().cause());
   }
 
   @Test

@@ -8,6 +8,9 @@ import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Map;
+import org.ackmark.bench.limit.Span;
+import org.ackmark.bench.limit.Wait;
 import org.ackmark.bench.run.DiskFolder;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.Wal;
@@ -78,23 +81,29 @@ class WatchedDiskTest {
         commit(log, 50);
         watched.begin();
         commit(log, 50);
-        assertEquals(List.of(), watched.stalls());
+        assertEquals(50, watched.calls().syncs());
+        assertEquals(MS, watched.calls().maxNs());
         assertEquals(List.of(), watched.rolls());
 
         long stalledAtNs = ticker.nowNs();
         slow.stall = true;
         commit(log, 1);
         Span stalled = new Span(stalledAtNs, ticker.nowNs(), 3);
-        assertFalse(watched.stalls().isEmpty(), "the stall was not seen");
-        Attribution attribution = new Attribution(List.of(), watched.rolls(), watched.stalls());
-        assertEquals(AttributionTest.counts(1, 0, 0, 1, 0, 0), attribution.of(List.of(stalled)));
+        assertEquals(60 * MS, watched.calls().maxNs());
+        assertEquals(110 * MS, watched.calls().totalNs());
+        assertEquals(Map.of(Wait.DEVICE, 1L), waits(watched, stalled));
 
         Span rolled = commitUntilRoll(log, ticker);
         assertFalse(watched.rolls().isEmpty(), "the change of segment was not seen");
-        attribution = new Attribution(List.of(), watched.rolls(), watched.stalls());
-        assertEquals(AttributionTest.counts(1, 0, 1, 0, 0, 0), attribution.of(List.of(rolled)));
+        assertEquals(Map.of(Wait.ROLL, 1L), waits(watched, rolled));
       }
     }
+  }
+
+  private static Map<Wait, Long> waits(WatchedDisk watched, Span commit) {
+    return new Attribution(Map.of(), watched.rolls(), watched.longestCalls())
+        .of(List.of(commit), commit.lengthNs())
+        .byWait();
   }
 
   private static Span commitUntilRoll(Wal log, FakeTicker ticker) throws Exception {

@@ -1,4 +1,4 @@
-package org.ackmark.bench.load;
+package org.ackmark.bench.limit;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -7,20 +7,20 @@ import java.util.List;
  * Keeps the longest of any number of spans in a fixed amount of memory: a binary heap with the
  * shortest kept span on top. Adding allocates nothing. For one thread at a time.
  */
-final class LongestSpans {
+public final class LongestSpans {
   private final long[] startNs;
   private final long[] endNs;
   private final long[] note;
   private int count;
 
-  LongestSpans(int capacity) {
+  public LongestSpans(int capacity) {
     startNs = new long[capacity];
     endNs = new long[capacity];
     note = new long[capacity];
   }
 
   /** Keeps the span if there is room, or if it is longer than the shortest kept one. */
-  void add(long start, long end, long what) {
+  public void add(long start, long end, long what) {
     if (count < startNs.length) {
       put(count, start, end, what);
       rise(count++);
@@ -30,12 +30,12 @@ final class LongestSpans {
     }
   }
 
-  void clear() {
+  public void clear() {
     count = 0;
   }
 
   /** Returns the kept spans in no particular order. */
-  List<Span> spans() {
+  public List<Span> spans() {
     List<Span> spans = new ArrayList<>(count);
     for (int i = 0; i < count; i++) {
       spans.add(new Span(startNs[i], endNs[i], note[i]));

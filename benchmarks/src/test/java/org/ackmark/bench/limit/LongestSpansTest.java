@@ -1,4 +1,4 @@
-package org.ackmark.bench.load;
+package org.ackmark.bench.limit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

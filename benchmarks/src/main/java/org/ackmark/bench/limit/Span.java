@@ -1,16 +1,16 @@
-package org.ackmark.bench.load;
+package org.ackmark.bench.limit;
 
 /**
  * A span of time by the ticker.
  *
  * @param note a number whose meaning depends on the use; 0 for none
  */
-record Span(long startNs, long endNs, long note) {
-  static Span of(long startNs, long endNs) {
+public record Span(long startNs, long endNs, long note) {
+  public static Span of(long startNs, long endNs) {
     return new Span(startNs, endNs, 0);
   }
 
-  long lengthNs() {
+  public long lengthNs() {
     return endNs - startNs;
   }
 }

@@ -1,0 +1,58 @@
+package org.ackmark.bench.load;
+
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Optional;
+import org.ackmark.bench.limit.Limits;
+import org.ackmark.bench.limit.LogUse;
+import org.ackmark.bench.limit.MachineUse;
+import org.ackmark.bench.limit.SlowCommits;
+import org.ackmark.results.Latency;
+import org.ackmark.results.Limit;
+import org.ackmark.results.Objective.Outcome;
+import org.ackmark.results.Quantities;
+
+/**
+ * What was measured beside a load in order to name its limit. Immutable.
+ *
+ * @param slow the commits beyond each percentile that had enough values, and the slowest one
+ */
+record LoadEvidence(
+    MachineUse machine, WatchedDisk.Calls calls, Map<Slo.Figure, SlowCommits> slow) {
+  /** Without an objective that asks for less, shorter response times count as quick. */
+  private static final long QUICK_NS = 2_000_000;
+
+  /** Returns the limit of a load that missed its rate. */
+  Limit ofMissedRate(LogUse log, boolean senderWasBlocked) {
+    Limits limits = new Limits(machine, log);
+    return senderWasBlocked ? limits.ofRate() : limits.ofLateSender();
+  }
+
+  /**
+   * Returns the limit of a load that kept its rate: that of the lowest percentile that breaks the
+   * objective, or else that of the p99; of the median if there are too few values for a p99.
+   */
+  Limit ofResponse(LogUse log, Latency response, Optional<Slo> slo) {
+    Optional<Slo.Figure> broken =
+        slo.stream()
+            .flatMap(bounds -> bounds.terms().stream())
+            .filter(term -> term.outcome(response) == Outcome.NOT_MET)
+            .map(Slo.Term::figure)
+            .min(Comparator.naturalOrder());
+    Slo.Figure figure =
+        broken
+            .filter(slow::containsKey)
+            .orElse(slow.containsKey(Slo.Figure.P99) ? Slo.Figure.P99 : Slo.Figure.P50);
+    SlowCommits commits = slow.get(figure);
+    if (commits == null || commits.count() == 0) {
+      return new Limit(Limit.Cause.UNKNOWN, "Too few commits were acknowledged.", null);
+    }
+    if (broken.isEmpty() && commits.fromNs() < QUICK_NS) {
+      String evidence =
+          "The log kept its rate, with %s %s."
+              .formatted(figure.label(), Quantities.time(figure.of(response)));
+      return new Limit(Limit.Cause.NONE, evidence, null);
+    }
+    return new Limits(machine, log).ofSlowCommits(commits);
+  }
+}

@@ -1,0 +1,73 @@
+package org.ackmark.results;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * What held a result back. Since 1.3.
+ *
+ * @param evidence the measurements that show it, in whole sentences
+ * @param advice what to try, in a sentence; absent if there is nothing to try
+ */
+public record Limit(Cause cause, String evidence, String advice) {
+  /** The limits that can be told apart. */
+  public enum Cause implements Labelled {
+    SYNC_TIME("the device's sync time"),
+    BANDWIDTH("the device's bandwidth"),
+    OPERATION_CAP("a cap on the device's operations"),
+    OTHER_WRITERS("others who write to the disk"),
+    SEGMENT_ROLL("changes of segment"),
+    PROCESSOR("the processor"),
+    CPU_QUOTA("a CPU quota"),
+    PAUSED_MACHINE("a paused machine"),
+    JVM_PAUSE("pauses of the JVM"),
+    SENDER("the sender"),
+    QUEUE("the log's queue"),
+    /** The log kept its rate, and its commits were quick. */
+    NONE("none"),
+    /** Something held it back, but the measurements do not show what. */
+    UNKNOWN("unknown");
+
+    private final String words;
+
+    Cause(String words) {
+      this.words = words;
+    }
+
+    public String words() {
+      return words;
+    }
+  }
+
+  public Limit {
+    Checks.present("cause", cause);
+    Checks.text("evidence", evidence);
+  }
+
+  /** Returns a limit whose cause most observations name; empty if none names one. */
+  public static Optional<Limit> mostCommon(List<Observation> observations) {
+    List<Limit> all =
+        observations.stream().map(Observation::limit).filter(Objects::nonNull).toList();
+    return all.stream()
+        .max(
+            Comparator.comparingLong(
+                limit -> all.stream().filter(each -> each.cause == limit.cause).count()));
+  }
+
+  /** Returns a copy with one more sentence of evidence. */
+  public Limit withMoreEvidence(String sentence) {
+    return new Limit(cause, evidence + " " + sentence, advice);
+  }
+
+  /** Returns cause, evidence and advice as a paragraph. */
+  public String paragraph() {
+    return "Limit: " + details();
+  }
+
+  /** Returns the paragraph without its first word. */
+  public String details() {
+    return cause.words + ". " + evidence + (advice == null ? "" : " " + advice);
+  }
+}
