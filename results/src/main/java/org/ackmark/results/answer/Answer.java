@@ -23,11 +23,10 @@ public record Answer(String need, List<Pick> picks, String remark) {
     if (picks.isEmpty()) {
       return List.of(need + ": " + remark);
     }
-    List<String> lines = new ArrayList<>();
+    List<String> lines = new ArrayList<>(List.of(need + ", take"));
     for (Pick pick : picks) {
-      String begin = lines.isEmpty() ? need + ", take " : "";
-      String end = lines.size() < picks.size() - 1 ? ";" : ".";
-      lines.add(begin + pick.variant + ": " + pick.figures + end);
+      String end = lines.size() < picks.size() ? ";" : ".";
+      lines.add(pick.variant + ": " + pick.figures + end);
     }
     if (!remark.isEmpty()) {
       lines.add(remark);

@@ -65,6 +65,9 @@ final class Choices {
     if (losses.results().isEmpty()) {
       notes.add("Loss: not measured with this code and these settings; ackmark crash does.");
     }
+    if (contenders.stream().anyMatch(this::hasSimulatedLoss)) {
+      notes.add("Simulation uses small logs and no clock; sudo ackmark crash measures real loss.");
+    }
     return new Answers(answers, notes);
   }
 
@@ -73,6 +76,13 @@ final class Choices {
     return contender.sound()
         && losses.broken(contender.variant()).isEmpty()
         && contender.guarantee() != Guarantee.NOTHING;
+  }
+
+  private boolean hasSimulatedLoss(Contender contender) {
+    return losses
+        .of(contender.variant())
+        .filter(row -> row.crashClass() == CrashClass.SIMULATED)
+        .isPresent();
   }
 
   private AnswerPromise promise(Contender contender) {
@@ -166,7 +176,23 @@ final class Choices {
         promise.survives() == Guarantee.OS_CRASH ? CrashClass.KERNEL : CrashClass.KILL;
     return (ofPower ? losses.of(variant) : told(variant, crash))
         .map(row -> "%s lost %s".formatted(variant, LossWords.found(row)))
+        .or(() -> told(variant, CrashClass.SIMULATED).flatMap(row -> simulated(row, crash)))
         .orElse("what " + variant + " loses was not measured");
+  }
+
+  /**
+   * Returns what a simulation shows about a crash that the log promises to survive. The simulation
+   * includes such crashes, and a loss in one breaks the promise; its amounts are of power cuts.
+   */
+  private static Optional<String> simulated(CrashRow row, CrashClass crash) {
+    String variant = row.log().variant();
+    if (row.outcome().lostNothing()) {
+      return Optional.of(variant + " lost " + LossWords.found(row));
+    }
+    String died = crash == CrashClass.KERNEL ? "kernel" : "process";
+    return row.outcome().isTelling()
+        ? Optional.of("%s lost nothing in simulated %s crashes".formatted(variant, died))
+        : Optional.empty();
   }
 
   private Optional<CrashRow> told(String variant, CrashClass crash) {

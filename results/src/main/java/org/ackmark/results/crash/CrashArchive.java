@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.ackmark.results.ResultsException;
 import org.ackmark.results.files.RunDirectory;
 
@@ -38,6 +39,11 @@ public record CrashArchive(List<CrashResult> results, List<String> leftOut) {
       }
     }
     return new CrashArchive(results, leftOut);
+  }
+
+  /** Returns a copy with more results, which come first among those of the same age. */
+  public CrashArchive with(List<CrashResult> more) {
+    return new CrashArchive(Stream.concat(more.stream(), results.stream()).toList(), leftOut);
   }
 
   /**

@@ -9,12 +9,13 @@ import org.ackmark.results.environment.Fingerprint;
 
 /**
  * What a resolved profile asks for, as 16 hexadecimal digits: runs of equal hashes measured the
- * same. Its name and description, whether its figures are claimed, the order's seed and the number
- * of blocks do not count: they change how much is known, not what is measured. Pure.
+ * same. Its name and description, whether its figures are claimed, the order's seed, the number of
+ * blocks and the time for power cuts do not count: they change how much is known, not what is
+ * measured. Pure.
  */
 public final class ProfileHash {
   private static final List<String> NOT_COUNTED =
-      List.of("name", "description", "figures", "seed", "blocks");
+      List.of("name", "description", "figures", "seed", "blocks", "powerCutsNs");
 
   private ProfileHash() {}
 

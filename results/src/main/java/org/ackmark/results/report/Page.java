@@ -124,9 +124,10 @@ public final class Page {
           "What an acknowledged commit survives. Compare within a guarantee: across, figures answer"
               + " different questions.");
       Html.fact(terms, "loss", LossWords.MEANING);
+      Html.fact(terms, "simulated", LossWords.SIMULATED_MEANING);
       Html.fact(
           terms, "writers", "How many writes wait for their acknowledgement at the same time.");
-      RunFigure.of(
+      RunFigure.ofPage(
               runs.stream().flatMap(run -> run.points().stream()).map(Measured::summary).toList())
           .forEach(figure -> Html.fact(terms, figure.name(), figure.meaning()));
       Html.fact(

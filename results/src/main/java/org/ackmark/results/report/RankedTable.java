@@ -9,9 +9,11 @@ import org.ackmark.results.Guarantee;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Status;
+import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashRow;
 import org.ackmark.results.summary.Pace;
 import org.ackmark.results.summary.Summary;
+import org.ackmark.results.summary.WriteAmplification;
 import org.ackmark.results.table.LossWords;
 import org.ackmark.results.table.RunFigure;
 
@@ -19,7 +21,15 @@ import org.ackmark.results.table.RunFigure;
 final class RankedTable {
   /** What a small screen leaves out, by the class of its cells: it is told elsewhere too. */
   private static final Map<String, String> FOLDED =
-      Map.of("guarantee", "promised", "each block", "folded", "p50", "folded", "p99.9", "folded");
+      Map.of(
+          "guarantee",
+          "promised",
+          "each block",
+          "folded strip",
+          "p50",
+          "folded",
+          "p99.9",
+          "folded");
 
   private final RankedPoints ranking;
   private final List<String> names;
@@ -54,7 +64,14 @@ final class RankedTable {
   }
 
   private static Element headOf(Column column) {
-    Element head = Html.text("th", column.head).with("scope", "col");
+    Element head = Element.of("th").with("scope", "col");
+    int per = column.head.indexOf("/commit") + 1;
+    if (per > 0) { // on two lines, so that the head is no wider than its numbers
+      head.text(column.head.substring(0, per));
+      head.add(Html.text("span", "per", column.head.substring(per)));
+    } else {
+      head.text(column.head);
+    }
     return placed(column, column.numeric ? head.also("number") : head);
   }
 
@@ -89,6 +106,8 @@ final class RankedTable {
     if (struck) {
       name.text(" ").add(Html.text("span", "mark-word", "loses more than it promises"));
     }
+    WriteAmplification.excessive(measured.summary())
+        .ifPresent(found -> name.add(Html.text("span", "note gap", "writes " + found.factor())));
     Element row = struck ? Element.of("tr", "struck") : Element.of("tr");
     row.add(name);
     columns.forEach(column -> row.add(placed(column, column.cell.apply(measured, number))));
@@ -127,7 +146,8 @@ final class RankedTable {
             "writers", true, (m, _) -> number(Words.writers(m.point()), m.point().writers())));
     BlockStrip strip = new BlockStrip(points);
     String pace = Pace.unit(points.getFirst().summary());
-    for (RunFigure figure : RunFigure.of(points.stream().map(Measured::summary).toList())) {
+    List<Summary> rows = points.stream().map(Measured::summary).toList();
+    for (RunFigure figure : narrow ? RunFigure.of(rows) : RunFigure.ofPage(rows)) {
       boolean rate = figure.name().equals(pace);
       all.add(
           new Column(
@@ -147,11 +167,14 @@ final class RankedTable {
     CrashRow loss = ranking.run().lossOf(measured).orElse(null);
     if (loss == null) {
       return measured.guarantee() == Guarantee.NOTHING
-          ? Html.text("td", "number", "all")
+          ? Html.text("td", "number", "all").with("title", "it has no files, so it was not tested")
           : Html.text("td", "number quiet", "not measured");
     }
     Element cell =
         Html.text("td", loss.broken() ? "number broken" : "number", LossWords.lost(loss));
+    if (loss.crashClass() == CrashClass.SIMULATED) {
+      cell.text(" ").add(Html.text("span", "note", "simulated"));
+    }
     return cell.with(
         "title", loss.broken() ? loss.reason() : "may lose " + LossWords.allowed(loss.log()));
   }
@@ -182,12 +205,14 @@ final class RankedTable {
     cell.add(Html.text("strong", Quantities.rate(median)));
     if (measured.summary().used() > 1) {
       cell.add(
-          Html.text(
-              "span",
-              "range",
-              Quantities.rate(rates.getMin()) + " to " + Quantities.rate(rates.getMax())));
+          Html.text("span", "range", rangeEnd(rates.getMin()) + " to " + rangeEnd(rates.getMax())));
     }
     return cell;
+  }
+
+  /** Shortens large rates, so that their range is not much wider than their median. */
+  private static String rangeEnd(double perSecond) {
+    return perSecond < 100_000 ? Quantities.rate(perSecond) : Quantities.shortRate(perSecond);
   }
 
   /** What was done a second in each block, as dots on a line, the same line for a whole table. */

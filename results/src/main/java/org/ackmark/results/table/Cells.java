@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.Point;
+import org.ackmark.results.Quantities;
 import org.ackmark.results.ThreadKind;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashRow;
@@ -22,11 +23,13 @@ final class Cells {
   private final Losses losses;
   private final TableStyle style;
   private final Footnotes footnotes;
+  private final boolean brief;
 
-  Cells(Losses losses, TableStyle style, Footnotes footnotes) {
+  Cells(Losses losses, TableStyle style, Footnotes footnotes, boolean brief) {
     this.losses = losses;
     this.style = style;
     this.footnotes = footnotes;
+    this.brief = brief;
   }
 
   /** Platform threads are what is expected, and go without saying. */
@@ -59,12 +62,14 @@ final class Cells {
     Grid grid = grid(rows, leftOut);
     int figuresFrom = columns(rows, leftOut).heads().indexOf(WRITERS) + 1;
     boolean guarantees = !leftOut.remove(GUARANTEE);
-    footnotes.leftOut(leftOut);
+    if (!brief) {
+      footnotes.leftOut(leftOut);
+    }
     return new Table(grid, figuresFrom, guarantees);
   }
 
   private Cells withScratchNotes() {
-    return new Cells(losses, style, footnotes.copy());
+    return new Cells(losses, style, footnotes.copy(), brief);
   }
 
   private Grid grid(List<Summary> rows, List<String> leftOut) {
@@ -121,8 +126,9 @@ final class Cells {
 
   private String cell(RunFigure figure, Summary row) {
     Number value = figure.value().apply(row);
-    return value == null
-        ? footnotes.notAvailable(figure.whyNot().apply(row))
-        : figure.words().apply(value);
+    if (value != null) {
+      return figure.words().apply(value);
+    }
+    return brief ? Quantities.NONE : footnotes.notAvailable(figure.whyNot().apply(row));
   }
 }

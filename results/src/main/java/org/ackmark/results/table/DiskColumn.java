@@ -5,6 +5,7 @@ import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.ackmark.results.Quantities;
+import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.environment.Device;
 import org.ackmark.results.machines.DurableLog;
 import org.ackmark.results.machines.MeasuredDisk;
@@ -140,7 +141,11 @@ public enum DiskColumn {
     if (log == null) {
       return disk.losesData() ? LossWords.BROKEN : null;
     }
-    return log.loss() == null ? "none (promised)" : LossWords.lost(log.loss());
+    if (log.loss() == null) {
+      return "none (promised)";
+    }
+    boolean simulated = log.loss().crashClass() == CrashClass.SIMULATED;
+    return LossWords.lost(log.loss()) + (simulated ? " (simulated)" : "");
   }
 
   private static <T> T of(MeasuredDisk disk, Function<Device, T> fact) {

@@ -134,6 +134,13 @@ public final class LossTable {
     if (has(CrashVerdict.NO_PROMISE)) {
       define(lines, ">", "Nothing limits it: a longer run would have lost more.");
     }
+    if (result.rows().stream().anyMatch(LossWords::isScaledDown)) {
+      define(
+          lines,
+          LossWords.BOUNDED,
+          "It lost records, but kept its limit of bytes, which a simulation scales down. Time is"
+              + " not simulated.");
+    }
     if (has(CrashVerdict.BROKEN)) {
       define(lines, LossWords.BROKEN, "It lost more than it may, or did not come back as it was.");
     }

@@ -1,14 +1,17 @@
 package org.ackmark.results.table;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import org.ackmark.results.Quantities;
 import org.ackmark.results.Replication;
 import org.ackmark.results.Status;
 import org.ackmark.results.summary.Groups;
 import org.ackmark.results.summary.Summary;
+import org.ackmark.results.summary.WriteAmplification;
 
-/** What is to be said of points that did not run as intended, one line each. */
+/** What is to be said of points that did not run as intended, or write too much, one line each. */
 final class Remarks {
   /** Of more than this many, of whom the same is to be said, it is said once. */
   private static final int MOST_NAMED = 3;
@@ -17,15 +20,24 @@ final class Remarks {
 
   /** The remarks as they stand below a table, after an empty line; nothing if there are none. */
   static List<String> below(List<Summary> summaries, TableStyle style) {
-    List<String> lines = new ArrayList<>();
-    lines(summaries, style).forEach(line -> lines.add(style.warning(line)));
+    return below(summaries, style, false);
+  }
+
+  /** Returns the remarks; if brief, without those about blocks that enter no figure. */
+  static List<String> below(List<Summary> summaries, TableStyle style, boolean brief) {
+    List<String> lines = new ArrayList<>(marked(summaries, style));
+    lines.addAll(amplified(summaries, style));
+    if (!brief) {
+      lines.addAll(fewerBlocks(summaries, style));
+    }
+    lines.replaceAll(style::warning);
     if (!lines.isEmpty()) {
       lines.addFirst("");
     }
     return lines;
   }
 
-  private static List<String> lines(List<Summary> summaries, TableStyle style) {
+  private static List<String> marked(List<Summary> summaries, TableStyle style) {
     Map<Remark, List<String>> writersOf =
         Groups.by(
             summaries.stream().filter(summary -> summary.mark() != Status.OK).toList(),
@@ -43,6 +55,37 @@ final class Remarks {
         lines.addAll(style.wrapped(remark.textForMany(all.size()), 4));
       }
     });
+    return lines;
+  }
+
+  /** Names the worst of the rows that write far more than they log, and counts the others. */
+  private static List<String> amplified(List<Summary> summaries, TableStyle style) {
+    List<Summary> rows =
+        summaries.stream()
+            .filter(row -> WriteAmplification.excessive(row).isPresent())
+            .sorted(Comparator.comparingDouble(row -> -row.cost().deviceBytesPerCommit()))
+            .toList();
+    List<String> lines = new ArrayList<>();
+    for (Summary row : rows.subList(0, Math.min(MOST_NAMED, rows.size()))) {
+      WriteAmplification found = WriteAmplification.excessive(row).orElseThrow();
+      String text =
+          "%s (writers %s) writes %s per commit to the device, %s"
+              .formatted(
+                  name(row),
+                  Cells.writers(row.point()),
+                  Quantities.size(found.deviceBytes()),
+                  found.factor());
+      lines.addAll(style.wrapped(text, 4));
+    }
+    if (rows.size() > MOST_NAMED) {
+      String more = Quantities.count(rows.size() - MOST_NAMED, "more row");
+      lines.addAll(style.wrapped("the report marks " + more + " like these", 4));
+    }
+    return lines;
+  }
+
+  private static List<String> fewerBlocks(List<Summary> summaries, TableStyle style) {
+    List<String> lines = new ArrayList<>();
     List<Summary> fewerBlocks = // which bear no mark, since they rest on undisturbed blocks
         summaries.stream()
             .filter(summary -> summary.mark() == Status.OK)

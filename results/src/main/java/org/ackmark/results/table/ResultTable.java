@@ -11,6 +11,8 @@ import org.ackmark.results.Guarantee;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Replication;
 import org.ackmark.results.ThreadKind;
+import org.ackmark.results.crash.CrashClass;
+import org.ackmark.results.crash.CrashRow;
 import org.ackmark.results.crash.Losses;
 import org.ackmark.results.summary.DiskSpread;
 import org.ackmark.results.summary.Groups;
@@ -32,11 +34,14 @@ public final class ResultTable {
   private final List<Summary> summaries;
   private final Optional<DiskSpread> disk;
   private final Losses losses;
+  private final boolean brief;
 
-  private ResultTable(List<Observation> observations, Losses losses) {
-    this.summaries = Summary.of(observations);
-    this.disk = DiskSpread.of(observations);
+  private ResultTable(
+      List<Summary> summaries, Optional<DiskSpread> disk, Losses losses, boolean brief) {
+    this.summaries = summaries;
+    this.disk = disk;
     this.losses = losses;
+    this.brief = brief;
   }
 
   /** The table of those observations, brought together over their blocks. */
@@ -46,7 +51,12 @@ public final class ResultTable {
 
   /** The same, with what is known of the logs' losses. */
   public static ResultTable of(List<Observation> observations, Losses losses) {
-    return new ResultTable(observations, losses);
+    return new ResultTable(Summary.of(observations), DiskSpread.of(observations), losses, false);
+  }
+
+  /** Returns this table with a legend of one line, and only the remarks that qualify a row. */
+  public ResultTable brief() {
+    return new ResultTable(summaries, Optional.empty(), losses, true);
   }
 
   /** The table as lines, each ended. */
@@ -67,8 +77,11 @@ public final class ResultTable {
     });
     footnotes.lines(style).forEach(line -> lines.add(style.faint(line)));
     lines.add("");
-    Legend.lines(summaries, losses, footnotes.withoutRoom(), style.width())
-        .forEach(line -> lines.add(style.faint(line)));
+    List<String> legend =
+        brief
+            ? Legend.line(summaries, style.width())
+            : Legend.lines(summaries, losses, footnotes.withoutRoom(), style.width());
+    legend.forEach(line -> lines.add(style.faint(line)));
     return text(lines);
   }
 
@@ -76,7 +89,7 @@ public final class ResultTable {
       Work work, List<Summary> rows, TableStyle style, Footnotes footnotes) {
     return Replication.of(rows.getFirst().point()).isPresent()
         ? new QuorumSection(work, rows, style, footnotes).lines()
-        : new Section(work, rows, losses, style, footnotes).lines();
+        : new Section(work, rows, losses, style, footnotes, brief).lines();
   }
 
   /** An empty line is enough where there is nothing between two. */
@@ -101,14 +114,27 @@ public final class ResultTable {
 
     private Legend() {}
 
+    static List<String> line(List<Summary> summaries, int width) {
+      String reading =
+          summaries.stream().allMatch(Legend::replicated)
+              ? "Compare down a column, not across."
+              : "Compare within a guarantee, not across.";
+      return Wrapping.lines(reading + " The report and --verbose explain more.", width, 2);
+    }
+
     /** Only what the table shows. */
     static List<String> lines(
         List<Summary> summaries, Losses losses, Set<String> withoutRoom, int width) {
       Map<String, String> terms = new LinkedHashMap<>();
       List<Summary> single = summaries.stream().filter(s -> !replicated(s)).toList();
       guarantees(single).forEach(g -> terms.put(g.label(), g.sentence()));
-      if (single.stream().anyMatch(s -> losses.of(s.point().variant()).isPresent())) {
+      List<CrashRow> known =
+          single.stream().flatMap(s -> losses.of(s.point().variant()).stream()).toList();
+      if (!known.isEmpty()) {
         terms.put("loss", LossWords.MEANING);
+      }
+      if (known.stream().anyMatch(row -> row.crashClass() == CrashClass.SIMULATED)) {
+        terms.put("simulated", LossWords.SIMULATED_MEANING);
       }
       if (single.size() < summaries.size()) {
         terms.putAll(QuorumWords.terms(summaries));

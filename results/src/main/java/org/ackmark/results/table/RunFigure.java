@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.Latency;
 import org.ackmark.results.Quantities;
@@ -13,7 +14,7 @@ import org.ackmark.results.summary.Summary;
 
 /**
  * A column of figures in the main table of a run. Terminal, page, legend and glossary take their
- * columns and explanations from this list, so a new column is added here and nowhere else.
+ * columns and explanations from these lists, so a new column is added here and nowhere else.
  *
  * @param above first line of its head on a terminal, often empty
  * @param always whether it is shown where no row has a value, to say why
@@ -80,6 +81,28 @@ public record RunFigure(
                       ? "the device floor was not measured beside this variant"
                       : "acknowledged without a sync: the device does not bound it"));
 
+  /** The bytes that reached the device. A terminal shows them only where they explain a row. */
+  public static final RunFigure DEVICE_BYTES =
+      new RunFigure(
+          "device/",
+          "commit",
+          false,
+          "Bytes that the kernel wrote to the device, per commit. A lone small commit costs one or"
+              + " two pages of 4 KiB. The journal and the writes of other processes count too.",
+          row -> row.cost().deviceBytesPerCommit(),
+          bytes -> Quantities.size(Math.round(bytes.doubleValue())),
+          _ -> "the kernel's count of bytes was not recorded");
+
+  private static final RunFigure CPU_TIME =
+      new RunFigure(
+          "CPU/",
+          "commit",
+          false,
+          "Processor time of the measured process, user and system, per commit.",
+          row -> row.cost().cpuNsPerCommit(),
+          Quantities::time,
+          _ -> "the processor time was not recorded");
+
   private static RunFigure ofTime(
       Quantile quantile, String meaning, Function<Latency, Long> percentile) {
     return new RunFigure(
@@ -104,6 +127,13 @@ public record RunFigure(
     return ALL.stream()
         .filter(figure -> figure.always || rows.stream().anyMatch(figure::known))
         .toList();
+  }
+
+  /** Returns the columns of a page, which has room for what the kernel counted. */
+  public static List<RunFigure> ofPage(List<Summary> rows) {
+    Stream<RunFigure> counted =
+        Stream.of(DEVICE_BYTES, CPU_TIME).filter(figure -> rows.stream().anyMatch(figure::known));
+    return Stream.concat(of(rows).stream(), counted).toList();
   }
 
   /** Returns the names of the columns that a short line can do without, the least needed first. */

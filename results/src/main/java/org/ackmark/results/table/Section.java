@@ -17,13 +17,20 @@ final class Section {
   private final Losses losses;
   private final TableStyle style;
   private final Cells cells;
+  private final boolean brief;
 
   Section(
-      Work work, List<Summary> summaries, Losses losses, TableStyle style, Footnotes footnotes) {
+      Work work,
+      List<Summary> summaries,
+      Losses losses,
+      TableStyle style,
+      Footnotes footnotes,
+      boolean brief) {
     this.summaries = summaries.stream().sorted(order(losses)).toList();
     this.losses = losses;
     this.style = style;
-    this.cells = new Cells(losses, style, footnotes);
+    this.cells = new Cells(losses, style, footnotes, brief);
+    this.brief = brief;
     this.title = String.join(style.dot(), work.titled(style.dot()), medians(summaries));
   }
 
@@ -39,7 +46,7 @@ final class Section {
     style.wrapped(title, 2).forEach(line -> lines.add(style.strong(line)));
     lines.addAll(table());
     lines.addAll(struckOut());
-    lines.addAll(Remarks.below(summaries, style));
+    lines.addAll(Remarks.below(summaries, style, brief));
     return lines;
   }
 

@@ -19,6 +19,11 @@ import org.ackmark.results.Observation;
 import org.ackmark.results.Run;
 import org.ackmark.results.Samples;
 import org.ackmark.results.Status;
+import org.ackmark.results.crash.CrashClass;
+import org.ackmark.results.crash.CrashResult;
+import org.ackmark.results.crash.CrashRow;
+import org.ackmark.results.crash.CrashSamples;
+import org.ackmark.results.crash.CrashedLog;
 import org.ackmark.results.crash.Losses;
 import org.ackmark.results.table.TableStyle;
 import org.junit.jupiter.api.Test;
@@ -45,14 +50,52 @@ class AnswersTest {
     assertEquals(
         """
 
-        To lose nothing, take group: 192,000 commits/s with 64 writers, p99 800 µs;
+        To lose nothing, take
+            group: 192,000 commits/s with 64 writers, p99 800 µs;
             sync: 4,880 commits/s with 1 writer, p99 800 µs.
-        If 20 ms and 4 MiB may be lost, take async: 530,000 commits/s with 64 writers, p99 800 µs;
+        If 20 ms and 4 MiB may be lost, take
+            async: 530,000 commits/s with 64 writers, p99 800 µs;
             sync: 4,880 commits/s with 1 writer, p99 800 µs.
         Loss: not measured with this code and these settings; ackmark crash does.
 
         """,
         text());
+  }
+
+  @Test
+  void shouldGiveEveryAnswerASimulatedLoss() {
+    blocks("group", 64, 100_000, 100_000);
+    blocks("async", 64, 500_000, 500_000);
+    blocks("mmap", 64, 900_000, 900_000);
+    Answers answers =
+        Answers.of(run(), observations, new Losses(List.of(CrashSamples.simulated())));
+    assertEquals(
+        List.of(
+            "group lost nothing in 11,870 simulated crash states.",
+            "async lost up to 5 KiB (scaled down) in 11,870 simulated crash states.",
+            "mmap lost nothing in simulated process crashes."),
+        answers.all().stream().map(Answer::remark).toList());
+    assertTrue(answers.notes().getLast().startsWith("Simulation uses"), answers::toString);
+  }
+
+  @Test
+  void shouldNotLetASimulationReplaceRealCrashes() {
+    blocks("async", 64, 500_000, 500_000);
+    blocks("mmap", 64, 900_000, 900_000);
+    CrashedLog mmap = CrashSamples.log("mmap", Guarantee.PROCESS_CRASH);
+    CrashResult real =
+        CrashSamples.result(
+            CrashRow.of(CrashSamples.async(), CrashClass.POWER, "ext4", CrashSamples.lost(9, 18)),
+            CrashRow.of(mmap, CrashClass.POWER, "ext4", CrashSamples.lost(900, 1_000)),
+            CrashRow.of(mmap, CrashClass.KILL, "ext4", CrashSamples.nothingLost(60)));
+    Answers answers =
+        Answers.of(run(), observations, new Losses(List.of(CrashSamples.simulated(), real)));
+    assertEquals(
+        List.of(
+            "async lost up to 18.0 ms in 11,870 crash states.",
+            "mmap lost nothing in 11,870 crash states."),
+        answers.all().stream().map(Answer::remark).toList());
+    assertEquals(List.of(), answers.notes());
   }
 
   @Test
@@ -214,7 +257,7 @@ class AnswersTest {
     return Answers.of(run(), observations, Losses.unknown()).render(TableStyle.plain());
   }
 
-  private static Run run() {
+  static Run run() {
     ObjectNode profile = JsonNodeFactory.instance.objectNode();
     profile
         .putArray("variants")

@@ -53,6 +53,26 @@ public final class CrashSamples {
 
   /** Some states lost records, at most over that time. */
   public static CrashOutcome lost(long records, long windowMs) {
+    return lost(
+        records,
+        new Spread(0, windowMs * MS / 2, windowMs * MS),
+        new Spread(0, windowMs * MS / 2 + MS, windowMs * MS + MS));
+  }
+
+  /** Returns simulated power cuts of sync, group, async and mmap, which have no times. */
+  public static CrashResult simulated() {
+    return result(
+        simulated(log("sync", Guarantee.POWER_LOSS), nothingLost(24)),
+        simulated(log("group", Guarantee.POWER_LOSS), nothingLost(24)),
+        simulated(async(), lost(40, null, null)),
+        simulated(log("mmap", Guarantee.PROCESS_CRASH), lost(800, null, null)));
+  }
+
+  private static CrashRow simulated(CrashedLog log, CrashOutcome outcome) {
+    return CrashRow.of(log, CrashClass.SIMULATED, "posix-worst", outcome);
+  }
+
+  private static CrashOutcome lost(long records, Spread windowNs, Spread ageNs) {
     return new CrashOutcome(
         24,
         12_400,
@@ -61,8 +81,8 @@ public final class CrashSamples {
         4_100,
         new Spread(0, records / 2, records),
         new Spread(0, records * 64, records * 128),
-        new Spread(0, windowMs * MS / 2, windowMs * MS),
-        new Spread(0, windowMs * MS / 2 + MS, windowMs * MS + MS),
+        windowNs,
+        ageNs,
         0,
         0,
         0,

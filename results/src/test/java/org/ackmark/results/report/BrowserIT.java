@@ -89,6 +89,29 @@ class BrowserIT {
     assertTrue(shown.contains("<title>slow fast unknown fast slow unknown</title>"), shown);
   }
 
+  /** The second measurement is the control: a table with a long name must be seen to overflow. */
+  @Test
+  void shouldNotCutOffTheLastColumnAt1280Pixels() throws Exception {
+    Path run = WidestRun.at(folder.resolve("run"));
+    Path page = run.resolve(Report.FILE);
+    Report.write(List.of(run), page);
+    String measure =
+        """
+        <script>
+        const table = document.querySelector(".ranked");
+        const fits = () => table.getBoundingClientRect().right <= table.parentNode.getBoundingClientRect().right + 1;
+        const before = fits();
+        table.querySelector("td").textContent = "W".repeat(40);
+        document.title = [innerWidth, before, fits()].join(" ");
+        </script></body>\
+        """;
+    String text = Files.readString(page);
+    Files.writeString(
+        page, text.replaceFirst("<meta http-equiv=[^>]*>", "").replace("</body>", measure));
+    String shown = visit(page).page;
+    assertEquals("1280 true false", shown.replaceFirst("(?s).*?<title>(.*?)</title>.*", "$1"));
+  }
+
   @Test
   void shouldNoticeAScriptThatIsNotItsOwn() throws Exception {
     Path run = SampleRun.many(folder.resolve("run"), 2);
@@ -110,6 +133,7 @@ class BrowserIT {
                 "--headless",
                 "--no-sandbox",
                 "--disable-gpu",
+                "--window-size=1280,900",
                 "--user-data-dir=" + folder.resolve("profile"),
                 "--enable-logging=stderr",
                 "--dump-dom",

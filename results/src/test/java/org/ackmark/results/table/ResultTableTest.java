@@ -17,6 +17,8 @@ import org.ackmark.results.Parameters;
 import org.ackmark.results.Point;
 import org.ackmark.results.Samples;
 import org.ackmark.results.ThreadKind;
+import org.ackmark.results.crash.CrashSamples;
+import org.ackmark.results.crash.Losses;
 import org.junit.jupiter.api.Test;
 
 class ResultTableTest {
@@ -65,6 +67,54 @@ class ResultTableTest {
                          was faster than when it was probed.
         """;
     assertEquals(text, ResultTable.of(quick()).render(TableStyle.plain()));
+  }
+
+  @Test
+  void shouldKeepEveryRowAndFailureButNoLegendWhenBrief() {
+    List<Observation> some =
+        quick().stream()
+            .filter(o -> o.point().variant().matches("a?sync|group|memory|mmap-sync"))
+            .toList();
+    String text =
+        """
+        commit · records of 256 B · medians of 2 blocks
+                  simulated                                                syncs/  effi-
+          variant      loss writers      commits/s     p50     p99   p99.9 commit ciency
+          ── power loss ────────────────────────────────────────────────────────────────
+          sync         none 1                2,710  360 µs  720 µs     n/a   1.00   0.98
+          group        none 1                2,702  361 µs  722 µs 1.08 ms   1.00   0.97
+          group        none 64 callbacks   143,200  431 µs  862 µs 1.29 ms  0.016   0.86
+          ── process crash ─────────────────────────────────────────────────────────────
+          async     bounded 1              398,000 2.25 µs 4.50 µs 6.75 µs <0.001    n/a
+          async     bounded 64 callbacks 1,020,000 41.0 µs 82.0 µs  123 µs <0.001    n/a
+          ── nothing ───────────────────────────────────────────────────────────────────
+          memory        all 1            9,100,000   95 ns  190 ns  285 ns      0    n/a
+
+        ! mmap-sync (power loss; writers 1) failed: no space left on the device after
+            214 MiB of 256 MiB
+
+        Compare within a guarantee, not across. The report and --verbose explain more.
+        """;
+    String shown =
+        ResultTable.of(some, new Losses(List.of(CrashSamples.simulated())))
+            .brief()
+            .render(TableStyle.plain().withWidth(80));
+    assertEquals(text, shown);
+  }
+
+  @Test
+  void shouldExplainARowThatWritesFarMoreThanItLogs() {
+    String flagged = "mmap-group (writers 1) writes 570 KiB per commit to the device, 549 times";
+    assertTrue(briefTable(570 << 10).contains(flagged), briefTable(570 << 10));
+    assertFalse(briefTable(8 << 10).contains("device"), briefTable(8 << 10));
+  }
+
+  private static String briefTable(double deviceBytes) {
+    Observation lone =
+        Samples.observation(point("mmap-group", Guarantee.POWER_LOSS, 1), 0)
+            .cost(Cost.of(600, 1_000_000_000, 600, 600, 600 * 1_064).withUsage(deviceBytes, 9e4))
+            .ok();
+    return ResultTable.of(List.of(lone)).brief().render(TableStyle.plain());
   }
 
   @Test

@@ -1,0 +1,52 @@
+package org.ackmark.results.summary;
+
+import java.util.Objects;
+import java.util.Optional;
+import org.ackmark.results.Cost;
+import org.ackmark.results.Point;
+import org.ackmark.results.Quantities;
+import org.ackmark.results.Replication;
+
+/**
+ * The bytes per commit of a row that writes far more to the device than it logs. Immutable.
+ *
+ * @param loggedBytes bytes that the log wrote; the payload if it does not count them
+ * @param deviceBytes bytes that the kernel wrote to the device
+ */
+public record WriteAmplification(double loggedBytes, double deviceBytes) {
+  /** A file system that journals data writes everything twice. */
+  private static final double MAX_COPIES = 3;
+
+  /** A sync writes whole pages: two for a small record, and some for the file system's journal. */
+  private static final double MAX_BYTES_PER_SYNC = 16 << 10;
+
+  private static final String BACKGROUND_WRITER = "backgroundBytesPerSecond";
+
+  /**
+   * Returns the amplification of a row; empty if it is ordinary or unknown. It is unknown where the
+   * device's count includes other writers: replicas, a background writer, or a disturbance.
+   */
+  public static Optional<WriteAmplification> excessive(Summary row) {
+    Cost cost = row.cost();
+    if (cost.deviceBytesPerCommit() == null || row.doubtful() || sharesDevice(row.point())) {
+      return Optional.empty();
+    }
+    double counted = Objects.requireNonNullElse(cost.bytesPerCommit(), 0.0);
+    double logged = Math.max(counted, row.point().recordBytes());
+    double syncs = Objects.requireNonNullElse(cost.syncsPerCommit(), 1.0);
+    double ordinary = MAX_COPIES * logged + syncs * MAX_BYTES_PER_SYNC;
+    return logged > 0 && cost.deviceBytesPerCommit() > ordinary
+        ? Optional.of(new WriteAmplification(logged, cost.deviceBytesPerCommit()))
+        : Optional.empty();
+  }
+
+  private static boolean sharesDevice(Point point) {
+    return Replication.of(point).isPresent()
+        || point.params().values().containsKey(BACKGROUND_WRITER);
+  }
+
+  /** Returns a phrase such as {@code 549 times what it logs}. */
+  public String factor() {
+    return Quantities.times(deviceBytes / loggedBytes) + " times what it logs";
+  }
+}

@@ -1,0 +1,38 @@
+package org.ackmark.results.report;
+
+import java.nio.file.Path;
+import java.util.List;
+import org.ackmark.results.Cost;
+import org.ackmark.results.Guarantee;
+import org.ackmark.results.Observation;
+import org.ackmark.results.Samples;
+import org.ackmark.results.crash.CrashResult;
+import org.ackmark.results.crash.CrashSamples;
+import org.ackmark.results.files.RunDirectory;
+import org.ackmark.results.json.Redactor;
+
+/** A run whose ranked table has every column, with long values; the figures are made up. */
+final class WidestRun {
+  private WidestRun() {}
+
+  static Path at(Path path) {
+    RunDirectory run = RunDirectory.createAt(path, Redactor.none());
+    run.write(Samples.run());
+    for (int block = 0; block < 2; block++) {
+      run.observationLog().append(row("group", Guarantee.POWER_LOSS, block, 570 << 10));
+      run.observationLog().append(row("mmap", Guarantee.PROCESS_CRASH, block, 1_100));
+      run.observationLog().append(row("direct-unsynced", Guarantee.PROCESS_CRASH, block, 1_100));
+    }
+    CrashResult.write(run, List.of(CrashSamples.simulated()));
+    return path;
+  }
+
+  private static Observation row(
+      String variant, Guarantee guarantee, int block, double deviceBytes) {
+    Cost cost = new Cost(9L, 5_057_773.0, 1.0, 0.0004, 1_064.0, 1.0, 0.026, 1.0);
+    return Samples.observation(Samples.point(variant, guarantee, 256), block)
+        .cost(cost.withUsage(deviceBytes, 12_400.0))
+        .latency(Samples.latency(12_400_000))
+        .ok();
+  }
+}
