@@ -11,7 +11,7 @@ import picocli.CommandLine.Option;
 abstract class AckmarkCommand implements Callable<Integer> {
   Terminal terminal; // set by Commands
 
-  @Option(names = "--verbose", description = "Show the stack trace when something fails.")
+  @Option(names = "--verbose", description = "Show details, and the stack trace of a failure.")
   boolean verbose;
 
   @Option(

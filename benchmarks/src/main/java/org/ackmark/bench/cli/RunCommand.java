@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.ackmark.bench.crash.lab.KnownLosses;
+import org.ackmark.bench.crash.lab.PowerCuts;
 import org.ackmark.bench.crash.systems.ListedLosses;
 import org.ackmark.bench.run.ArmChoice;
 import org.ackmark.bench.run.RunPlan;
-import org.ackmark.bench.run.RunSession;
 import org.ackmark.bench.session.RecordedSession.Recorded;
 import org.ackmark.results.Observation;
 import org.ackmark.results.RunStatus;
@@ -34,14 +34,17 @@ import picocli.CommandLine.Parameters;
 
 @Command(
     name = RunCommand.NAME,
-    description = "Measure what the variants cost: doctor, probe, benchmarks, table, report.",
+    description = "Measure what the variants cost, and what they lose in simulated power cuts.",
     footer = {
       "",
       "Example: ackmark run quick --dir /mnt/disk/ackmark-data --variant group",
       "         ackmark run standard --dry-run",
       "         ackmark run quick -p group.maxDelay=200us",
       "         ackmark run gate --against main",
-      "         ackmark run --resume results/runs/2026-05-04T10-00-00-gate"
+      "         ackmark run --resume results/runs/2026-05-04T10-00-00-gate",
+      "",
+      "--verbose adds the legend of the table and all findings of the doctor. The exit code is 6 if"
+          + " a variant loses more than it promises."
     })
 class RunCommand extends RecordingCommand {
   static final String NAME = "run";
@@ -108,7 +111,7 @@ class RunCommand extends RecordingCommand {
   @Override
   final ExitCode run() throws IOException, InterruptedException {
     RunPlan plan = resumes() ? resumed() : plan();
-    RunSession session = new RunSession(plan);
+    CostAndLoss session = new CostAndLoss(plan, verbose);
     if (dryRun) {
       print(json ? DryRun.json(plan) : DryRun.text(plan, list));
       return DryRun.verdict(plan.session(), session, terminal);
@@ -126,7 +129,8 @@ class RunCommand extends RecordingCommand {
       Outcome outcome = new Outcome(status, results.toString(), observations, losses.results());
       print(JsonText.pretty(outcome));
     } else if (plan.profile().claimsFigures()) {
-      print(ResultTable.of(observations, losses).render(terminal.style()));
+      ResultTable table = ResultTable.of(observations, losses);
+      print((verbose ? table : table.brief()).render(terminal.style()));
       showOtherLogs(plan, observations, losses);
       RunDirectory directory = RunDirectory.open(results);
       Answers answers = Answers.of(directory.run(), observations, losses);
@@ -134,11 +138,21 @@ class RunCommand extends RecordingCommand {
     } else {
       print(WorkingVariants.render(observations, terminal.style()));
     }
+    if (Files.isDirectory(results.resolve(PowerCuts.FAILED))) {
+      notes().println("For ackmark crash --replay: " + results.resolve(PowerCuts.FAILED) + "/*");
+    }
     tellWhere(results, status, isFile(profile) ? NAME + " " + profile : NAME);
     if (!observations.isEmpty()) {
       compare(StoredRun.read(results), results);
     }
-    return report(results, observations, ExitCode.of(status));
+    return report(results, observations, code(plan, losses, status));
+  }
+
+  /** Only a run that tests guarantees fails for a broken one, and not for a foreign log. */
+  static ExitCode code(RunPlan plan, Losses losses, RunStatus status) {
+    boolean broken =
+        plan.powerCutVariants().stream().anyMatch(it -> losses.broken(it.label()).isPresent());
+    return broken ? ExitCode.DATA_LOST : ExitCode.of(status);
   }
 
   private void showOtherLogs(RunPlan plan, List<Observation> observations, Losses losses) {

@@ -21,7 +21,8 @@ final class Overrides {
 
   /** Returns all keys that can be overridden, with dots. */
   static List<String> keys() {
-    List<String> keys = new ArrayList<>(List.of("blocks", "seed", "primaryMetric", "variants"));
+    List<String> keys =
+        new ArrayList<>(List.of("blocks", "seed", "primaryMetric", "powerCuts", "variants"));
     ProfileReader.OBSERVATION_KEYS.forEach(key -> keys.add("observation." + key));
     Knob.ALL.stream().map(Knob::dottedKey).forEach(keys::add);
     Workload.KEYS.stream()

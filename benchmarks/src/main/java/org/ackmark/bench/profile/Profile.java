@@ -17,6 +17,7 @@ import org.ackmark.results.ThreadKind;
  *     variant works
  * @param blocks number of rounds in which every point runs once
  * @param seed seed for the order of points; empty if each run chooses its own
+ * @param powerCutsNs time for simulated power cuts of each variant; 0 for none
  * @param leftOut variants and benchmarks that can't run with these options, each with the reason as
  *     the end of a sentence
  */
@@ -27,6 +28,7 @@ public record Profile(
     int blocks,
     OptionalLong seed,
     Limits limits,
+    long powerCutsNs,
     List<VariantSetup> variants,
     List<Workload> workloads,
     Map<String, String> leftOut) {
@@ -50,6 +52,7 @@ public record Profile(
         blocks,
         OptionalLong.of(chosen),
         limits,
+        powerCutsNs,
         variants,
         workloads,
         leftOut);
@@ -78,12 +81,13 @@ public record Profile(
     if (!names.isEmpty()) { // the user left out the other variants on purpose
       reasons.keySet().removeIf(each -> Benchmark.labelled(each).isEmpty());
     }
-    return new Profile(name, description, claimsFigures, blocks, seed, limits, kept, left, reasons);
+    return new Profile(
+        name, description, claimsFigures, blocks, seed, limits, powerCutsNs, kept, left, reasons);
   }
 
   public Profile withVariants(List<VariantSetup> others, List<Workload> done) {
     return new Profile(
-        name, description, claimsFigures, blocks, seed, limits, others, done, leftOut);
+        name, description, claimsFigures, blocks, seed, limits, powerCutsNs, others, done, leftOut);
   }
 
   /** Returns a sentence for each variant or benchmark that was left out. */
@@ -105,6 +109,9 @@ public record Profile(
     tree.put("blocks", blocks());
     seed().ifPresent(seed -> tree.put("seed", seed));
     tree.put("observation", limits(limits()));
+    if (powerCutsNs > 0) {
+      tree.put("powerCutsNs", powerCutsNs);
+    }
     tree.put("variants", variants().stream().map(Profile::variant).toList());
     tree.put("workloads", workloads().stream().map(Profile::workload).toList());
     return tree;

@@ -93,7 +93,7 @@ public final class ProfileReader {
   }
 
   static List<String> keys() {
-    String first = "description figures extends blocks seed primaryMetric observation";
+    String first = "description figures extends blocks seed primaryMetric observation powerCuts";
     List<String> keys = new ArrayList<>(List.of(first.split(" ")));
     keys.addAll(Knob.sections());
     keys.addAll(List.of("variants", "workloads"));
@@ -119,6 +119,7 @@ public final class ProfileReader {
         blocks,
         seed,
         limits,
+        fields.one("powerCuts", Rule.between("0s", "1h"), 0L),
         run(variants, workloads),
         workloads,
         leftOut);

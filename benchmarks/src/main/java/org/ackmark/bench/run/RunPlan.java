@@ -12,6 +12,7 @@ import org.ackmark.bench.probe.Setting;
 import org.ackmark.bench.profile.Estimate;
 import org.ackmark.bench.profile.Estimate.CostModel;
 import org.ackmark.bench.profile.NearestName;
+import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.profile.Profile;
 import org.ackmark.bench.profile.ProfileReader;
 import org.ackmark.bench.profile.Schedule;
@@ -36,6 +37,12 @@ public record RunPlan(
     Schedule schedule,
     Map<String, LogProvider> foreign,
     List<RunArm> arms) {
+
+  /** The control of the simulated power cuts, during which their code is compiled. */
+  private static final long POWER_CUT_CONTROL_NS = 2_000_000_000L;
+
+  /** The simulations in flight at the end of a variant's time are completed. */
+  private static final long POWER_CUT_OVERRUN_NS = 500_000_000L;
 
   /**
    * Reads the profile and draws the order.
@@ -97,8 +104,35 @@ public record RunPlan(
     }
   }
 
+  /** Returns the estimate for the observations and the simulated power cuts. */
   public Estimate estimate() {
-    return Estimate.of(profile, schedule, CostModel.TYPICAL);
+    Estimate observations = Estimate.of(profile, schedule, CostModel.TYPICAL);
+    return new Estimate(schedule, observations.timeNs() + powerCutsNs(), observations.maxBytes());
+  }
+
+  /** Returns the time for all simulated power cuts, if no earlier run has simulated them. */
+  long powerCutsNs() {
+    int variants = powerCutVariants().size();
+    return variants == 0
+        ? 0
+        : POWER_CUT_CONTROL_NS + variants * (profile.powerCutsNs() + POWER_CUT_OVERRUN_NS);
+  }
+
+  /**
+   * Returns the variants whose power cuts are simulated: Ackmark's own single logs that have files.
+   * A run that compares builds has none, because only this build can be simulated.
+   */
+  public List<VariantSetup> powerCutVariants() {
+    if (profile.powerCutsNs() == 0 || !arms.isEmpty()) {
+      return List.of();
+    }
+    return profile.points().stream()
+        .filter(point -> point.replication().isEmpty())
+        .map(Point::variant)
+        .filter(setup -> !foreign.containsKey(setup.label()))
+        .filter(setup -> setup.variant().fileMethod() != null)
+        .distinct()
+        .toList();
   }
 
   List<ObservedLog> subjects() {

@@ -101,7 +101,8 @@ public final class RunSession implements Experiment {
               plan.profile().limits(),
               pulse);
       int left = agenda.blocks().stream().mapToInt(List::size).sum();
-      double leftNs = (double) plan.estimate().timeNs() * left / subjects.size();
+      double leftNs =
+          (double) (plan.estimate().timeNs() - plan.powerCutsNs()) * left / subjects.size();
       measure(
           agenda.blocks(),
           Math.max(blocks, 1 + agenda.lastNumber()),

@@ -2,6 +2,8 @@ package org.ackmark.bench.session;
 
 import java.io.IOException;
 import java.util.List;
+import org.ackmark.bench.doctor.Diagnosis;
+import org.ackmark.bench.doctor.DoctorText;
 import org.ackmark.results.Arm;
 import org.ackmark.results.Observation;
 
@@ -34,6 +36,11 @@ public interface Experiment {
    */
   default boolean isTimed() {
     return true;
+  }
+
+  /** Returns the doctor's findings as they are shown before the run. */
+  default String describe(Diagnosis diagnosis) {
+    return DoctorText.render(diagnosis);
   }
 
   /**

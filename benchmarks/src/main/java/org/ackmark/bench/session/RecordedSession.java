@@ -11,7 +11,6 @@ import java.util.stream.Stream;
 import org.ackmark.bench.doctor.Diagnosis;
 import org.ackmark.bench.doctor.Doctor;
 import org.ackmark.bench.doctor.DoctorOptions;
-import org.ackmark.bench.doctor.DoctorText;
 import org.ackmark.bench.doctor.WorkDirectory;
 import org.ackmark.bench.env.KernelFiles;
 import org.ackmark.bench.env.Surroundings;
@@ -110,7 +109,7 @@ public final class RecordedSession {
     if (interruption.requested()) {
       throw new InterruptedException("the doctor was stopped");
     }
-    console.notes().print(DoctorText.render(diagnosis));
+    console.notes().print(experiment.describe(diagnosis));
     return diagnosis;
   }
 

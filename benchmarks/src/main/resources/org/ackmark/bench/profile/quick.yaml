@@ -1,9 +1,10 @@
-description: A first table in about two and a half minutes; two blocks, so no intervals.
+description: A first table in under three minutes; two blocks, so no intervals.
 blocks: 2
 observation:
   time: 1s
   bytes: 256MiB
   warmUp: 1500ms # with less, the compiler is what is measured
+powerCuts: 2s
 log:
   segmentBytes: 16MiB # filled with zeros before each observation
 variants: [memory, buffered, sync, group, group-direct, async, mmap, mmap-group]

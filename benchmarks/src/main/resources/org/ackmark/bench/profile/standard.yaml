@@ -4,6 +4,7 @@ observation:
   time: 3s
   bytes: 128MiB # keeps the whole run below 150 GB on the fastest disk
   warmUp: 1500ms
+powerCuts: 5s
 log:
   segmentBytes: 16MiB # filled with zeros before each observation
 variants: all

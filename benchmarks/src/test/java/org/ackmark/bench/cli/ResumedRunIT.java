@@ -32,6 +32,7 @@ class ResumedRunIT {
   void killedRunThatLosesWhatItFinishedOrCantGoOnOrGoesOnAsAnother() throws Exception {
     try (DiskFolder folder = new DiskFolder()) {
       String profile = folder.profile("group", WORKLOAD);
+      Files.writeString(Path.of(profile), "powerCuts: 1ms\n", StandardOpenOption.APPEND);
       Path data = Files.createDirectory(folder.path().resolve("data"));
       Path out;
       List<Observation> kept;
@@ -90,6 +91,7 @@ class ResumedRunIT {
     assertTrue(all.getFirst().reason().contains("stopped"), all.getFirst()::reason);
     assertEquals(kept.cost(), all.getFirst().cost());
     all.subList(1, 3).forEach(o -> assertEquals(1, o.block()));
+    assertTrue(resumed.out().contains("group lost nothing in "), resumed::out);
     JsonNode jmh = new JsonMapper().readTree(out.resolve("jmh.json").toFile());
     assertEquals(2, jmh.size(), "one result for each point");
     Invocation again =

@@ -23,8 +23,8 @@ import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.json.Redactor;
 
 /**
- * Finds the losses that earlier runs of the crash lab have measured for the logs of a run. Copies
- * them into that run, so that its report needs no other run.
+ * Finds the losses that the crash lab and {@link PowerCuts} have measured for the logs of a run.
+ * Copies them into that run, so that its report needs no other run.
  */
 public final class KnownLosses {
   /** Lists the logs that a run has measured, so that later crash results can be added. */
@@ -99,14 +99,14 @@ public final class KnownLosses {
       return new Losses(CrashResult.read(results));
     }
     CrashArchive archive = CrashArchive.under(List.of(Checkout.runs(), Checkout.recorded()));
-    return new Losses(archive.of(results.list(LOGS, LogInRun.class)));
+    return new Losses(archive.with(PowerCuts.read(results)).of(results.list(LOGS, LogInRun.class)));
   }
 
   private static List<CrashResult> copied(
       List<LogInRun> logs, RunDirectory results, List<Path> folders, PrintStream notes) {
     CrashArchive archive = CrashArchive.under(folders);
     archive.leftOut().forEach(why -> notes.println("crash result left out: " + why));
-    List<CrashResult> found = archive.of(logs);
+    List<CrashResult> found = archive.with(PowerCuts.read(results)).of(logs);
     if (!found.isEmpty()) {
       CrashResult.write(results, found); // its content was redacted before
     }
