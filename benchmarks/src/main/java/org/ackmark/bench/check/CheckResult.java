@@ -24,6 +24,9 @@ import org.ackmark.results.ProbePoint;
  * @param reason why the outcome is inconclusive; absent if it is not
  * @param instead other settings that still sync and meet the requirement; only if this one does not
  * @param syncs the doctor's findings about syncs
+ * @param plateaus the levels of the rate in a long check: one if it never dropped; absent in a
+ *     short check. The other figures and the outcome are those of the last, which is the lowest
+ * @param droppedAtNs when the rate first dropped, since the first write; absent if it did not
  */
 public record CheckResult(
     String system,
@@ -40,10 +43,13 @@ public record CheckResult(
     Outcome outcome,
     String reason,
     List<Setting> instead,
-    List<Finding> syncs) {
+    List<Finding> syncs,
+    List<Plateau> plateaus,
+    Long droppedAtNs) {
 
   public CheckResult {
     instead = List.copyOf(instead);
     syncs = List.copyOf(syncs);
+    plateaus = plateaus == null ? null : List.copyOf(plateaus);
   }
 }

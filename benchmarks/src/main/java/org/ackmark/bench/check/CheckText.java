@@ -30,10 +30,10 @@ public final class CheckText {
     out.paragraph(result.system() + ": " + result.setting());
     field("disk", result.directory());
     field("written", result.written());
-    field("one by one", figures(result.alone(), 1));
-    if (result.grouped() != null && result.grouped().skipped() == null) {
-      int commits = result.grouped().sizeBytes() / result.alone().sizeBytes();
-      field(commits + " at once", figures(result.grouped(), commits));
+    if (result.droppedAtNs() == null) {
+      writes(result.alone(), result.grouped());
+    } else {
+      result.plateaus().forEach(this::plateau);
     }
     for (Finding finding : result.syncs()) {
       field("", finding.title() + " (" + finding.evidence() + ")");
@@ -48,10 +48,35 @@ public final class CheckText {
     out.paragraph(answer());
     instead();
     out.line("");
-    out.paragraph(
-        "A cloud disk may become slower when its burst credits are used up; --time 30min shows"
-            + " more. Only a real power failure reveals a device that loses synced data.");
+    out.paragraph(burst() + " Only a real power failure reveals a device that loses synced data.");
     return out.shown();
+  }
+
+  private void plateau(Plateau plateau) {
+    out.line(
+        "  from %s to %s"
+            .formatted(Quantities.duration(plateau.fromNs()), Quantities.duration(plateau.toNs())));
+    writes(plateau.alone(), plateau.grouped());
+  }
+
+  private void writes(ProbePoint alone, ProbePoint grouped) {
+    field("one by one", figures(alone, 1));
+    if (grouped != null && grouped.skipped() == null) {
+      int commits = grouped.sizeBytes() / alone.sizeBytes();
+      field(commits + " at once", figures(grouped, commits));
+    }
+  }
+
+  private String burst() {
+    if (result.plateaus() == null) {
+      return "A cloud disk may become slower when its burst credits are used up; --time 30min shows"
+          + " more.";
+    }
+    return result.droppedAtNs() == null
+        ? "No lasting drop of the rate in %s; burst credits may last longer."
+            .formatted(Quantities.duration(result.plateaus().getLast().toNs()))
+        : "Such a drop comes from spent burst credits, a full cache in the device, or another user"
+            + " of the disk.";
   }
 
   private void field(String name, String text) {
@@ -72,6 +97,21 @@ public final class CheckText {
   }
 
   private String answer() {
+    return verdict() + drop();
+  }
+
+  private String drop() {
+    if (result.droppedAtNs() == null) {
+      return "";
+    }
+    return " The rate dropped after %s, from %s to %s commits/s; the lower rate counts."
+        .formatted(
+            Quantities.duration(result.droppedAtNs()),
+            Quantities.rate(result.plateaus().getFirst().commitsPerSecond()),
+            Quantities.rate(result.plateaus().getLast().commitsPerSecond()));
+  }
+
+  private String verdict() {
     String asked = result.needs() + (result.source() == null ? "" : ", as its makers require");
     String carries =
         result.commitsPerSecond() == null

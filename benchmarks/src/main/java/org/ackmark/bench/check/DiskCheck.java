@@ -2,6 +2,7 @@ package org.ackmark.bench.check;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -12,6 +13,8 @@ import org.ackmark.bench.explain.Setting;
 import org.ackmark.bench.explain.StorageSystem;
 import org.ackmark.bench.probe.Probe;
 import org.ackmark.bench.probe.ProbePlan;
+import org.ackmark.bench.probe.ProbeSeries;
+import org.ackmark.bench.probe.SustainedProbe;
 import org.ackmark.results.Finding;
 import org.ackmark.results.Finding.Severity;
 import org.ackmark.results.Objective.Outcome;
@@ -21,6 +24,9 @@ import org.ackmark.results.ProbePoint;
 public final class DiskCheck {
   /** The doctor's checks of barriers, and of flushes that reach the device. */
   private static final Set<String> ABOUT_SYNCS = Set.of("D10", "D14");
+
+  /** A longer check writes without a limit on bytes, and looks for a drop of the rate. */
+  private static final long MAX_SHORT_NS = 30_000_000_000L;
 
   private final StorageSystem system;
   private final Setting setting;
@@ -35,11 +41,12 @@ public final class DiskCheck {
   }
 
   public ProbePlan plan(long totalNs) {
-    return pattern.plan(totalNs);
+    return totalNs > MAX_SHORT_NS ? pattern.repeatedPlan() : pattern.plan(totalNs);
   }
 
   /**
-   * Writes to the disk and judges it. Blocks for as long as {@link #plan} says.
+   * Writes to the disk and judges it. Blocks for {@code totalNs}; a short check of a fast disk ends
+   * earlier.
    *
    * @param diagnosis diagnosis of the same directory
    * @throws IOException if a write or a sync failed, so the device can't be trusted
@@ -47,12 +54,49 @@ public final class DiskCheck {
   public CheckResult run(Path folder, long totalNs, Diagnosis diagnosis, Probe.Progress progress)
       throws IOException {
     MeasuredDirectory directory = MeasuredDirectory.of(folder);
+    if (totalNs > MAX_SHORT_NS) {
+      ProbeSeries series = new SustainedProbe(directory, plan(totalNs), totalNs).run(progress);
+      return judged(series, directory, diagnosis.findings());
+    }
     MeasuredWrites carried =
         MeasuredWrites.of(pattern, new Probe(directory, plan(totalNs)).run(progress), directory);
     return judged(carried, directory, diagnosis.findings());
   }
 
+  /** Judges by the last plateau. Leaves out the intervals next to a drop, which may mix two. */
+  CheckResult judged(ProbeSeries series, MeasuredDirectory directory, List<Finding> findings) {
+    MeasuredWrites carried = MeasuredWrites.of(pattern, series.result(), directory);
+    if (carried.alone().skipped() != null) {
+      return judged(carried, directory, findings);
+    }
+    List<Integer> ends = new ArrayList<>(RateDrops.in(series.rates()));
+    ends.add(series.size());
+    List<Plateau> plateaus = new ArrayList<>();
+    int from = 0;
+    for (int to : ends) {
+      ProbeSeries level = series.range(from == 0 ? 0 : from + 1, to == series.size() ? to : to - 1);
+      carried = MeasuredWrites.of(pattern, level.result(), directory);
+      plateaus.add(
+          new Plateau(
+              series.intervals().get(from).fromNs(),
+              series.intervals().get(to - 1).toNs(),
+              carried.perSecond(setting),
+              carried.alone(),
+              carried.groupedIfShared()));
+      from = to;
+    }
+    return judged(carried, plateaus, directory, findings);
+  }
+
   CheckResult judged(MeasuredWrites carried, MeasuredDirectory directory, List<Finding> findings) {
+    return judged(carried, null, directory, findings);
+  }
+
+  private CheckResult judged(
+      MeasuredWrites carried,
+      List<Plateau> plateaus,
+      MeasuredDirectory directory,
+      List<Finding> findings) {
     List<Finding> syncs = findings.stream().filter(f -> ABOUT_SYNCS.contains(f.id())).toList();
     boolean told = carried.alone().skipped() == null;
     Outcome outcome = need.empty() ? null : outcome(carried, syncs);
@@ -63,7 +107,7 @@ public final class DiskCheck {
         directory.writeCache().orElse(null),
         pattern.words(system.writes()) + (setting.waits() ? "" : "; no commit waits for its sync"),
         carried.alone(),
-        carried.groupSize() == 1 ? null : carried.grouped(),
+        carried.groupedIfShared(),
         told ? carried.perSecond(setting) : null,
         carried.driftPercent(),
         need.empty() ? null : need.toString(),
@@ -71,7 +115,9 @@ public final class DiskCheck {
         outcome,
         outcome == Outcome.INCONCLUSIVE ? reason(carried, syncs) : null,
         outcome == Outcome.NOT_MET ? instead(carried) : List.of(),
-        syncs);
+        syncs,
+        plateaus,
+        plateaus == null || plateaus.size() == 1 ? null : plateaus.getFirst().toNs());
   }
 
   /** A disk that is fast because syncs do not reach it proves nothing. */

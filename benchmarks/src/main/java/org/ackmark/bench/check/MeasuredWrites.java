@@ -30,6 +30,11 @@ record MeasuredWrites(
         alone.skipped() == null && Verdict.isTooFast(alone, directory));
   }
 
+  /** Returns the groups; null if each commit has its own sync. */
+  ProbePoint groupedIfShared() {
+    return groupSize == 1 ? null : grouped;
+  }
+
   double perSecond(Setting setting) {
     double one = alone.opsPerSecond();
     boolean own = setting.policy() == Variant.Policy.PER_COMMIT;

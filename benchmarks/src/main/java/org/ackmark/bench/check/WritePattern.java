@@ -22,6 +22,7 @@ record WritePattern(ProbeMethod method, int sizeBytes, int groupSize) {
   private static final int MOST_BYTES = 1 << 20;
   private static final int DIRECT_BYTES = 4 << 10; // O_DIRECT writes whole blocks
   private static final int ROUNDS = 6;
+  private static final long REPEATED_ROUND_NS = 2_000_000_000L;
 
   /**
    * Returns the pattern of a setting. Settings that never sync are synced too, because the kernel
@@ -61,5 +62,16 @@ record WritePattern(ProbeMethod method, int sizeBytes, int groupSize) {
   /** Returns a plan that alternates single commits and groups for a total time. */
   ProbePlan plan(long totalNs) {
     return ProbePlan.ofMethod(method, List.of(sizeBytes, sizeBytes * groupSize), ROUNDS, totalNs);
+  }
+
+  /**
+   * Returns a plan of short rounds, to be repeated. A method that needs new files gets only a small
+   * zero-filled one, because that is written again with each repetition.
+   */
+  ProbePlan repeatedPlan() {
+    ProbePlan plan = plan(ROUNDS * REPEATED_ROUND_NS);
+    boolean fresh = plan.occupiedBytes() > plan.fileBytes();
+    long fileBytes = fresh ? (long) sizeBytes * groupSize : plan.fileBytes();
+    return new ProbePlan(plan.settings(), ROUNDS, plan.sliceNs(), fileBytes, plan.sliceBytes());
   }
 }

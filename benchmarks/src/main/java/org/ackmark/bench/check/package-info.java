@@ -6,5 +6,8 @@
  *   StorageSystem, Setting ── WritePattern ──▶ Probe ──▶ MeasuredWrites ◀── DiskRequirement
  *   Doctor ── do syncs reach the device? ──────────────▶ CheckResult ── CheckText
  * </pre>
+ *
+ * <p>A long check uses {@code SustainedProbe}. {@code RateDrops} divides its series into plateaus,
+ * and the last one is judged.
  */
 package org.ackmark.bench.check;

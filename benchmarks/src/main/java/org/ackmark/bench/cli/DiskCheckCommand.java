@@ -32,6 +32,7 @@ import picocli.CommandLine.Option;
       "Example: ackmark check etcd --dir /var/lib/etcd-disk/ackmark-data",
       "         ackmark check postgresql --rate 2k/s --slo p99<5ms",
       "         ackmark check redis appendfsync=always --quiet",
+      "         ackmark check etcd --time 1h",
       "",
       "Without SETTING, the system's default is checked. Without --slo, the disk must also meet"
           + " what the makers of the system require.",
@@ -62,7 +63,10 @@ final class DiskCheckCommand extends ResultCommand {
   @Option(
       names = "--time",
       defaultValue = "25s",
-      description = "Write for at most this long (default: ${DEFAULT-VALUE}).")
+      description =
+          "How long to write (default: ${DEFAULT-VALUE}). Up to 30s, a fast disk is done earlier."
+              + " A longer check writes all the time, without a limit on bytes. If the rate drops,"
+              + " it says when, and judges by the lower rate.")
   @Within(least = "1s", most = "24h")
   private long time;
 

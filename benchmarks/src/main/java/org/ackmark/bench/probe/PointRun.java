@@ -32,6 +32,10 @@ final class PointRun {
     return setting;
   }
 
+  LatencyHistogram latencies() {
+    return latencies;
+  }
+
   List<Slice> slices() {
     return List.copyOf(slices);
   }

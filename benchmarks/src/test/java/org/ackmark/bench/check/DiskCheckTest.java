@@ -5,19 +5,26 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.IntUnaryOperator;
 import org.ackmark.bench.env.MeasuredDirectory;
 import org.ackmark.bench.explain.Setting;
 import org.ackmark.bench.explain.StorageSystem;
 import org.ackmark.bench.explain.Systems;
 import org.ackmark.bench.load.Slo;
+import org.ackmark.bench.probe.ProbeSeries;
+import org.ackmark.bench.probe.Slice;
 import org.ackmark.results.Finding;
 import org.ackmark.results.Finding.Severity;
 import org.ackmark.results.Latency;
 import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.ProbePoint;
+import org.ackmark.results.json.JsonText;
+import org.ackmark.results.latency.LatencyHistogram;
+import org.ackmark.results.latency.PackedHistogram;
 import org.ackmark.results.table.TableStyle;
 import org.junit.jupiter.api.Test;
 
@@ -88,6 +95,68 @@ class DiskCheckTest {
     assertEquals(
         "2.25 KiB a commit, unwritten blocks + fdatasync",
         WritePattern.of(etcd.writes(), etcd.usual()).words(etcd.writes()));
+  }
+
+  @Test
+  void shouldNotPassADiskOnItsBurst() {
+    CheckResult result = longCheck(i -> i < 30 ? 1 : 20);
+    assertEquals(Outcome.NOT_MET, result.outcome());
+    assertEquals(60_000_000_000L, result.droppedAtNs());
+    assertEquals(
+        List.of(16_000.0, 800.0),
+        result.plateaus().stream().map(Plateau::commitsPerSecond).toList());
+    assertEquals(800, result.commitsPerSecond());
+    String line = CheckText.line(result, TableStyle.plain());
+    assertTrue(line.contains("dropped after 1 min, from 16,000 to 800 commits/s"), line);
+    String text = CheckText.render(result, TableStyle.plain().withWidth(80));
+    assertTrue(text.contains("from 1 min to 2 min"), text);
+    assertTrue(text.lines().allMatch(each -> each.length() <= 80), text);
+    assertTrue(JsonText.pretty(result).contains("\"droppedAtNs\": 60000000000"));
+  }
+
+  @Test
+  void shouldNotMixTheIntervalOfTheDropIntoAPlateau() {
+    CheckResult result = longCheck(i -> i < 30 ? 1 : i == 30 ? 10 : 20);
+    assertEquals(800, result.commitsPerSecond());
+    assertEquals(0, result.driftPercent());
+  }
+
+  @Test
+  void shouldNotInventADropOnASteadyDisk() {
+    CheckResult result = longCheck(_ -> 1);
+    assertEquals(Outcome.MET, result.outcome());
+    assertNull(result.droppedAtNs());
+    assertEquals(1, result.plateaus().size());
+  }
+
+  @Test
+  void shouldNotPassADiskThatWasTooSlowForAWhile() {
+    CheckResult result = longCheck(i -> i >= 20 && i < 30 ? 200 : 1);
+    assertNull(result.droppedAtNs());
+    assertEquals(Outcome.INCONCLUSIVE, result.outcome());
+  }
+
+  /** Checks etcd for 60 intervals of 2 s, in each of which all writes take the given time. */
+  private static CheckResult longCheck(IntUnaryOperator msOfInterval) {
+    List<ProbeSeries.Interval> intervals = new ArrayList<>();
+    for (int i = 0; i < 60; i++) {
+      int ms = msOfInterval.applyAsInt(i);
+      LatencyHistogram times = new LatencyHistogram();
+      times.record(ms * 1_000_000L, 1_000 / ms);
+      ProbeSeries.Sample sample =
+          new ProbeSeries.Sample(
+              carried(ms, 0, false).alone(),
+              new Slice(1_000 / ms, 1_000_000_000L),
+              new PackedHistogram(times));
+      intervals.add(
+          new ProbeSeries.Interval(
+              i * 2_000_000_000L, (i + 1) * 2_000_000_000L, List.of(sample, sample)));
+    }
+    StorageSystem etcd = Systems.embedded().named("etcd").orElseThrow();
+    DiskRequirement need =
+        DiskRequirement.of(Optional.empty(), OptionalLong.empty(), Optional.of(etcd));
+    return new DiskCheck(etcd, etcd.usual(), need)
+        .judged(new ProbeSeries(intervals), MeasuredDirectory.of(Path.of(".")), List.of(FLUSHED));
   }
 
   /** 16 commits take as long with one sync as one does. */
