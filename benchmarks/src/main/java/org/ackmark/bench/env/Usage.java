@@ -25,12 +25,22 @@ public record Usage(OptionalLong deviceBytes, OptionalLong cpuNs) {
     return new Usage(sum(deviceBytes, other.deviceBytes, 1), sum(cpuNs, other.cpuNs, 1));
   }
 
-  /**
-   * Returns the cost with this usage, divided by the commits that caused it. A counter that stood
-   * still is left out: a device whose statistics are switched off shows the same number forever.
-   */
+  /** Returns the cost with this usage, divided by the commits that caused it. */
   public Cost addTo(Cost cost, long commits) {
-    return cost.withUsage(each(deviceBytes, commits), each(cpuNs, commits));
+    return cost.withUsage(deviceBytesPer(commits), cpuNsPer(commits));
+  }
+
+  /**
+   * Returns null if the count is absent or stood still: a device whose statistics are switched off
+   * shows the same number forever.
+   */
+  public Double deviceBytesPer(long commits) {
+    return each(deviceBytes, commits);
+  }
+
+  /** Returns null if the count is absent, or less than one step of the kernel's clock. */
+  public Double cpuNsPer(long commits) {
+    return each(cpuNs, commits);
   }
 
   private static Double each(OptionalLong total, long commits) {

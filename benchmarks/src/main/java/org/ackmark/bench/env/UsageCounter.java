@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /**
  * Reads the kernel's counts of bytes written to a directory's device, and of processor time.
@@ -30,6 +31,20 @@ public final class UsageCounter {
   public static UsageCounter of(MeasuredDirectory directory) {
     return new UsageCounter(
         directory.device().flatMap(UsageCounter::counting), List.of(ProcessHandle.current()));
+  }
+
+  /**
+   * Returns a counter that includes the processes which this one has started so far. Its processor
+   * time is absent once one of them has ended.
+   */
+  public UsageCounter withDescendants() {
+    ProcessHandle self = ProcessHandle.current();
+    return new UsageCounter(device, Stream.concat(Stream.of(self), self.descendants()).toList());
+  }
+
+  /** Returns a counter of processor time only. */
+  public UsageCounter withoutDevice() {
+    return new UsageCounter(Optional.empty(), processes);
   }
 
   /** Some kernels count nothing for a stacked device or for a partition of a multipath drive. */

@@ -29,6 +29,10 @@ public enum Figure {
   WRITES_PER_COMMIT("writesPerCommit", "writes/op"),
   BYTES_PER_COMMIT("bytesPerCommit", "bytes/op"),
   ALLOCATED_BYTES_PER_COMMIT("allocatedBytesPerCommit", "bytes/op"),
+  /** Bytes that the kernel wrote to the device, including what the log left unsynced. */
+  DEVICE_BYTES_PER_COMMIT("deviceBytesPerCommit", "bytes/op"),
+  /** User and system time of this process, and of those that it has started. */
+  CPU_NS_PER_COMMIT("cpuNsPerCommit", "ns/op"),
   P50_NS("p50Ns", "ns"),
   P99_NS("p99Ns", "ns"),
   P999_NS("p999Ns", "ns"),

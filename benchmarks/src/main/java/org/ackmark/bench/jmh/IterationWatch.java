@@ -14,6 +14,9 @@ final class IterationWatch {
   private static final long LOOK_NS = 5_000_000; // each look takes processor time from the log
   private static final long IDLE_LOOK_NS = 50_000_000; // or from another log during its turn
 
+  /** The device's count costs more than the log's, so only every fourth look reads it. */
+  private static final int LOOKS_PER_DEVICE_COUNT = 4;
+
   /** With more writers, taking their times would disturb them, so they get a single interval. */
   private static final int MOST_WRITERS_FOR_SERIES = 16;
 
@@ -21,15 +24,13 @@ final class IterationWatch {
       ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
 
   private final Meter meter;
-  private final long endBytes; // MAX_VALUE: none
   private final long intervalNs; // 0: no series
   private final HelperThread thread;
   private volatile boolean sawEnd;
   private long allocatedBytes; // written by the thread, read when it has ended
 
-  IterationWatch(Meter meter, long endBytes, long intervalNs) {
+  IterationWatch(Meter meter, long intervalNs) {
     this.meter = meter;
-    this.endBytes = endBytes < 0 ? Long.MAX_VALUE : endBytes;
     this.intervalNs = intervalNs;
     this.thread = new HelperThread("ackmark-watch", this::look).start();
   }
@@ -37,11 +38,13 @@ final class IterationWatch {
   private void look(HelperThread self) {
     Instant startedAt = Instant.now();
     long startNs = System.nanoTime();
-    while (!self.stopped()) {
-      LockSupport.parkNanos(meter.pausing() ? IDLE_LOOK_NS : LOOK_NS);
-      if (endBytes != Long.MAX_VALUE && meter.writtenBytes() >= endBytes) {
+    for (long looks = 1; !self.stopped(); looks++) {
+      LockSupport.parkNanos(sawEnd || meter.pausing() ? IDLE_LOOK_NS : LOOK_NS);
+      if (!sawEnd && meter.isFull(looks % LOOKS_PER_DEVICE_COUNT == 0)) {
         sawEnd = true;
         meter.close();
+        LockSupport.parkNanos(IDLE_LOOK_NS); // for the operations in flight
+        meter.idle();
       }
       if (intervalNs > 0
           && System.nanoTime() - startNs >= intervalNs

@@ -4,6 +4,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import org.ackmark.bench.env.Usage;
 import org.ackmark.bench.replicas.Forecast;
 import org.ackmark.bench.replicas.Outage;
 import org.ackmark.results.Latency;
@@ -26,6 +27,7 @@ record MeasuredIteration(
     WalCounters counters,
     long requests,
     OptionalLong deviceFlushes,
+    Usage usage,
     long allocatedBytes,
     boolean endedAtBytes,
     List<LatencyInterval> intervals,
@@ -56,6 +58,8 @@ record MeasuredIteration(
   private void putCosts(Map<Figure, Double> figures, long commits) {
     put(figures, Figure.ALLOCATED_BYTES, allocatedBytes);
     putEach(figures, Figure.ALLOCATED_BYTES_PER_COMMIT, allocatedBytes, commits);
+    put(figures, Figure.DEVICE_BYTES_PER_COMMIT, usage.deviceBytesPer(commits));
+    put(figures, Figure.CPU_NS_PER_COMMIT, usage.cpuNsPer(commits));
     if (counters != null) {
       put(figures, Figure.WRITES, counters.writes());
       put(figures, Figure.SYNCS, counters.syncs());

@@ -1,6 +1,7 @@
 package org.ackmark.bench.jmh;
 
 import com.sun.management.ThreadMXBean;
+import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -22,7 +23,7 @@ import org.ackmark.wal.WalCounters;
  * Measures one iteration after another. It is open while the writers may work, and closes when the
  * log has written its bytes. It then sums up what writers and log have done. Only figures between
  * {@link #begin} and {@link #finish} count. In between, the writers may rest any number of times:
- * time, commits and the device's flushes count only while they work.
+ * time, commits and the kernel's counts advance only while they work.
  *
  * <p>The meter must not affect what it measures: it allocates next to nothing during an iteration,
  * unless a series of intervals is recorded.
@@ -46,6 +47,7 @@ final class Meter {
   private final LongSupplier writtenBytes;
   private final LongSupplier requests;
   private final Supplier<OptionalLong> flushCount;
+  private final UsageMeter usage;
   private final LostCpu lostCpu = new LostCpu(KernelFiles.live());
   private final List<Writer> writers = new ArrayList<>(); // guarded by itself
 
@@ -70,13 +72,15 @@ final class Meter {
       Supplier<WalCounters> counters,
       LongSupplier writtenBytes,
       LongSupplier requests,
-      Supplier<OptionalLong> flushCount) {
+      Supplier<OptionalLong> flushCount,
+      UsageMeter usage) {
     this.recordBytes = recordBytes;
     this.intervalNs = intervalNs;
     this.counters = counters;
     this.writtenBytes = writtenBytes;
     this.requests = requests;
     this.flushCount = flushCount;
+    this.usage = usage;
   }
 
   static Meter current() {
@@ -107,13 +111,14 @@ final class Meter {
   }
 
   /** Begins an iteration with a size limit. The writers must be at rest until {@link #resume}. */
-  void begin(long maxBytes) {
+  void begin(ByteLimit limit) {
     writers().forEach(w -> w.recorder().takeInto(whole));
     whole.reset();
     Iteration next = new Iteration();
     next.cpuBefore = lostCpu.read();
     next.countersBefore = counters.get();
-    next.endBytes = writtenBytes.getAsLong() + maxBytes;
+    next.limit = limit;
+    next.loggedBefore = writtenBytes.getAsLong();
     next.requestsBefore = requests.getAsLong();
     next.allocatedBefore = THREADS.getTotalThreadAllocatedBytes();
     iteration = next;
@@ -125,11 +130,15 @@ final class Meter {
   boolean resume() {
     Iteration now = iteration;
     writers().forEach(Writer::begin);
+    boolean goesOn = now.watch == null || !now.watch.sawEnd();
+    if (goesOn) {
+      uncharged(usage::resume);
+    }
     now.flushesBefore = flushCount.get();
     now.working = true;
-    open = now.watch == null || !now.watch.sawEnd();
+    open = goesOn;
     if (now.watch == null) {
-      now.watch = new IterationWatch(this, now.endBytes, intervalNs);
+      now.watch = new IterationWatch(this, intervalNs);
     }
     return open;
   }
@@ -155,10 +164,30 @@ final class Meter {
         flushes.isPresent() && now.flushes.isPresent()
             ? OptionalLong.of(now.flushes.getAsLong() + flushes.getAsLong())
             : OptionalLong.empty();
+    uncharged(usage::pause);
   }
 
-  long writtenBytes() {
-    return writtenBytes.getAsLong();
+  /** Reads the kernel's files without charging the heap that this takes to the log. */
+  private void uncharged(Runnable reading) {
+    long before = THREADS.getCurrentThreadAllocatedBytes();
+    reading.run();
+    iteration.allocatedBefore += THREADS.getCurrentThreadAllocatedBytes() - before;
+  }
+
+  /**
+   * Returns whether the iteration has reached its size limit.
+   *
+   * @param askDevice whether to read the device's count too, which takes system calls
+   */
+  boolean isFull(boolean askDevice) {
+    Iteration now = iteration;
+    long logged = writtenBytes.getAsLong() - now.loggedBefore;
+    return now.limit.isReached(logged, askDevice ? usage::deviceBytes : () -> 0);
+  }
+
+  /** Records that the writers idle for the rest of the iteration. */
+  void idle() {
+    usage.stopCpu();
   }
 
   void takeInterval(Instant startedAt) {
@@ -180,7 +209,7 @@ final class Meter {
    * Ends the iteration. The writers must be at rest. Call it before closing the log, whose last
    * sync must not count.
    */
-  void finish() {
+  void finish() throws IOException {
     close();
     Iteration ended = iteration;
     if (ended == null) {
@@ -194,16 +223,18 @@ final class Meter {
     WalCounters counted = known ? after.since(ended.countersBefore) : null;
     long allocatedByWatch = ended.watch == null ? 0 : ended.watch.stop();
     long allocated = THREADS.getTotalThreadAllocatedBytes() - ended.allocatedBefore;
+    Double lostCpuPercent = lostCpu.percentSince(ended.cpuBefore);
     measured =
         new MeasuredIteration(
             ended.stretch,
             counted,
             requests.getAsLong() - ended.requestsBefore,
             ended.flushes,
+            usage.finish(),
             Math.max(0, allocated - allocatedByWatch),
             ended.watch != null && ended.watch.sawEnd(),
             List.copyOf(ended.intervals),
-            lostCpu.percentSince(ended.cpuBefore),
+            lostCpuPercent,
             forecast,
             outage);
     outage = null;
@@ -241,7 +272,8 @@ final class Meter {
     long requestsBefore;
     long allocatedBefore;
     final List<LatencyInterval> intervals = new ArrayList<>(); // added by the watch
-    long endBytes;
+    ByteLimit limit;
+    long loggedBefore;
     IterationWatch watch; // from the first resume
     volatile boolean working;
     OptionalLong flushesBefore = OptionalLong.empty(); // at the last resume

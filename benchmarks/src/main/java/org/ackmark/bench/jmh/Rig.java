@@ -61,11 +61,10 @@ final class Rig implements AutoCloseable {
             measured.recordBytes(),
             measured.runDirectory() == null ? 0 : intervalNs(measured.replication()),
             this::counters,
-            replicas == null
-                ? () -> opened.counters().get().writtenBytes()
-                : () -> replicas.roughlyWrittenBytes(measured.recordBytes()),
+            this::loggedBytes,
             replicas == null ? () -> 0 : replicas::requests,
-            flushes(directory));
+            flushes(directory),
+            UsageMeter.of(assignment));
     boolean recycles = measured.options().preallocation() == Preallocation.RECYCLED;
     this.recycler = opened.log() != null && recycles ? new Recycler(opened.log()) : null;
     this.backgroundWriter =
@@ -76,6 +75,18 @@ final class Rig implements AutoCloseable {
                 assignment.backgroundBytesPerSecond(),
                 meter::open);
     meter.makeCurrent();
+  }
+
+  /** Returns at once roughly how many bytes were logged. A foreign log counts only its records. */
+  private long loggedBytes() {
+    MeasuredLog measured = assignment.log();
+    if (opened.replicas() != null) {
+      return opened.replicas().roughlyWrittenBytes(measured.recordBytes());
+    }
+    WalCounters counted = opened.counters().get();
+    return measured.foreignLog() == null
+        ? counted.writtenBytes()
+        : counted.appends() * measured.recordBytes();
   }
 
   private static long intervalNs(Replication replication) {
@@ -152,7 +163,7 @@ final class Rig implements AutoCloseable {
   /** Begins an iteration. The writers must be at rest. */
   void begin(IterationParams params) {
     boolean warmingUp = params.getType() == IterationType.WARMUP;
-    meter.begin(warmingUp ? assignment.warmUpBytes() : assignment.bytes());
+    meter.begin(ByteLimit.of(assignment, warmingUp));
     if (opened.replicas() != null && !warmingUp) {
       long iterationNs = params.getTime().convertTo(TimeUnit.NANOSECONDS);
       outage = opened.replicas().outage(iterationNs).orElse(null);

@@ -1,17 +1,24 @@
 package org.ackmark.bench.profile;
 
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.function.ToDoubleFunction;
 import org.ackmark.results.Quantities;
+import org.ackmark.wal.Preallocation;
 import org.ackmark.wal.WalOptions;
 
-/** The estimated time of a run, and the most bytes that it writes. Immutable. */
+/** The estimated time of a run, and the most bytes that it writes to the device. Immutable. */
 public record Estimate(Schedule schedule, long timeNs, long maxBytes) {
   public static Estimate of(Profile profile, Schedule schedule, CostModel cost) {
     int probes = profile.blocks() + 1;
     Limits limits = profile.limits();
     double timeNs = sum(schedule, p -> cost.timeNs(p, limits)) + (double) probes * cost.probeNs();
     double bytes =
-        sum(schedule, p -> cost.maxBytes(p, limits)) + (double) probes * cost.probeBytes();
+        sum(schedule, p -> cost.maxBytes(p, limits))
+            + (double) probes * cost.probeBytes()
+            + stockBytes(schedule, limits);
     return new Estimate(schedule, (long) timeNs, (long) bytes);
   }
 
@@ -26,6 +33,21 @@ public record Estimate(Schedule schedule, long timeNs, long maxBytes) {
             Quantities.size(maxBytes));
   }
 
+  /** Recycled segments are filled once for all logs that share a folder. */
+  private static double stockBytes(Schedule schedule, Limits limits) {
+    Map<List<Object>, Double> byFolder = new HashMap<>();
+    for (PlannedObservation planned : schedule.observations()) {
+      Point point = planned.point();
+      List<Object> folder =
+          Arrays.asList(
+              planned.arm(),
+              point.variant().options().segmentBytes(),
+              point.replication().isEmpty());
+      byFolder.merge(folder, CostModel.stockBytes(point, limits), Math::max);
+    }
+    return byFolder.values().stream().mapToDouble(Double::doubleValue).sum();
+  }
+
   private static double sum(Schedule schedule, ToDoubleFunction<Point> cost) {
     return schedule.blocks().stream()
         .mapToDouble(block -> block.stream().mapToDouble(cost).sum())
@@ -34,9 +56,9 @@ public record Estimate(Schedule schedule, long timeNs, long maxBytes) {
 
   /**
    * Estimates the time and bytes that an observation takes in addition to what it measures. The
-   * time is too high for observations that reach their size limit first. The bytes are an upper
-   * limit for what the log and the probe write to the operating system; the device may write more,
-   * because a file system writes whole pages and a journal. Immutable.
+   * time is too high for observations that reach their size limit first. The bytes are those at
+   * which the {@link DeviceAllowance} ends an observation, so a slow device writes fewer.
+   * Immutable.
    *
    * @param jvmStartNs time from starting a JVM to its first record
    * @param settleNs time for syncing the files and waiting until the device is idle
@@ -54,7 +76,17 @@ public record Estimate(Schedule schedule, long timeNs, long maxBytes) {
     /** The segment in use, the prepared one, and one that is being recycled. */
     private static final int SEGMENTS_FILLED = 3;
 
+    /** A stock has this many segments more than its log can fill, at most. */
+    private static final int SPARE_SEGMENTS = 5;
+
+    /** The short probes around an observation, and what its log writes until it is stopped. */
+    private static final long BESIDE_BYTES = 16L << 20;
+
     private static final double NS_PER_SECOND = 1e9;
+
+    public CostModel withProbeBytes(long bytes) {
+      return new CostModel(jvmStartNs, settleNs, fillBytesPerSecond, probeNs, bytes);
+    }
 
     public double timeNs(Point point, Limits limits) {
       double fillNs = filledBytes(point) / fillBytesPerSecond * NS_PER_SECOND;
@@ -63,8 +95,9 @@ public record Estimate(Schedule schedule, long timeNs, long maxBytes) {
 
     public double maxBytes(Point point, Limits limits) {
       double seconds = (limits.warmUpNs() + limits.timeNs()) / NS_PER_SECOND;
-      return filledBytes(point)
-          + loggedBytes(point, limits)
+      double fresh = recycles(point) ? 0 : segmentBytes(point);
+      double ofEach = fresh + storedBytes(point) + deviceBytes(point, limits);
+      return (inFiles(point) ? point.replicas() * ofEach + BESIDE_BYTES : 0)
           + point.value(Parameter.BACKGROUND_WRITER) * seconds;
     }
 
@@ -93,10 +126,25 @@ public record Estimate(Schedule schedule, long timeNs, long maxBytes) {
       };
     }
 
-    private static double loggedBytes(Point point, Limits limits) {
-      return inFiles(point) && point.benchmark().writesLog()
-          ? point.replicas() * ((double) limits.bytes() + limits.warmUpBytes())
+    private static double deviceBytes(Point point, Limits limits) {
+      DeviceAllowance device = DeviceAllowance.of(point);
+      return point.benchmark().writesLog()
+          ? device.measuredFactor() * limits.bytes() + device.warmUpFactor() * limits.warmUpBytes()
           : 0;
+    }
+
+    private static double stockBytes(Point point, Limits limits) {
+      double logged = point.benchmark().writesLog() ? limits.bytes() + limits.warmUpBytes() : 0;
+      double spare = (double) SPARE_SEGMENTS * point.variant().options().segmentBytes();
+      return recycles(point) ? point.replicas() * (logged + storedBytes(point) + spare) : 0;
+    }
+
+    private static boolean recycles(Point point) {
+      VariantSetup setup = point.variant();
+      return inFiles(point)
+          && !setup.isForeign()
+          && !setup.isRatis()
+          && setup.options().preallocation() == Preallocation.RECYCLED;
     }
 
     private static boolean inFiles(Point point) {

@@ -1,11 +1,11 @@
 package org.ackmark.bench.profile;
 
 /**
- * The limits of an observation: it ends after a time, or when the log has written a number of
- * bytes. The warm-up ends after its own time, or at a quarter of the bytes. Immutable.
+ * The limits of an observation: it ends after a time, or when the log or the device has written a
+ * number of bytes. The warm-up ends after its own time, or at a quarter of the bytes. {@link
+ * DeviceAllowance} says where the device may write more. Immutable.
  *
- * @param bytes largest number of bytes that the log may write while measured, including headers and
- *     padding
+ * @param bytes largest number of bytes that each replica may write while measured
  * @param warmUpNs how long the log runs before it is measured
  */
 public record Limits(long timeNs, long bytes, long warmUpNs) {

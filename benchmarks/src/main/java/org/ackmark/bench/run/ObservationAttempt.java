@@ -150,7 +150,10 @@ record ObservationAttempt(
         .with(
             flushesPer(result.count(Figure.SYNCS)),
             efficiency(cost.commitsPerSecond(), before, after),
-            (double) result.count(Figure.ALLOCATED_BYTES) / commits);
+            (double) result.count(Figure.ALLOCATED_BYTES) / commits)
+        .withUsage(
+            result.figures().get(Figure.DEVICE_BYTES_PER_COMMIT),
+            result.figures().get(Figure.CPU_NS_PER_COMMIT));
   }
 
   private Double flushesPer(long count) {

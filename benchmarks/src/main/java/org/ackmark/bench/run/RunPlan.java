@@ -106,7 +106,9 @@ public record RunPlan(
 
   /** Returns the estimate for the observations and the simulated power cuts. */
   public Estimate estimate() {
-    Estimate observations = Estimate.of(profile, schedule, CostModel.TYPICAL);
+    long probeBytes = new BlockProbe(session.directory(), floors()).writtenBytes();
+    Estimate observations =
+        Estimate.of(profile, schedule, CostModel.TYPICAL.withProbeBytes(probeBytes));
     return new Estimate(schedule, observations.timeNs() + powerCutsNs(), observations.maxBytes());
   }
 

@@ -10,6 +10,9 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.ackmark.bench.env.MeasuredDirectory;
+import org.ackmark.bench.env.Usage;
+import org.ackmark.bench.env.UsageCounter;
 import org.ackmark.bench.session.BlockProbe;
 import org.ackmark.bench.session.BlockRecord;
 import org.ackmark.bench.session.Disturbance;
@@ -22,6 +25,7 @@ import org.ackmark.bench.session.RunConsole;
 import org.ackmark.results.Arm;
 import org.ackmark.results.Observation;
 import org.ackmark.results.ProbePoint;
+import org.ackmark.results.Quantities;
 
 /**
  * Measures the points of a profile, block by block, each observation in a fresh JVM. For one
@@ -87,6 +91,8 @@ public final class RunSession implements Experiment {
     }
     RemainingBlocks agenda =
         RemainingBlocks.rest(subjects, recording.observed(), probedBlocks(recording));
+    UsageCounter counter = UsageCounter.of(MeasuredDirectory.of(recording.work().path()));
+    Usage before = counter.read();
     probe.goOn(recording.probed());
     record = new BlockRecord(recording.results().observationLog(), agenda.past());
     try (ArmHosts _ = hosts;
@@ -110,6 +116,10 @@ public final class RunSession implements Experiment {
           new ProgressLine(recording.console(), left, leftNs),
           recording);
       parts.discard();
+    }
+    long written = counter.read().since(before).deviceBytes().orElse(0);
+    if (written > 0) {
+      recording.console().notes().println("the device wrote " + Quantities.size(written));
     }
     return ExperimentEnd.of(record.observations());
   }

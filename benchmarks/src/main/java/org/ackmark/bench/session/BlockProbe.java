@@ -52,6 +52,11 @@ public final class BlockProbe {
     return plan.occupiedBytes();
   }
 
+  /** Returns the most bytes that one probe writes. */
+  public long writtenBytes() {
+    return plan.writtenBytes();
+  }
+
   /** Adds the points that an earlier attempt at the run has measured. */
   public void goOn(List<ProbePoint> earlier) {
     taken.addAll(0, earlier);

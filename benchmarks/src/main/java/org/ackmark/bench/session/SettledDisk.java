@@ -1,14 +1,7 @@
 package org.ackmark.bench.session;
 
 import java.io.IOException;
-import java.nio.channels.FileChannel;
-import java.nio.file.FileVisitResult;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -17,6 +10,7 @@ import org.ackmark.bench.env.BlockDevice;
 import org.ackmark.bench.env.DeviceCounters;
 import org.ackmark.bench.env.DiskWait;
 import org.ackmark.bench.env.MeasuredDirectory;
+import org.ackmark.bench.files.Folders;
 
 /** Waits until earlier writes no longer disturb a measurement. */
 public final class SettledDisk {
@@ -33,44 +27,9 @@ public final class SettledDisk {
   public static void await(Path directory, Collection<Path> folders)
       throws IOException, InterruptedException {
     for (Path folder : folders) {
-      sync(folder);
+      Folders.sync(folder, true);
     }
     awaitIdle(MeasuredDirectory.of(directory).disks());
-  }
-
-  /** Replicas go on working meanwhile, and may delete a file before its turn comes. */
-  static void sync(Path folder) throws IOException {
-    Files.walkFileTree(
-        folder,
-        new SimpleFileVisitor<>() {
-          @Override
-          public FileVisitResult visitFile(Path file, BasicFileAttributes attributes)
-              throws IOException {
-            try {
-              if (attributes.isRegularFile()) {
-                force(file);
-              }
-              return FileVisitResult.CONTINUE;
-            } catch (IOException e) {
-              return visitFileFailed(file, e);
-            }
-          }
-
-          @Override
-          public FileVisitResult visitFileFailed(Path file, IOException failure)
-              throws IOException {
-            if (failure instanceof NoSuchFileException && !file.equals(folder)) {
-              return FileVisitResult.CONTINUE;
-            }
-            throw failure;
-          }
-        });
-  }
-
-  private static void force(Path file) throws IOException {
-    try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-      channel.force(true);
-    }
   }
 
   private static void awaitIdle(List<BlockDevice> disks) throws InterruptedException {

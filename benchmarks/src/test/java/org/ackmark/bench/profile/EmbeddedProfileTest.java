@@ -49,10 +49,10 @@ class EmbeddedProfileTest {
   @ParameterizedTest
   @CsvSource({
     "smoke, 14, 45, 3",
-    "quick, 32, 150, 12",
-    "quorum, 27, 145, 15",
-    "quorum-ratis, 16, 536, 9",
-    "gate, 48, 270, 28",
+    "quick, 32, 150, 13",
+    "quorum, 27, 145, 16",
+    "quorum-ratis, 16, 536, 16",
+    "gate, 48, 270, 33",
     "standard, 672, 4500, 150",
     "full, 1476, 9400, 350"
   })

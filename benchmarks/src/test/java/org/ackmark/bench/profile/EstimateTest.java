@@ -15,15 +15,35 @@ class EstimateTest {
     Estimate estimate = estimate("log.preallocation=recycled");
     // start 1 s + fill 48 MiB at 64 MiB/s + warm-up 1.5 s + 1 s + settle 0.5 s, and two probes
     assertEquals(4_750_000_000L + 2 * 3_000_000_000L, estimate.timeNs());
-    // 256 MiB, a quarter of it to warm up, three segments, and two probes
-    assertEquals((320L << 20) + (48L << 20) + 2_000_000, estimate.maxBytes());
+    // 256 MiB, as much to warm up, 16 MiB beside, segments for 320 MiB and five more, two probes
+    assertEquals((528L << 20) + (400L << 20) + 2_000_000, estimate.maxBytes());
   }
 
   @Test
   void countsNoFillingWhereSegmentsGrow() {
     Estimate estimate = estimate("log.preallocation=append");
     assertEquals(4_000_000_000L + 2 * 3_000_000_000L, estimate.timeNs());
-    assertEquals((320L << 20) + 2_000_000, estimate.maxBytes());
+    assertEquals((528L << 20) + 2_000_000, estimate.maxBytes());
+  }
+
+  @Test
+  void countsRecycledSegmentsOnce() {
+    assertEquals(
+        (528L << 20) + 1_000_000,
+        estimate("sync", List.of("blocks=2")).maxBytes() - estimate("blocks=1").maxBytes());
+  }
+
+  @Test
+  void countsZerosAsWellAsRecords() {
+    assertEquals(
+        ((2 * 512L + 16 + 48) << 20) + 2_000_000,
+        estimate("log.preallocation=zero-filled").maxBytes());
+  }
+
+  @Test
+  void countsNoPagesOfSyncsForALogWithoutThem() {
+    Estimate estimate = estimate("buffered", List.of("blocks=1", "log.preallocation=append"));
+    assertEquals((336L << 20) + 2_000_000, estimate.maxBytes());
   }
 
   @Test
@@ -42,7 +62,7 @@ class EstimateTest {
   @Test
   void saysItInOneLine() {
     assertEquals(
-        "1 observation, about 11 s, at most 370 MiB written", estimate("blocks=1").summary());
+        "1 observation, about 11 s, at most 930 MiB written", estimate("blocks=1").summary());
     assertEquals(
         "2 observations, about 1 h, at most 954 MiB written",
         new Estimate(estimate("blocks=2").schedule(), 3_620_000_000_000L, 1_000_000_000).summary());

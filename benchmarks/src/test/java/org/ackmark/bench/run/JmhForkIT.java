@@ -11,6 +11,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.ackmark.bench.env.MeasuredDirectory;
+import org.ackmark.bench.env.UsageCounter;
 import org.ackmark.bench.jmh.Assignment;
 import org.ackmark.bench.jmh.Figure;
 import org.ackmark.bench.jmh.MeasuredLog;
@@ -61,6 +63,13 @@ class JmhForkIT {
     ForkResult result =
         run(point(Variant.BUFFERED, Benchmark.COMMIT, ThreadKind.PLATFORM, 1), TINY);
     assertEquals(0, result.count(Figure.SYNCS), result::toString);
+    // It never syncs, yet its records reach the device. Other processes can only add to that.
+    Double deviceBytes = result.figures().get(Figure.DEVICE_BYTES_PER_COMMIT);
+    try (DiskFolder folder = new DiskFolder()) {
+      if (UsageCounter.of(MeasuredDirectory.of(folder.path())).deviceBytes().isPresent()) {
+        assertTrue(deviceBytes != null && deviceBytes >= 1024, result::toString);
+      }
+    }
   }
 
   @Test

@@ -14,11 +14,18 @@ import org.ackmark.results.environment.MachineLines;
  *
  * <p>What differs between two builds by design, the commit and the time, stands in comments only:
  * benchstat shows what was made under different configurations in different tables. {@code B/op} is
- * heap, as it is in Go; what goes to the log is {@code log-B/op}.
+ * heap, as it is in Go; what goes to the log is {@code log-B/op}, and to the device {@code
+ * device-B/op}.
  */
 final class BenchfmtExporter {
   private static final Map<String, String> OWN_UNITS =
-      Map.of("bytesPerCommit", "log-B/op", "allocatedBytesPerCommit", "B/op");
+      Map.of(
+          "bytesPerCommit",
+          "log-B/op",
+          "allocatedBytesPerCommit",
+          "B/op",
+          "deviceBytesPerCommit",
+          "device-B/op");
 
   private BenchfmtExporter() {}
 

@@ -44,6 +44,8 @@ record Figure(String field, String counted, String per) {
     COSTS.put(named("deviceFlushesPerSync"), Cost::deviceFlushesPerSync);
     COSTS.put(EFFICIENCY, Cost::efficiency);
     COSTS.put(named("allocatedBytesPerCommit"), Cost::allocatedBytesPerCommit);
+    COSTS.put(named("deviceBytesPerCommit"), Cost::deviceBytesPerCommit);
+    COSTS.put(named("cpuNsPerCommit"), Cost::cpuNsPerCommit);
   }
 
   /** A further figure of an observation: a rate or a time; empty if its name tells neither. */

@@ -45,6 +45,17 @@ class BenchfmtExporterTest {
     assertEquals(288.0, first.values().get("log-B/op"));
   }
 
+  @Test
+  void shouldNotLeaveOutWhatTheKernelCounted() {
+    Observation counted =
+        Samples.observation(ExportSamples.GROUP, 0)
+            .cost(Samples.cost(40_000, 1).withUsage(5_120.0, 9_500.0))
+            .ok();
+    Result result = read(ExportSamples.run("r", 0, List.of(counted))).results.getFirst();
+    assertEquals(5_120.0, result.values().get("device-B/op"));
+    assertEquals(9_500.0, result.values().get("cpu-ns/op"));
+  }
+
   /** {@code benchstat -col /variant} takes the variant out of the names: the rest must agree. */
   @Test
   void shouldNameVariantsOfOneGuaranteeAlikeButForTheVariant() {

@@ -1,4 +1,4 @@
-package org.ackmark.bench.session;
+package org.ackmark.bench.files;
 
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class SettledDiskTest {
+class FoldersTest {
   private static final int ROUNDS = 2_000;
 
   @TempDir private Path folder;
@@ -28,7 +28,7 @@ class SettledDiskTest {
             });
     try {
       for (int i = 0; i < ROUNDS; i++) {
-        SettledDisk.sync(folder);
+        Folders.sync(folder, true);
       }
     } finally {
       replica.interrupt();
@@ -38,6 +38,6 @@ class SettledDiskTest {
 
   @Test
   void shouldNoticeThatTheFolderItselfIsMissing() {
-    assertThrows(NoSuchFileException.class, () -> SettledDisk.sync(folder.resolve("elsewhere")));
+    assertThrows(NoSuchFileException.class, () -> Folders.sync(folder.resolve("elsewhere"), true));
   }
 }
