@@ -3,6 +3,7 @@ package org.ackmark.bench.check;
 import java.util.List;
 import org.ackmark.bench.explain.Setting;
 import org.ackmark.results.Finding;
+import org.ackmark.results.Limit;
 import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.ProbePoint;
 
@@ -27,6 +28,7 @@ import org.ackmark.results.ProbePoint;
  * @param plateaus the levels of the rate in a long check: one if it never dropped; absent in a
  *     short check. The other figures and the outcome are those of the last, which is the lowest
  * @param droppedAtNs when the rate first dropped, since the first write; absent if it did not
+ * @param limit what held single commits back; absent if none were written
  */
 public record CheckResult(
     String system,
@@ -45,11 +47,34 @@ public record CheckResult(
     List<Setting> instead,
     List<Finding> syncs,
     List<Plateau> plateaus,
-    Long droppedAtNs) {
+    Long droppedAtNs,
+    Limit limit) {
 
   public CheckResult {
     instead = List.copyOf(instead);
     syncs = List.copyOf(syncs);
     plateaus = plateaus == null ? null : List.copyOf(plateaus);
+  }
+
+  CheckResult withLimit(Limit found) {
+    return new CheckResult(
+        system,
+        setting,
+        directory,
+        writeCache,
+        written,
+        alone,
+        grouped,
+        commitsPerSecond,
+        driftPercent,
+        needs,
+        source,
+        outcome,
+        reason,
+        instead,
+        syncs,
+        plateaus,
+        droppedAtNs,
+        found);
   }
 }

@@ -47,6 +47,9 @@ public final class CheckText {
     out.line("");
     out.paragraph(answer());
     instead();
+    if (result.limit() != null) {
+      out.paragraph(result.limit().paragraph());
+    }
     out.line("");
     out.paragraph(burst() + " Only a real power failure reveals a device that loses synced data.");
     return out.shown();

@@ -45,8 +45,8 @@ public final class DiskCheck {
   }
 
   /**
-   * Writes to the disk and judges it. Blocks for {@code totalNs}; a short check of a fast disk ends
-   * earlier.
+   * Writes to the disk and judges it. Blocks for {@code totalNs} and up to 3 s more; a short check
+   * of a fast disk ends earlier.
    *
    * @param diagnosis diagnosis of the same directory
    * @throws IOException if a write or a sync failed, so the device can't be trusted
@@ -54,13 +54,19 @@ public final class DiskCheck {
   public CheckResult run(Path folder, long totalNs, Diagnosis diagnosis, Probe.Progress progress)
       throws IOException {
     MeasuredDirectory directory = MeasuredDirectory.of(folder);
-    if (totalNs > MAX_SHORT_NS) {
-      ProbeSeries series = new SustainedProbe(directory, plan(totalNs), totalNs).run(progress);
-      return judged(series, directory, diagnosis.findings());
-    }
-    MeasuredWrites carried =
-        MeasuredWrites.of(pattern, new Probe(directory, plan(totalNs)).run(progress), directory);
-    return judged(carried, directory, diagnosis.findings());
+    List<Finding> findings = diagnosis.findings();
+    CheckResult result =
+        totalNs > MAX_SHORT_NS
+            ? judged(
+                new SustainedProbe(directory, plan(totalNs), totalNs).run(progress),
+                directory,
+                findings)
+            : judged(
+                MeasuredWrites.of(
+                    pattern, new Probe(directory, plan(totalNs)).run(progress), directory),
+                directory,
+                findings);
+    return result.withLimit(new LimitTrial(directory).run(LimitTrial.plan(pattern, totalNs)));
   }
 
   /** Judges by the last plateau. Leaves out the intervals next to a drop, which may mix two. */
@@ -117,7 +123,8 @@ public final class DiskCheck {
         outcome == Outcome.NOT_MET ? instead(carried) : List.of(),
         syncs,
         plateaus,
-        plateaus == null || plateaus.size() == 1 ? null : plateaus.getFirst().toNs());
+        plateaus == null || plateaus.size() == 1 ? null : plateaus.getFirst().toNs(),
+        null);
   }
 
   /** A disk that is fast because syncs do not reach it proves nothing. */

@@ -134,12 +134,14 @@ record DeviceLimit(DeviceUse device, LogUse log) {
   }
 
   private Limit syncTime() {
+    String mean = Quantities.time(log.meanSyncNs());
+    String time =
+        log.maxCallNs() == null
+            ? "takes about " + mean
+            : "took " + mean + " on average and up to " + Quantities.time(log.maxCallNs());
     String evidence =
-        "A write and its sync took %s on average%s, %s times a second."
-            .formatted(
-                Quantities.time(log.meanSyncNs()),
-                log.maxCallNs() == null ? "" : " and up to " + Quantities.time(log.maxCallNs()),
-                Quantities.rate(log.syncsPerSecond()));
+        "A write and its sync %s, %s times a second."
+            .formatted(time, Quantities.rate(log.syncsPerSecond()));
     return new Limit(Cause.SYNC_TIME, evidence, FEWER_SYNCS + ", or take a faster device.");
   }
 

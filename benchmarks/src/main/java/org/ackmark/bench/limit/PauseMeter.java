@@ -59,8 +59,10 @@ final class PauseMeter {
     long dueNs = lastNs + SLEEP_NS;
     clocks.sleepUntil(dueNs);
     long awakeNs = clocks.nowNs();
-    long collectedNs = clocks.collectionNs() - collectionNs;
-    long queuedNs = clocks.runQueueNs() - runQueueNs;
+    // A pause that begins after the clock was read is already in these accounts. What does not fit
+    // into the time so far is left for the next call, which finds the clock late.
+    long collectedNs = Math.min(clocks.collectionNs() - collectionNs, awakeNs - lastNs);
+    long queuedNs = Math.min(clocks.runQueueNs() - runQueueNs, awakeNs - lastNs);
     collectionNs += collectedNs;
     runQueueNs += queuedNs;
     lastNs = awakeNs;

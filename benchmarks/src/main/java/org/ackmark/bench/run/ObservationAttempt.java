@@ -13,6 +13,7 @@ import org.ackmark.bench.session.Floors;
 import org.ackmark.bench.session.UsualConditions;
 import org.ackmark.results.Conditions;
 import org.ackmark.results.Cost;
+import org.ackmark.results.Guarantee;
 import org.ackmark.results.Latency;
 import org.ackmark.results.Observation;
 import org.ackmark.results.ObservationBuilder;
@@ -27,6 +28,7 @@ import org.ackmark.wal.WalOptions;
  * @param result the JVM's result; null if skipped
  * @param latency service times; none if it failed
  * @param conditions the state of the machine before and after it
+ * @param limit names its limit; null if skipped
  */
 record ObservationAttempt(
     ObservedLog subject,
@@ -35,7 +37,8 @@ record ObservationAttempt(
     String skipped,
     ForkResult result,
     Latency latency,
-    Conditions conditions)
+    Conditions conditions,
+    ClosedLoopLimit limit)
     implements BlockRecord.Measured {
   private static final double NS_PER_US = 1e3;
   private static final double NS_PER_SECOND = 1e9;
@@ -45,7 +48,14 @@ record ObservationAttempt(
 
   static ObservationAttempt skipped(ObservedLog subject, Instant startedAt, String reason) {
     return new ObservationAttempt(
-        subject, subject.options(), startedAt, reason, null, Latency.none(), Conditions.unknown());
+        subject,
+        subject.options(),
+        startedAt,
+        reason,
+        null,
+        Latency.none(),
+        Conditions.unknown(),
+        null);
   }
 
   /**
@@ -53,7 +63,8 @@ record ObservationAttempt(
    */
   ObservationAttempt between(Long diskBeforeNs, Long diskAfterNs) {
     Conditions all = new Conditions(diskBeforeNs, diskAfterNs, conditions.lostCpuPercent());
-    return new ObservationAttempt(subject, options, startedAt, skipped, result, latency, all);
+    return new ObservationAttempt(
+        subject, options, startedAt, skipped, result, latency, all, limit);
   }
 
   boolean failed() {
@@ -114,7 +125,15 @@ record ObservationAttempt(
       }
     }
     if (result.count(Figure.COMMITS) > 0) {
-      builder.cost(cost(activeNs, before, after));
+      Cost cost = cost(activeNs, before, after);
+      builder.cost(cost);
+      builder.limit(
+          limit.of(
+              cost,
+              activeNs,
+              conditions.lostCpuPercent(),
+              syncNs(cost, before),
+              before.referenceP50Ns()));
     }
     if (result.count(Figure.OPERATIONS) > 0) {
       double perSecond = result.count(Figure.OPERATIONS) * NS_PER_SECOND / activeNs;
@@ -154,6 +173,25 @@ record ObservationAttempt(
         .withUsage(
             result.figures().get(Figure.DEVICE_BYTES_PER_COMMIT),
             result.figures().get(Figure.CPU_NS_PER_COMMIT));
+  }
+
+  /**
+   * Returns the probed time of a sync like the log's; null if commits do not wait just for that.
+   */
+  private Double syncNs(Cost cost, Floors floors) {
+    Long smallNs =
+        conditions.diskBeforeP50Ns() != null
+            ? conditions.diskBeforeP50Ns()
+            : floors.referenceP50Ns();
+    if (subject.log().guarantee() != Guarantee.POWER_LOSS
+        || subject.point().replication().isPresent()
+        || cost.syncsPerCommit() == null
+        || smallNs == null) {
+      return null;
+    }
+    // The floor is that of a group of all writers, so it fits only groups of about that size.
+    boolean fullGroups = cost.syncsPerCommit() * subject.point().writers() <= 2;
+    return fullGroups ? floorNs(floors).orElse(smallNs) : smallNs.doubleValue();
   }
 
   private Double flushesPer(long count) {

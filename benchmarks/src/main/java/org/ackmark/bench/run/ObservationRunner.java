@@ -186,7 +186,8 @@ record ObservationRunner(
         null,
         result,
         latency,
-        new Conditions(null, null, result.figures().get(Figure.LOST_CPU_PERCENT)));
+        new Conditions(null, null, result.figures().get(Figure.LOST_CPU_PERCENT)),
+        ClosedLoopLimit.in(files.folder));
   }
 
   private Latency latency(ObservedLog subject) {

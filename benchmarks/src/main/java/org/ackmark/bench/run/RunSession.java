@@ -32,7 +32,7 @@ import org.ackmark.results.Quantities;
  * thread, once.
  */
 public final class RunSession implements Experiment {
-  private static final int METHOD_VERSION = 2;
+  private static final int METHOD_VERSION = 3;
 
   private final RunPlan plan;
   private final List<ObservedLog> subjects;

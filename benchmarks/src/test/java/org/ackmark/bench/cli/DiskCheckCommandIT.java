@@ -35,6 +35,15 @@ class DiskCheckCommandIT {
   }
 
   @Test
+  void shouldNameALimitWithItsAnswer() throws IOException {
+    try (DiskFolder folder = new DiskFolder()) {
+      Invocation check =
+          Invocation.of("check", "--time", "1s", "--allow-busy", "--dir", folder.path().toString());
+      assertTrue(check.out().contains("\nLimit: "), check.out() + check.err());
+    }
+  }
+
+  @Test
   void shouldRefuseADirectoryInMemory() throws IOException {
     assumeTrue(Files.isDirectory(Path.of("/dev/shm")), "there is no /dev/shm here");
     Path memory = Files.createTempDirectory(Path.of("/dev/shm"), "ackmark-");

@@ -20,6 +20,7 @@ class PauseMeterTest {
     private final long queuedNs;
     private final long withheldNs;
     private long nowNs;
+    private long accountedAtNs = DUE_NS;
 
     OneDelay(long lateNs, long collectedNs, long queuedNs, long withheldNs) {
       this.lateNs = lateNs;
@@ -40,7 +41,7 @@ class PauseMeterTest {
 
     /** Each account has a large total from before the meter began. */
     private long total(long addedNs) {
-      return 1000 * MS + (nowNs >= DUE_NS ? addedNs : 0);
+      return 1000 * MS + (nowNs >= accountedAtNs ? addedNs : 0);
     }
 
     @Override
@@ -84,6 +85,13 @@ class PauseMeterTest {
           each == kind ? List.of(Span.of(50 * MS, 64 * MS)) : List.of(), meter.spans(each));
     }
     assertEquals(new Pauses(1, 14 * MS, 14 * MS), meter.totals().get(kind));
+  }
+
+  @Test
+  void shouldNotBlameTheMachineForACollectionThatBeganJustAfterAWakeUp() {
+    OneDelay clocks = new OneDelay(14 * MS, 15 * MS, 0, 0);
+    clocks.accountedAtNs -= PauseMeter.SLEEP_NS;
+    assertEquals(1, after(clocks).totals().get(Wait.JVM_PAUSE).count());
   }
 
   @Test

@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.ackmark.bench.env.WriteCaps;
 import org.ackmark.bench.jmh.Figure;
 import org.ackmark.bench.profile.PlannedObservation;
 import org.ackmark.bench.profile.Profile;
@@ -87,7 +88,8 @@ class BlockRecordTest {
             null,
             new ForkResult(figures, 1, null, null),
             Latency.none(),
-            Conditions.unknown())
+            Conditions.unknown(),
+            new ClosedLoopLimit(2, null, new WriteCaps(null, null), false))
         .between(
             syncs ? Long.valueOf(disturbed ? 10 * USUAL_NS : USUAL_NS) : null,
             syncs ? Long.valueOf(USUAL_NS) : null);

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
 import org.ackmark.results.Guarantee;
+import org.ackmark.results.Limit;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Status;
@@ -108,6 +109,12 @@ final class RankedTable {
     }
     WriteAmplification.excessive(measured.summary())
         .ifPresent(found -> name.add(Html.text("span", "note gap", "writes " + found.factor())));
+    Limit limit = measured.summary().limit();
+    if (limit != null) {
+      name.add(
+          Html.text("span", "note", "limit: " + limit.cause().words())
+              .with("title", limit.details()));
+    }
     Element row = struck ? Element.of("tr", "struck") : Element.of("tr");
     row.add(name);
     columns.forEach(column -> row.add(placed(column, column.cell.apply(measured, number))));

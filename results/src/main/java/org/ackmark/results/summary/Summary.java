@@ -11,6 +11,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.ackmark.results.Cost;
 import org.ackmark.results.Latency;
+import org.ackmark.results.Limit;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Point;
 import org.ackmark.results.Replication;
@@ -27,6 +28,7 @@ import org.ackmark.results.Status;
  * @param cost medians, but {@code commits} is the total
  * @param latency medians, but {@code maxNs} is the greatest
  * @param metrics medians of the other figures that every used observation has
+ * @param limit the one that most of the used observations name; null if none names one
  * @param reasons why some are not ok, each once, in order
  */
 public record Summary(
@@ -39,6 +41,7 @@ public record Summary(
     Cost cost,
     Latency latency,
     SortedMap<String, Double> metrics,
+    Limit limit,
     List<String> reasons) {
 
   /**
@@ -108,6 +111,7 @@ public record Summary(
         cost(used),
         latency(used),
         metrics(used),
+        Limit.mostCommon(used).orElse(null),
         all.stream().map(Observation::why).filter(Objects::nonNull).distinct().toList());
   }
 

@@ -23,7 +23,7 @@ final class Remarks {
     return below(summaries, style, false);
   }
 
-  /** Returns the remarks; if brief, without those about blocks that enter no figure. */
+  /** Returns the remarks; if brief, without limits and blocks that enter no figure. */
   static List<String> below(List<Summary> summaries, TableStyle style, boolean brief) {
     List<String> lines = new ArrayList<>(marked(summaries, style));
     lines.addAll(amplified(summaries, style));
@@ -31,6 +31,9 @@ final class Remarks {
       lines.addAll(fewerBlocks(summaries, style));
     }
     lines.replaceAll(style::warning);
+    if (!brief) {
+      lines.addAll(limits(summaries, style));
+    }
     if (!lines.isEmpty()) {
       lines.addFirst("");
     }
@@ -80,6 +83,19 @@ final class Remarks {
     if (rows.size() > MOST_NAMED) {
       String more = Quantities.count(rows.size() - MOST_NAMED, "more row");
       lines.addAll(style.wrapped("the report marks " + more + " like these", 4));
+    }
+    return lines;
+  }
+
+  private static List<String> limits(List<Summary> summaries, TableStyle style) {
+    List<String> lines = new ArrayList<>();
+    for (Summary row : summaries) {
+      if (row.limit() != null) {
+        String text =
+            "limit of %s (writers %s): %s"
+                .formatted(name(row), Cells.writers(row.point()), row.limit().details());
+        lines.addAll(style.wrapped(text, 4));
+      }
     }
     return lines;
   }

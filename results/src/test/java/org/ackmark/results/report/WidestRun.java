@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.ackmark.results.Cost;
 import org.ackmark.results.Guarantee;
+import org.ackmark.results.Limit;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Samples;
 import org.ackmark.results.crash.CrashResult;
@@ -33,6 +34,7 @@ final class WidestRun {
     return Samples.observation(Samples.point(variant, guarantee, 256), block)
         .cost(cost.withUsage(deviceBytes, 12_400.0))
         .latency(Samples.latency(12_400_000))
+        .limit(new Limit(Limit.Cause.OPERATION_CAP, "It did 1,000 writes/s.", null))
         .ok();
   }
 }

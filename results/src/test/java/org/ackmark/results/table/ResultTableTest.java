@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import org.ackmark.results.Cost;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.Latency;
+import org.ackmark.results.Limit;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Parameters;
 import org.ackmark.results.Point;
@@ -107,6 +108,26 @@ class ResultTableTest {
     String flagged = "mmap-group (writers 1) writes 570 KiB per commit to the device, 549 times";
     assertTrue(briefTable(570 << 10).contains(flagged), briefTable(570 << 10));
     assertFalse(briefTable(8 << 10).contains("device"), briefTable(8 << 10));
+  }
+
+  @Test
+  void shouldNameTheLimitOfMostBlocksUnlessBrief() {
+    Limit sync = new Limit(Limit.Cause.SYNC_TIME, "It took 5 ms.", "Share syncs.");
+    Limit paused = new Limit(Limit.Cause.PAUSED_MACHINE, "It stood still.", null);
+    List<Observation> blocks = new ArrayList<>();
+    for (Limit limit : List.of(paused, sync, sync)) {
+      blocks.add(
+          Samples.observation(point("sync", Guarantee.POWER_LOSS, 1), blocks.size())
+              .cost(Cost.of(200, 1_000_000_000, 200, 200, 200 * 1_064))
+              .limit(limit)
+              .ok());
+    }
+    String text = ResultTable.of(blocks).render(TableStyle.plain());
+    assertTrue(
+        text.contains(
+            "limit of sync (writers 1): the device's sync time. It took 5 ms. Share syncs."),
+        text);
+    assertFalse(ResultTable.of(blocks).brief().render(TableStyle.plain()).contains("limit"));
   }
 
   private static String briefTable(double deviceBytes) {

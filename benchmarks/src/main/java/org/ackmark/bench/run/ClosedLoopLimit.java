@@ -1,0 +1,69 @@
+package org.ackmark.bench.run;
+
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Objects;
+import org.ackmark.bench.env.KernelFiles;
+import org.ackmark.bench.env.LostCpu;
+import org.ackmark.bench.env.MeasuredDirectory;
+import org.ackmark.bench.env.WriteCaps;
+import org.ackmark.bench.limit.DeviceUse;
+import org.ackmark.bench.limit.Limits;
+import org.ackmark.bench.limit.LogUse;
+import org.ackmark.bench.limit.MachineUse;
+import org.ackmark.results.Cost;
+import org.ackmark.results.Limit;
+import org.ackmark.wal.io.PosixDisk;
+
+/**
+ * Names the limit of an observation from its counts and the probes beside it. Timing each call, or
+ * a thread that looks for pauses, would slow the fastest logs. Immutable.
+ *
+ * @param cpuQuota processors that the control group allows; null if it sets no limit
+ */
+record ClosedLoopLimit(int cpus, Double cpuQuota, WriteCaps caps, boolean copiesOnWrite) {
+  static ClosedLoopLimit in(Path folder) {
+    MeasuredDirectory directory = MeasuredDirectory.of(folder);
+    return new ClosedLoopLimit(
+        Runtime.getRuntime().availableProcessors(),
+        new LostCpu(KernelFiles.live()).quota().orElse(null),
+        WriteCaps.of(directory, KernelFiles.live()),
+        PosixDisk.copiesOnWrite(directory.fileSystem()));
+  }
+
+  /**
+   * Returns the limit.
+   *
+   * @param syncNs probed time of a write and sync like the log's; null if commits wait for no sync
+   *     or not only for this disk
+   * @param smallSyncNs probed time of a small write and its sync; null if not known
+   */
+  Limit of(Cost cost, long durationNs, Double lostCpuPercent, Double syncNs, Long smallSyncNs) {
+    double syncs = perSecond(cost, cost.syncsPerCommit());
+    double busyShare = syncNs == null ? 0 : Math.min(1, syncs * syncNs / 1e9);
+    Double flushes =
+        cost.deviceFlushesPerSync() == null ? null : syncs * cost.deviceFlushesPerSync();
+    DeviceUse device =
+        cost.deviceBytesPerCommit() == null
+            ? null
+            : new DeviceUse(
+                syncs + Objects.requireNonNullElse(flushes, 0.0), // at least
+                perSecond(cost, cost.deviceBytesPerCommit()),
+                flushes,
+                false,
+                caps,
+                copiesOnWrite);
+    Double usedCpus =
+        cost.cpuNsPerCommit() == null ? null : perSecond(cost, cost.cpuNsPerCommit()) / 1e9;
+    double logBytes = perSecond(cost, cost.bytesPerCommit());
+    return new Limits(
+            new MachineUse(
+                durationNs, Map.of(), 0, lostCpuPercent, usedCpus, cpus, cpuQuota, device),
+            new LogUse(syncs, logBytes, busyShare, null, null, smallSyncNs, syncNs != null, false))
+        .ofRate();
+  }
+
+  private static double perSecond(Cost cost, Double perCommit) {
+    return perCommit == null ? 0 : perCommit * cost.commitsPerSecond();
+  }
+}
