@@ -1,11 +1,13 @@
 package org.ackmark.bench.cli;
 
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import org.ackmark.bench.jmh.Logs;
 import org.ackmark.bench.load.Slo;
 import org.ackmark.bench.profile.Hosts;
@@ -39,8 +41,9 @@ import picocli.CommandLine.Option;
     description = {
       "Find the setting of the log that meets an objective on this disk.",
       "",
-      "Considers only settings that lose no more than you allow. Short trials find the",
-      "best ones, which are then measured again in new processes on new files."
+      "Considers only settings that lose no more than you allow. Short trials search",
+      "the variants and their knobs: delay, groups in flight, interval, lag and",
+      "preallocation. The best two are measured again in new processes on new files."
     },
     footer = {
       "",
@@ -53,7 +56,7 @@ import picocli.CommandLine.Option;
       "    0  a setting meets the objective",
       "    1  no setting meets the objective",
       "    2  usage or directory error",
-      "    3  inconclusive",
+      "    3  inconclusive; the best setting is in unverified.yaml",
       "    4  the doctor refused to measure",
       "    5  the loads failed",
       "    6  a log lost more than its guarantee allows",
@@ -99,7 +102,9 @@ final class TuneCommand extends RecordingCommand {
   @Option(
       names = "--budget",
       defaultValue = "5m",
-      description = "Time for the whole search (default: ${DEFAULT-VALUE}).")
+      description =
+          "Longest time for the whole command; it ends sooner if the answer is clear (default:"
+              + " ${DEFAULT-VALUE}).")
   @Within(least = "1s", most = "24h")
   private long budget;
 
@@ -172,13 +177,18 @@ final class TuneCommand extends RecordingCommand {
   ExitCode run() throws IOException, InterruptedException {
     TunePlan plan = resumes() ? resumed().plan() : plan();
     plan.requirePossible();
-    TuneSession search = new TuneSession(plan);
+    TuneSession search = new TuneSession(plan, TuneCommand::uptimeNs);
     if (dryRun) {
       print(json ? plan.json() : plan.text());
       return DryRun.verdict(plan.session(), search, terminal);
     }
     OwnLogs.requireOpening(plan.foreign(), directory.path());
     return record(plan.session(), search, recorded -> ended(recorded, search.result()));
+  }
+
+  /** The budget is for the whole command, so it includes the start of this JVM and the doctor. */
+  private static long uptimeNs() {
+    return TimeUnit.MILLISECONDS.toNanos(ManagementFactory.getRuntimeMXBean().getUptime());
   }
 
   private TuneCommand resumed() {
@@ -265,17 +275,20 @@ final class TuneCommand extends RecordingCommand {
     Path results = recorded.results().path();
     RunStatus status = recorded.run().status();
     Optional<Path> tunedFile = found.flatMap(_ -> TunedFile.in(results));
+    Optional<Path> unverified = found.flatMap(_ -> TunedFile.unverifiedIn(results));
     if (json) {
       Map<String, Object> tree = new LinkedHashMap<>();
       tree.put("status", status);
       tree.put("results", results.toString());
       tunedFile.ifPresent(file -> tree.put("tunedFile", file.toString()));
+      unverified.ifPresent(file -> tree.put("unverifiedFile", file.toString()));
       found.ifPresent(result -> tree.put("answer", result));
       print(JsonText.pretty(tree));
     } else {
       found.ifPresent(result -> print(TuneText.render(result, terminal.style())));
     }
     tunedFile.ifPresent(file -> notes().println("Setting: " + file));
+    unverified.ifPresent(file -> notes().println("Best setting, unverified: " + file));
     tellWhere(results, status, NAME);
     ExitCode code = status == RunStatus.COMPLETE ? code(found.orElseThrow()) : ExitCode.of(status);
     return report(results, recorded.observations(), code);

@@ -10,6 +10,7 @@ import org.ackmark.bench.profile.Replication;
 import org.ackmark.bench.profile.VariantSetup;
 import org.ackmark.quorum.Quorum;
 import org.ackmark.results.Metric;
+import org.ackmark.wal.Level;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.spi.LogProvider;
@@ -62,6 +63,11 @@ record Candidate(
     return options.variant();
   }
 
+  /** Returns the level at which it acknowledges. */
+  Level level() {
+    return replication.map(on -> on.quorum().level()).orElse(variant().level());
+  }
+
   /** By how many steps it is away from the log as it comes: another variant is one, a knob too. */
   int changes() {
     boolean usual = variant() == Variant.GROUP && foreign.isEmpty();
@@ -73,7 +79,18 @@ record Candidate(
    * with N, R, W and the level of the acknowledgements.
    */
   String title() {
-    return text() + replication.map(on -> " on " + copies(on.quorum())).orElse("");
+    return text(KnobTexts.changed(options)) + place();
+  }
+
+  /** Returns the title without the value of one knob. */
+  String titleWithout(SearchKnob knob) {
+    Map<String, String> changed = KnobTexts.changed(options);
+    changed.keySet().removeIf(key -> key.endsWith("." + knob.key()));
+    return text(changed) + place();
+  }
+
+  private String place() {
+    return replication.map(on -> " on " + copies(on.quorum())).orElse("");
   }
 
   private static String copies(Quorum quorum) {
@@ -82,11 +99,10 @@ record Candidate(
             quorum.n(), quorum.r(), quorum.w(), quorum.level().name().toLowerCase(Locale.ROOT));
   }
 
-  private String text() {
+  private String text(Map<String, String> changed) {
     if (foreign.isPresent()) {
       return foreign.get().name();
     }
-    Map<String, String> changed = KnobTexts.changed(options);
     return changed.isEmpty()
         ? variant().label()
         : changed.entrySet().stream()
@@ -98,6 +114,9 @@ record Candidate(
   String label() {
     return foreign.isPresent()
         ? foreign.get().name()
-        : text().toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9.]+", "-").replaceAll("-$", "");
+        : text(KnobTexts.changed(options))
+            .toLowerCase(Locale.ROOT)
+            .replaceAll("[^a-z0-9.]+", "-")
+            .replaceAll("-$", "");
   }
 }

@@ -1,14 +1,12 @@
 package org.ackmark.bench.tune;
 
-import java.math.BigDecimal;
-import java.math.MathContext;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.ackmark.bench.load.Slo;
 import org.ackmark.bench.profile.Replication;
 import org.ackmark.results.Quantities;
 import org.ackmark.wal.Level;
@@ -17,27 +15,18 @@ import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.spi.LogProvider;
 
 /**
- * The settings that are worth a trial, and those that need none because what they promise, or the
- * device, rules them out. Immutable.
+ * The settings from which the search starts, and those that need no trial because their guarantee
+ * or the device rules them out. Immutable.
  *
- * @param tried the likeliest first
+ * @param tried foreign logs and the setting in use, then the variants, the likeliest first
  * @param ruledOut each with its reason
  * @param looser what a looser requirement would allow, to be measured beside them; empty if nothing
- * @param syncNs time of one write and its sync; 0 if not known
- * @param recovery how long logs take to come back; empty if that was not asked
+ * @param space the values that their knobs can take
  */
 record Candidates(
-    List<Candidate> tried,
-    List<RuledOut> ruledOut,
-    Optional<Candidate> looser,
-    double syncNs,
-    Optional<Recovery> recovery) {
-  /** A device is not as fast all the time: who syncs for each commit may do so many times 1/F. */
-  private static final int FASTER_THAN_FLOOR = 2;
-
-  private static final double USUAL_DELAY_NS = 100_000;
-  private static final double LONGEST_DELAY_NS = 1_000_000;
-  private static final List<Variant> DELAYED = List.of(Variant.GROUP, Variant.GROUP_DIRECT);
+    List<Candidate> tried, List<RuledOut> ruledOut, Optional<Candidate> looser, SearchSpace space) {
+  /** Beyond this share of the device's sync rate, commits that sync one by one queue up. */
+  private static final double MAX_UTILIZATION = 0.8;
 
   /** Never recommended: one has no file, the other only looks durable. */
   private static final List<Variant> CONTROLS = List.of(Variant.MEMORY, Variant.DIRECT_UNSYNCED);
@@ -82,13 +71,47 @@ record Candidates(
    * @param syncNs time of one write and its sync; 0 if not known
    * @param directRefused why O_DIRECT can't be used; null if it can
    * @param writers most records under way at a time
-   * @param recovery how long logs take to come back; empty if that does not matter, or is not known
+   * @param recovery recovery times; empty if they do not matter, or are not known
+   * @param overwritesInPlace whether the file system is known not to copy on write
    */
-  record Ground(double syncNs, String directRefused, int writers, Optional<Recovery> recovery) {
-    /** Where it does not matter how long a log takes to come back. */
+  record Ground(
+      double syncNs,
+      String directRefused,
+      int writers,
+      Optional<Recovery> recovery,
+      boolean overwritesInPlace) {
+    /** Creates the ground for an unknown file system, where recovery times do not matter. */
     Ground(double syncNs, String directRefused, int writers) {
-      this(syncNs, directRefused, writers, Optional.empty());
+      this(syncNs, directRefused, writers, Optional.empty(), false);
     }
+  }
+
+  /** Returns the time of one write and its sync; 0 if not known. */
+  double syncNs() {
+    return space.ground().syncNs();
+  }
+
+  Optional<Recovery> recovery() {
+    return space.ground().recovery();
+  }
+
+  /** Returns the setting whose knobs are swept first. */
+  Candidate likeliest() {
+    return tried.stream()
+        .min(
+            Comparator.comparing((Candidate each) -> each.foreign().isPresent())
+                .thenComparingInt(each -> VARIANTS.indexOf(each.variant())))
+        .orElseThrow();
+  }
+
+  /** Returns the settings, with the coarse values of the likeliest one's first knob after it. */
+  List<Candidate> withCoarseKnobs() {
+    Candidate first = likeliest();
+    List<Candidate> all = new ArrayList<>(tried);
+    space.knobs(first).stream()
+        .findFirst()
+        .ifPresent(knob -> all.addAll(all.indexOf(first) + 1, space.coarse(first, knob)));
+    return all.stream().distinct().toList();
   }
 
   /** Those for a requirement, on that ground, with the setting in use if there is one. */
@@ -108,7 +131,7 @@ record Candidates(
     ideas.addAll(
         requirement.replicas().isPresent()
             ? replicated(requirement.replicas().get(), inUse)
-            : single(requirement, ground, inUse));
+            : single(requirement, inUse));
     for (Candidate idea : ideas) {
       String reason = objection(idea, requirement, ground);
       if (reason != null) {
@@ -119,7 +142,8 @@ record Candidates(
     }
     Optional<Candidate> looser =
         requirement.replicas().isPresent() ? Optional.empty() : looser(requirement);
-    return new Candidates(tried, ruledOut, looser, ground.syncNs(), ground.recovery());
+    SearchSpace space = new SearchSpace(requirement, ground, List.copyOf(tried));
+    return new Candidates(tried, ruledOut, looser, space);
   }
 
   /** Each way to acknowledge with the logs that suit it: who need not sync at once does not. */
@@ -138,27 +162,13 @@ record Candidates(
     return ideas;
   }
 
-  private static List<Candidate> single(
-      Requirement requirement, Ground ground, Optional<WalOptions> inUse) {
+  private static List<Candidate> single(Requirement requirement, Optional<WalOptions> inUse) {
     List<Candidate> ideas = new ArrayList<>();
     inUse.ifPresent(options -> ideas.add(new Candidate(options, true, Optional.empty())));
     for (Variant variant : VARIANTS) {
       ideas.add(Candidate.of(fitted(variant, requirement.mostLost())));
-      if (variant == (isCrowded(requirement, ground) ? Variant.GROUP : Variant.MMAP_GROUP)) {
-        DELAYED.forEach(each -> ideas.add(Candidate.of(delayed(each, requirement, ground))));
-        ideas.add(Candidate.of(WalOptions.of(Variant.GROUP_DIRECT).withGroupsInFlight(1)));
-      }
     }
     return ideas;
-  }
-
-  /**
-   * Whether more than two commits come in the time of a sync. Then a delay is likely to help:
-   * groups form by themselves, but fewer and larger ones leave the processors more time for the
-   * commits. (The usual rule, that a delay gains nothing there, holds for the disk alone.)
-   */
-  private static boolean isCrowded(Requirement requirement, Ground ground) {
-    return requirement.ratePerSecond().orElse(0) * ground.syncNs() > 2e9;
   }
 
   /** The variant, if it syncs at intervals with the lag that may just be lost. */
@@ -170,24 +180,6 @@ record Candidates(
     long lagNs = Math.min(mostLost.ns(), defaults.lagNs());
     long lagBytes = Math.min(mostLost.bytes(), defaults.lagBytes());
     return defaults.withInterval(Math.max(1, lagNs / 2), lagNs, lagBytes);
-  }
-
-  /**
-   * A group may wait for half of a sync, or a twentieth of the shortest bound if that is longer.
-   */
-  private static WalOptions delayed(Variant variant, Requirement requirement, Ground ground) {
-    WalOptions group = WalOptions.of(variant);
-    double halfSyncNs = ground.syncNs() == 0 ? USUAL_DELAY_NS : ground.syncNs() / 2;
-    double shareNs =
-        requirement.slo().stream()
-                .flatMap(slo -> slo.terms().stream())
-                .mapToLong(Slo.Term::limitNs)
-                .min()
-                .orElse(0)
-            / 20.0;
-    double wantedNs = Math.max(halfSyncNs, Math.min(shareNs, LONGEST_DELAY_NS));
-    long delayNs = new BigDecimal(wantedNs).round(new MathContext(1)).longValue();
-    return group.withGroup(group.groupCapBytes(), delayNs, group.groupSiblings());
   }
 
   private static Optional<Candidate> looser(Requirement requirement) {
@@ -229,16 +221,12 @@ record Candidates(
     }
     long rate = requirement.ratePerSecond().orElse(0);
     double perSecond = 1e9 / ground.syncNs();
-    if (variant.policy() == Variant.Policy.PER_COMMIT && rate > FASTER_THAN_FLOOR * perSecond) {
+    if (variant.policy() == Variant.Policy.PER_COMMIT && rate > MAX_UTILIZATION * perSecond) {
       return String.format(
           Locale.ROOT,
           "syncs for each commit, and this device does about %s syncs a second",
           Quantities.number(Math.round(perSecond)));
     }
-    boolean delays = options.groupDelayNs() > WalOptions.of(variant).groupDelayNs();
-    return delays && !idea.inUse() && ground.writers() < options.groupSiblings()
-        ? "a group waits only while %s commits do, and there are at most %s"
-            .formatted(options.groupSiblings(), ground.writers())
-        : null;
+    return null;
   }
 }

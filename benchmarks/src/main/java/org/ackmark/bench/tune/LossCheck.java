@@ -5,8 +5,10 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.ackmark.bench.crash.CrashNotes;
 import org.ackmark.bench.crash.StateBudget;
 import org.ackmark.bench.crash.simulated.SimulatedLab;
@@ -15,6 +17,7 @@ import org.ackmark.bench.session.Recording;
 import org.ackmark.results.Parameters;
 import org.ackmark.results.crash.CrashArchive;
 import org.ackmark.results.crash.CrashResult;
+import org.ackmark.results.crash.CrashedLog;
 import org.ackmark.results.crash.LogInRun;
 import org.ackmark.results.crash.Losses;
 import org.ackmark.results.environment.Environment;
@@ -23,7 +26,7 @@ import org.ackmark.results.environment.Environment;
  * Holds what settings promise against what crashes took: those of the newest crash run that fits a
  * setting, else some that are simulated now. For one thread.
  */
-final class LossCheck implements Tuner.LossJudge {
+final class LossCheck {
   /** For each setting that no earlier run tells of. */
   static final long SIMULATED_NS = 4_000_000_000L;
 
@@ -41,8 +44,8 @@ final class LossCheck implements Tuner.LossJudge {
     return known;
   }
 
-  @Override
-  public Map<Candidate, String> broken(List<Candidate> candidates)
+  /** Returns the settings that break their guarantee, each with what it lost. Blocks meanwhile. */
+  Map<Candidate, String> broken(List<Candidate> candidates)
       throws IOException, InterruptedException {
     String fileSystem = recording.environment().targets().getFirst().fileSystem();
     List<LogInRun> logs =
@@ -52,10 +55,12 @@ final class LossCheck implements Tuner.LossJudge {
     CrashArchive archive = CrashArchive.under(List.of(Checkout.runs(), Checkout.recorded()));
     List<CrashResult> results = new ArrayList<>(archive.of(logs));
     Losses recorded = new Losses(results);
+    Set<CrashedLog> seen = new HashSet<>();
     List<Candidate> unknown =
         candidates.stream()
             .filter(each -> each.foreign().isEmpty()) // these open their files themselves
             .filter(each -> recorded.of(each.label()).isEmpty())
+            .filter(each -> seen.add(each.log().log())) // a delay does not change what is lost
             .toList();
     if (!unknown.isEmpty()) {
       results.addAll(new CrashArchive(List.of(simulated(unknown)), List.of()).of(logs));

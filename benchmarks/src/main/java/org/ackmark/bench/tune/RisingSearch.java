@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
-import java.util.function.LongSupplier;
 import org.ackmark.bench.load.Search;
 import org.ackmark.bench.load.Slo;
 import org.ackmark.results.Quantities;
@@ -16,9 +15,16 @@ import org.ackmark.wal.Variant;
  * within the bounds, and the half that gets less far falls out, until two are left. For one thread,
  * once.
  */
-record RisingSearch(
-    SettingTrials trials, TimeBudget timetable, LongSupplier elapsedNs, Slo slo, double syncNs)
-    implements Tuner.SettingSearch {
+final class RisingSearch {
+  /** The largest number of rates that are tried of each finalist. */
+  private static final int MAX_RATES = 10;
+
+  /** The share of the search's time that is left for refining the winner's knobs. */
+  private static final double REFINING_SHARE = 0.25;
+
+  /** A setting needs about this many trials until it drops out or is a finalist. */
+  private static final int TRIALS_PER_SETTING = 3;
+
   /** At the highest rate chance decides; this much below it does not. */
   private static final double SAFE_SHARE = 0.9;
 
@@ -27,9 +33,6 @@ record RisingSearch(
 
   /** A log may be as much faster than the one that was tried without a rate. */
   private static final int FASTER = 4;
-
-  /** A device is not as fast all the time. */
-  private static final int FASTER_THAN_FLOOR = 2;
 
   /** With so small a part of the syncs that the device can do, no log is busy. */
   private static final int IDLE_SHARE = 4;
@@ -41,6 +44,18 @@ record RisingSearch(
 
   /** No short trial is believed more than that. */
   private static final double MOST_BELIEF = 0.95;
+
+  private final TimedTrials trials;
+  private final Slo slo;
+  private final double syncNs;
+  private final long reservedNs;
+
+  RisingSearch(TimedTrials trials, Slo slo, double syncNs) {
+    this.trials = trials;
+    this.slo = slo;
+    this.syncNs = syncNs;
+    this.reservedNs = (long) (REFINING_SHARE * Math.max(0, trials.searchLeftNs()));
+  }
 
   private final class Climber {
     private final Candidate candidate;
@@ -104,31 +119,38 @@ record RisingSearch(
     return Math.clamp(1 / (1 + Math.exp(-margin / SPREAD)), 1 - MOST_BELIEF, MOST_BELIEF);
   }
 
-  @Override
-  public List<Finalist> among(List<Candidate> candidates, List<RuledOut> fallen)
+  /** Returns the finalists, the best first. Adds every other setting to {@code fallen}. */
+  List<Finalist> among(List<Candidate> candidates, List<RuledOut> fallen)
       throws IOException, InterruptedException {
     long most = Math.max(1, trials.capacityPerSecond(candidates.getFirst()));
     double idle = syncNs == 0 ? SLOWEST_PER_SECOND : 1e9 / syncNs / IDLE_SHARE;
     double lowest = Math.min(idle, (double) most / IDLE_SHARE);
     List<Climber> left = new ArrayList<>();
-    candidates.forEach(each -> left.add(new Climber(each, lowest, highest(each, most))));
+    long affordable = Math.max(TimeBudget.FINALISTS, trialsLeft() / TRIALS_PER_SETTING);
+    for (Candidate each : candidates) {
+      if (left.size() < affordable) {
+        left.add(new Climber(each, lowest, highest(each, most)));
+      } else {
+        fallen.add(RuledOut.untried(each, TimeBudget.NO_TIME));
+      }
+    }
     while (left.size() > TimeBudget.FINALISTS) {
       round(left, Climber::stepOrTwo);
-      int stay = isOver() ? TimeBudget.FINALISTS : TimeBudget.half(left.size());
+      int stay = isOver() ? TimeBudget.FINALISTS : (left.size() + 1) / 2;
       List<Climber> slower = left.subList(stay, left.size());
       slower.forEach(climber -> fallen.add(climber.fallen()));
       slower.clear();
     }
-    while (!isOver() && left.getLast().steps < TimeBudget.MOST_RATES) {
+    while (!isOver() && left.getLast().steps < MAX_RATES) {
       round(left, Climber::step);
     }
     return left.stream().map(RisingSearch::entrant).toList();
   }
 
-  /** Who syncs for each commit does no more than the device; beyond it a trial only takes time. */
+  /** The device's sync rate limits a log that syncs each commit. */
   private double highest(Candidate candidate, long most) {
     boolean alone = candidate.variant().policy() == Variant.Policy.PER_COMMIT && syncNs > 0;
-    return alone ? FASTER_THAN_FLOOR * 1e9 / syncNs : (double) most * FASTER;
+    return alone ? 1e9 / syncNs : (double) most * FASTER;
   }
 
   private static Finalist entrant(Climber climber) {
@@ -142,9 +164,8 @@ record RisingSearch(
 
   /** Each has a turn; the best are first afterwards, and who got none is last. */
   private void round(List<Climber> climbers, Turn turn) throws IOException, InterruptedException {
-    int turns = 0;
     for (Climber climber : climbers) {
-      if (turns++ >= TimeBudget.FINALISTS && isOver()) {
+      if (isOver()) {
         break;
       }
       turn.of(climber);
@@ -156,7 +177,12 @@ record RisingSearch(
   }
 
   private boolean isOver() {
-    return timetable.searchIsOver(elapsedNs.getAsLong());
+    return trialsLeft() < 1;
+  }
+
+  private long trialsLeft() {
+    long loadNs = trials.loadNs(SettingTrials.Stage.SEARCH, Long.MAX_VALUE);
+    return (trials.searchLeftNs() - reservedNs) / loadNs;
   }
 
   /**

@@ -1,27 +1,70 @@
 package org.ackmark.bench.tune;
 
+import java.util.Arrays;
+import java.util.Objects;
+import java.util.Optional;
+import org.ackmark.bench.load.RateTrial;
 import org.ackmark.bench.load.Slo;
 import org.ackmark.results.Latency;
+import org.ackmark.results.Observation;
+import org.ackmark.results.Status;
 
 /**
  * One load on one setting, in a process of its own. Immutable.
  *
- * @param number its place among the observations of the run, counted from 0
+ * @param number its place among the observations of the run, counted from 0; -1 if it was stopped
  * @param response from when a record was due to its acknowledgement; none if the load failed
  * @param trouble why it did not hold the rate, or failed; null if it held it
- * @param disturbed whether the machine was not as usual meanwhile
+ * @param disturbed whether conditions were unusual meanwhile
  */
 record SettingLoad(
     int number, long ratePerSecond, Latency response, String trouble, boolean disturbed) {
-  /** Of a load that failed: longer than any that is recorded, and still a number. */
+  /** Stands for the times of a failed load: longer than any that is recorded. */
   static final long FOR_EVER_NS = 1_000_000_000_000_000L;
 
-  /** The same, judged once more by what was usual. */
+  /** In an overloaded log the median is about half of the final backlog. */
+  private static final int STALL_FACTOR = 4;
+
+  static SettingLoad of(RateTrial trial, Optional<Slo> slo) {
+    Observation observation = trial.observation();
+    double behind = observation.metrics().getOrDefault("recordsBehind", 0.0);
+    boolean held =
+        observation.status() == Status.MISSED
+            ? isAllowedStall(1e9 * behind / trial.ratePerSecond(), trial.response(), slo)
+            : observation.status() == Status.OK || observation.status() == Status.DISTURBED;
+    return new SettingLoad(
+        observation.block(),
+        trial.ratePerSecond(),
+        trial.response(),
+        held ? null : observation.why(),
+        trial.disturbed());
+  }
+
+  /**
+   * Returns whether a backlog at the end of the window is a short stall that the bounds allow, and
+   * no overload. The same stall a moment earlier would count only in the response times.
+   */
+  static boolean isAllowedStall(double backlogNs, Latency response, Optional<Slo> slo) {
+    return response.p50Ns() != null
+        && STALL_FACTOR * response.p50Ns() < backlogNs
+        && slo.filter(s -> s.terms().stream().anyMatch(t -> backlogNs < t.limitNs())).isPresent();
+  }
+
+  /** Returns a load that was stopped at the end of the budget. */
+  static SettingLoad stopped(long ratePerSecond) {
+    return new SettingLoad(-1, ratePerSecond, Latency.none(), TimeBudget.NO_TIME, false);
+  }
+
+  boolean wasStopped() {
+    return number < 0;
+  }
+
+  /** Returns a copy with another mark. */
   SettingLoad disturbed(boolean wasDisturbed) {
     return new SettingLoad(number, ratePerSecond, response, trouble, wasDisturbed);
   }
 
-  /** Whether it gave no figures at all. */
+  /** Returns whether it has no response times. */
   boolean failed() {
     return response.maxNs() == null;
   }
@@ -30,12 +73,17 @@ record SettingLoad(
     return trouble == null;
   }
 
+  /** Returns a percentile. With too few values for it, the maximum is its upper bound. */
   long ns(Slo.Figure figure) {
-    Long ns = figure.of(response);
-    return ns == null ? FOR_EVER_NS : ns;
+    return Arrays.stream(Slo.Figure.values())
+        .filter(each -> each.compareTo(figure) >= 0)
+        .map(each -> each.of(response))
+        .filter(Objects::nonNull)
+        .findFirst()
+        .orElse(FOR_EVER_NS);
   }
 
-  /** The figure by which settings are ranked. */
+  /** Returns the metric by which settings are ranked. */
   long p99Ns() {
     return ns(Slo.Figure.P99);
   }

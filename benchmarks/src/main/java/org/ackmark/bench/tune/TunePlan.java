@@ -51,8 +51,8 @@ public record TunePlan(
           "--budget %s is too short: the search and %s blocks of two settings take about %s here"
               .formatted(
                   Quantity.ofNs(budgetNs),
-                  TimeBudget.LEAST_BLOCKS,
-                  Quantities.duration(timetable().timeNs())));
+                  TimeBudget.MIN_BLOCKS,
+                  Quantities.duration(timetable().minNs())));
     }
   }
 
@@ -66,11 +66,7 @@ public record TunePlan(
   }
 
   TimeBudget timetable() {
-    return timetable(candidates());
-  }
-
-  TimeBudget timetable(Candidates candidates) {
-    return TimeBudget.of(requirement, budgetNs, candidates.tried().size());
+    return new TimeBudget(requirement, budgetNs);
   }
 
   LoadPlan loads() {
@@ -81,8 +77,8 @@ public record TunePlan(
         Arrival.POISSON,
         requirement.ratePerSecond().stream().boxed().toList(),
         requirement.slo(),
-        timetable().verificationNs(),
-        TimeBudget.warmUpNs(requirement),
+        timetable().blockWindowNs(),
+        timetable().warmUpNs(),
         recordBytes,
         threads,
         writers,
@@ -106,30 +102,39 @@ public record TunePlan(
     tree.put("writers", writers);
     inUse.map(WalOptions::settings).ifPresent(setting -> tree.put("inUse", setting));
     tree.put("settings", candidates().tried().stream().map(Candidate::title).toList());
+    tree.put("knobs", knobs());
     return tree;
+  }
+
+  /** Returns the knobs that may be searched; the probe of the device can rule some out. */
+  private List<String> knobs() {
+    Candidates candidates = candidates();
+    return candidates.tried().stream()
+        .flatMap(each -> candidates.space().knobs(each).stream())
+        .distinct()
+        .sorted()
+        .map(SearchKnob::key)
+        .toList();
   }
 
   /** Returns what the search will do, in two lines. */
   List<String> summary() {
-    TimeBudget time = timetable();
     return List.of(
         "tune: " + requirement,
-        "up to %s settings, then %s blocks of the best two; about %s of a budget of %s"
+        "searches %s and their knobs, verifies the best two; at most %s"
             .formatted(
-                time.settings(),
-                time.blocks(time.beforeNs()),
-                Quantities.duration(time.timeNs()),
-                Quantities.exactTime(budgetNs)));
+                Quantities.count(candidates().tried().size(), "log"),
+                Quantities.duration(budgetNs)));
   }
 
   /** Returns the summary, every setting, and why the others need no trial. */
   public String text() {
     List<String> lines = new ArrayList<>(summary());
-    int number = 0;
     for (Candidate each : candidates().tried()) {
-      boolean fits = number++ < timetable().settings();
-      String notes = (each.inUse() ? ", in use" : "") + (fits ? "" : ": " + TimeBudget.NO_TIME);
-      lines.add("  " + each.title() + notes);
+      lines.add("  " + each.title() + (each.inUse() ? ", in use" : ""));
+    }
+    if (!knobs().isEmpty()) {
+      lines.add("  knobs: " + String.join(", ", knobs()));
     }
     for (RuledOut out : candidates().ruledOut()) {
       lines.add("  not " + out.candidate().title() + ": " + out.reason());
@@ -140,7 +145,7 @@ public record TunePlan(
   public String json() {
     Map<String, Object> tree = tree();
     tree.put("seed", seed);
-    tree.put("timeNs", timetable().timeNs());
+    tree.put("timeNs", budgetNs);
     return JsonText.pretty(tree);
   }
 }

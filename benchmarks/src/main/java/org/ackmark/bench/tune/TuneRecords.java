@@ -20,10 +20,22 @@ import org.ackmark.results.tune.TunedSetting;
 import org.ackmark.results.tune.TunedSetting.Place;
 import org.ackmark.wal.Level;
 
-/** Puts what a search came to into the records that are stored and shown. Pure. */
-record TuneRecords(Requirement requirement, TimeBudget timetable, Losses losses) {
+/** Turns the result of a search into the records that are stored and shown. Pure. */
+final class TuneRecords {
   private static final long MINUTE_NS = 60_000_000_000L;
-  private static final long MOST_BLOCKS = 1_000;
+  private static final long MAX_BLOCKS = 1_000;
+
+  private final SearchSpace space;
+  private final Requirement requirement;
+  private final TimeBudget budget;
+  private final Losses losses;
+
+  TuneRecords(SearchSpace space, TimeBudget budget, Losses losses) {
+    this.space = space;
+    this.requirement = space.requirement();
+    this.budget = budget;
+    this.losses = losses;
+  }
 
   TuneResult of(TuningResult tuning) {
     Outcome outcome = tuning.outcome();
@@ -59,7 +71,9 @@ record TuneRecords(Requirement requirement, TimeBudget timetable, Losses losses)
         requirement.happens(),
         outcome == Outcome.INCONCLUSIVE ? openAnswer(tuning.best()) : null,
         notes(tuning),
-        settings);
+        settings,
+        new CurveRecords(tuning.trials(), tuning.best().candidate()).all(),
+        space.skippedKnobs());
   }
 
   private List<String> notes(TuningResult tuning) {
@@ -178,25 +192,27 @@ record TuneRecords(Requirement requirement, TimeBudget timetable, Losses losses)
   /** Says what would settle an answer that is open. */
   private String openAnswer(VerifiedSetting best) {
     int made = best.disturbed() + best.blocks().size();
-    if (made < TimeBudget.LEAST_BLOCKS) {
-      return "Twice the budget was enough for %s of %s blocks only: ask again when nothing else uses"
-              .formatted(made, TimeBudget.LEAST_BLOCKS)
+    if (made < TimeBudget.MIN_BLOCKS) {
+      return "The budget allowed only %s of %s blocks: try again when nothing else uses"
+              .formatted(made, TimeBudget.MIN_BLOCKS)
           + " this machine, or with a larger --budget.";
     }
-    if (best.blocks().size() < TimeBudget.LEAST_BLOCKS) {
-      return "The machine was not as usual in %s of %s blocks: ask again when nothing else uses it."
+    if (best.blocks().size() < TimeBudget.MIN_BLOCKS) {
+      return "The machine was disturbed in %s of %s blocks: try again when nothing else uses it."
           .formatted(best.disturbed(), made);
     }
     Optional<Slo.Term> open =
         best.tightest().filter(term -> Blocks.outcome(best.blocks(), term) == Outcome.INCONCLUSIVE);
     long blocks = open.map(term -> neededBlocks(best, term)).orElse(2L * best.blocks().size());
-    if (blocks > MOST_BLOCKS) {
-      return "It lies so near to the limit that no number of blocks would tell: ask for a little"
-          + " more, or a little less.";
+    if (blocks > MAX_BLOCKS) {
+      return "The result is too close to the limit to decide: change the limit a little.";
     }
-    long minutes = Math.ceilDiv(timetable.budgetNs(blocks), MINUTE_NS);
+    long minutes = Math.ceilDiv(budget.budgetNs() / 2 + budget.verificationNs(blocks), MINUTE_NS);
     return String.format(
-        Locale.ROOT, "About %d blocks would tell: --budget %dm.", blocks, Math.max(1, minutes));
+        Locale.ROOT,
+        "About %d blocks would decide it: --budget %dm.",
+        blocks,
+        Math.max(budget.budgetNs() / MINUTE_NS + 1, minutes));
   }
 
   /** An interval shrinks with the root of the blocks; it must end before the limit. */
@@ -205,7 +221,7 @@ record TuneRecords(Requirement requirement, TimeBudget timetable, Losses losses)
     double centre = Math.log((double) Blocks.centerNs(best.blocks(), term.figure()));
     double half = Math.log(ns.high() / ns.low()) / 2;
     double distance = Math.abs(Math.log((double) term.limitNs()) - centre);
-    double times = distance == 0 ? MOST_BLOCKS : Math.pow(half / distance, 2);
+    double times = distance == 0 ? MAX_BLOCKS : Math.pow(half / distance, 2);
     return Math.max(best.blocks().size() + 1L, (long) Math.ceil(times * best.blocks().size()));
   }
 }

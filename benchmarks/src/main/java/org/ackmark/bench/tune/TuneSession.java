@@ -6,9 +6,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.LongSupplier;
 import org.ackmark.bench.files.Folders;
 import org.ackmark.bench.load.RateObserver;
-import org.ackmark.bench.load.RateTrial;
 import org.ackmark.bench.probe.ProbeMethod;
 import org.ackmark.bench.session.BlockProbe;
 import org.ackmark.bench.session.Experiment;
@@ -17,29 +18,33 @@ import org.ackmark.bench.session.Floors;
 import org.ackmark.bench.session.ProgressLine;
 import org.ackmark.bench.session.Recording;
 import org.ackmark.bench.session.UsageException;
-import org.ackmark.bench.session.UsualConditions;
 import org.ackmark.bench.tune.ReplicaTerms.Failures;
 import org.ackmark.results.Finding;
 import org.ackmark.results.Objective;
 import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.Observation;
 import org.ackmark.results.RunStatus;
-import org.ackmark.results.Status;
 import org.ackmark.results.tune.TuneResult;
 import org.ackmark.results.tune.TuneWords;
 
 /** Seeks a setting on this machine, and keeps what it has seen. For one thread, once. */
 public final class TuneSession implements Experiment {
-  private static final int METHOD_VERSION = 1;
+  private static final int METHOD_VERSION = 2;
   private static final String PROFILE = "tune";
   private static final int GROUP_BYTES = 4096;
 
+  /** File systems on which a sync of an overwritten block writes no metadata. */
+  private static final Set<String> IN_PLACE = Set.of("ext4", "xfs");
+
   private final TunePlan plan;
+  private final LongSupplier elapsedNs;
   private final BlockProbe probe;
   private RateObserver observer; // null until the first load can start
   private TuneResult result; // null until it is found
 
-  public TuneSession(TunePlan plan) {
+  /** Creates a search. The clock says how much of the budget the command has used. */
+  public TuneSession(TunePlan plan, LongSupplier elapsedNs) {
+    this.elapsedNs = elapsedNs;
     this.plan = plan;
     this.probe = BlockProbe.ofReferences(plan.session().directory());
   }
@@ -72,7 +77,6 @@ public final class TuneSession implements Experiment {
   @Override
   public ExperimentEnd measure(Recording recording) throws IOException, InterruptedException {
     requireDurableSyncs(plan.requirement(), recording.results().findings());
-    long startNs = System.nanoTime();
     Path parts = Files.createDirectories(recording.results().file("parts"));
     try {
       observer =
@@ -81,29 +85,24 @@ public final class TuneSession implements Experiment {
               probe,
               recording,
               parts,
-              new ProgressLine(recording.console(), 0, plan.timetable().timeNs()));
-      Candidates candidates = plan.candidates(ground(observer.firstFloors(), recovery(recording)));
+              new ProgressLine(recording.console(), 0, plan.budgetNs()));
+      Candidates candidates = plan.candidates(ground(recording));
       if (candidates.tried().isEmpty()) { // only that time can rule out all of them
         throw new UsageException(
             "no setting is back so soon after a crash here: %s; ask for a longer --recover-within"
                 .formatted(candidates.ruledOut().getLast().reason()));
       }
-      TimeBudget timetable = plan.timetable(candidates);
+      TimeBudget budget = plan.timetable();
       LossCheck losses = new LossCheck(recording);
+      LoadTrials loads = new LoadTrials(observer, recording, budget, elapsedNs);
+      Tuner.LossJudge judge = finalists -> loads.inTime(() -> losses.broken(finalists));
       TuningResult tuning =
-          new Tuner(
-                  plan.requirement(),
-                  candidates,
-                  timetable,
-                  new LoadTrials(observer, plan.requirement(), timetable),
-                  losses,
-                  () -> System.nanoTime() - startNs)
-              .tune();
+          new Tuner(candidates, new TimedTrials(loads, budget, elapsedNs), judge).tune();
       Optional<String> failure = tuning.best().failure();
       if (failure.isPresent()) {
         return new ExperimentEnd(RunStatus.FAILED, "no load ran: " + failure.get(), List.of());
       }
-      result = new TuneRecords(plan.requirement(), timetable, losses.known()).of(tuning);
+      result = new TuneRecords(candidates.space(), budget, losses.known()).of(tuning);
       result.write(recording.results());
       TunedFile.write(recording.results().path(), result);
       return ExperimentEnd.COMPLETE.with(List.of(objective()));
@@ -148,12 +147,14 @@ public final class TuneSession implements Experiment {
     }
   }
 
-  private Candidates.Ground ground(Floors floors, Optional<Recovery> recovery) {
+  private Candidates.Ground ground(Recording recording) throws IOException, InterruptedException {
+    Floors floors = observer.firstFloors();
     return new Candidates.Ground(
         floors.meanNs(ProbeMethod.FDATASYNC, GROUP_BYTES).orElse(0),
         floors.directRefused(),
         plan.writers(),
-        recovery);
+        recovery(recording),
+        IN_PLACE.contains(recording.environment().targets().getFirst().fileSystem()));
   }
 
   private Objective objective() {
@@ -164,58 +165,5 @@ public final class TuneSession implements Experiment {
         result.outcome(),
         met ? result.best().ratePerSecond() : null,
         new TuneWords(result).answer());
-  }
-
-  /**
-   * Trials on this machine: each is an observation of the run, made in a JVM of its own between two
-   * probes. For one thread.
-   */
-  private static final class LoadTrials implements SettingTrials {
-    private final RateObserver observer;
-    private final Requirement requirement;
-    private final TimeBudget timetable;
-    private long capacityPerSecond; // of the setting that was asked for it; 0 before
-
-    LoadTrials(RateObserver observer, Requirement requirement, TimeBudget timetable) {
-      this.observer = observer;
-      this.requirement = requirement;
-      this.timetable = timetable;
-    }
-
-    @Override
-    public SettingLoad load(Candidate candidate, long ratePerSecond, Stage stage)
-        throws IOException, InterruptedException {
-      long windowNs = timetable.windowNs(stage, requirement, ratePerSecond);
-      RateTrial trial =
-          observer.observe(TunePlan.subject(candidate), ratePerSecond, capacityPerSecond, windowNs);
-      Observation observation = trial.observation();
-      boolean held = observation.status() == Status.OK || observation.status() == Status.DISTURBED;
-      return new SettingLoad(
-          observation.block(),
-          ratePerSecond,
-          trial.response(),
-          held ? null : observation.why(),
-          trial.disturbed());
-    }
-
-    @Override
-    public void renewFiles() throws IOException {
-      observer.renewFiles();
-    }
-
-    @Override
-    public long capacityPerSecond(Candidate candidate) throws IOException, InterruptedException {
-      capacityPerSecond = observer.capacity(TunePlan.subject(candidate)).orElse(0);
-      return capacityPerSecond;
-    }
-
-    @Override
-    public List<SettingLoad> judged(List<SettingLoad> attempts) {
-      List<Observation> observations = observer.observations();
-      UsualConditions usual = UsualConditions.of(observations);
-      return attempts.stream()
-          .map(each -> each.disturbed(usual.reason(observations.get(each.number())) != null))
-          .toList();
-    }
   }
 }

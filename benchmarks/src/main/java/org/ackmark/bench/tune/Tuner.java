@@ -6,126 +6,159 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
-import java.util.function.LongSupplier;
-import org.ackmark.results.Objective.Outcome;
+import org.ackmark.bench.tune.SettingTrials.Stage;
 
 /**
- * Seeks the setting for a requirement: a search by short trials, then a verification of the two
- * best. Knows no log, no disk and no clock but what it is given. For one thread, once.
+ * Finds the setting for a requirement: searches with short trials, then verifies the two best.
+ * Knows no log, disk or clock but those of its trials. For one thread, once.
  */
-record Tuner(
-    Requirement requirement,
-    Candidates candidates,
-    TimeBudget timetable,
-    SettingTrials trials,
-    LossJudge losses,
-    LongSupplier elapsedNs) {
+final class Tuner {
   /** Of settings that differ by less, the one nearest to the defaults is taken. */
   private static final double ALIKE = 1.05;
 
-  /** Runs it; blocks to the end. */
+  private final Requirement requirement;
+  private final Candidates candidates;
+  private final TimedTrials trials;
+  private final LossJudge losses;
+  private final TrialTable table;
+  private final List<RuledOut> ruledOut = new ArrayList<>();
+
+  Tuner(Candidates candidates, TimedTrials trials, LossJudge losses) {
+    this.requirement = candidates.space().requirement();
+    this.candidates = candidates;
+    this.trials = trials;
+    this.losses = losses;
+    this.table = new TrialTable(candidates.space());
+  }
+
+  /** Finds settings that break their guarantee. */
+  @FunctionalInterface
+  interface LossJudge {
+    /** Returns those settings, each with what it lost; empty if the time ran out. May block. */
+    Optional<Map<Candidate, String>> broken(List<Candidate> candidates)
+        throws IOException, InterruptedException;
+  }
+
+  /** Runs the search and the verification; blocks until both have ended. */
   TuningResult tune() throws IOException, InterruptedException {
-    List<Candidate> tried = candidates.tried();
-    List<RuledOut> ruledOut = new ArrayList<>();
-    int settings = Math.min(tried.size(), timetable.settings());
-    List<Finalist> entrants = search().among(tried.subList(0, settings), ruledOut);
-    tried
-        .subList(settings, tried.size())
-        .forEach(c -> ruledOut.add(RuledOut.untried(c, TimeBudget.NO_TIME)));
+    boolean rateIsGiven = requirement.ratePerSecond().isPresent();
+    List<Finalist> finalists = rateIsGiven ? atGivenRate() : atHighestRate();
     ruledOut.addAll(candidates.ruledOut());
-    Optional<TuningResult.Looser> looser = looser(entrants.getFirst().ratePerSecond());
-    List<VerifiedSetting> verified = verified(entrants);
+    long ratePerSecond = finalists.getFirst().ratePerSecond();
+    Optional<Map<Candidate, String>> broken =
+        losses.broken(finalists.stream().map(Finalist::candidate).toList());
+    Optional<TuningResult.Looser> looser = looser(ratePerSecond, finalists.size());
+    List<VerifiedSetting> verified =
+        broken.isPresent()
+            ? verified(finalists, broken.get(), rateIsGiven ? 0 : trials.leftNs() / 2)
+            : finalists.stream().map(each -> unverified(each, null)).toList();
     VerifiedSetting best = best(verified);
     Optional<VerifiedSetting> other =
         verified.stream().filter(each -> !each.equals(best)).findFirst();
     HighestRate heights = new HighestRate(best);
-    if (requirement.ratePerSecond().isEmpty()) {
-      seekHigher(heights);
+    boolean going = !rateIsGiven && broken.isPresent();
+    while (going && trials.verificationLoads(ratePerSecond, 0) >= TimeBudget.MIN_BLOCKS) {
+      going = heights.step(this::verifiedAlone);
     }
     return new TuningResult(
-        heights.found(), other, ruledOut, looser, heights.tooMany(), candidates.recovery());
+        heights.found(), other, ruledOut, looser, heights.tooMany(), candidates.recovery(), table);
   }
 
-  private void seekHigher(HighestRate heights) throws IOException, InterruptedException {
-    boolean going = true;
-    while (going) {
-      int blocks = timetable.moreBlocks(elapsedNs.getAsLong());
-      going =
-          blocks > 0
-              && heights.step(entrant -> verification().of(List.of(entrant), blocks).getFirst());
+  private List<Finalist> atGivenRate() throws IOException, InterruptedException {
+    long ratePerSecond = requirement.ratePerSecond().orElseThrow();
+    return new KnobSearch(candidates.space(), trials, table, ratePerSecond)
+        .among(candidates, ruledOut);
+  }
+
+  /** Races the settings up the rates, then refines the winner's knobs at the rate it reached. */
+  private List<Finalist> atHighestRate() throws IOException, InterruptedException {
+    List<Finalist> raced =
+        new RisingSearch(trials, requirement.slo().orElseThrow(), candidates.syncNs())
+            .among(candidates.withCoarseKnobs(), ruledOut);
+    Finalist winner = raced.getFirst();
+    Candidate refined =
+        new KnobSearch(candidates.space(), trials, table, winner.ratePerSecond())
+            .around(winner.candidate());
+    if (refined.equals(winner.candidate())) {
+      return raced;
     }
+    raced.stream()
+        .skip(1)
+        .forEach(each -> ruledOut.add(RuledOut.untried(each.candidate(), "reached a lower rate")));
+    ruledOut.removeIf(out -> out.candidate().equals(refined));
+    return List.of(new Finalist(refined, winner.ratePerSecond()), winner);
   }
 
-  private List<VerifiedSetting> verified(List<Finalist> entrants)
+  /** On a slow machine, one verified setting is worth more than two with too few blocks. */
+  private List<Finalist> affordable(List<Finalist> finalists) {
+    long loads = trials.verificationLoads(finalists.getFirst().ratePerSecond(), 0);
+    if (loads >= (long) TimeBudget.MIN_BLOCKS * finalists.size()) {
+      return finalists;
+    }
+    finalists.stream()
+        .skip(1)
+        .forEach(
+            each -> ruledOut.addFirst(RuledOut.untried(each.candidate(), "no time to verify it")));
+    return List.of(finalists.getFirst());
+  }
+
+  private Optional<TuningResult.Looser> looser(long ratePerSecond, int finalists)
       throws IOException, InterruptedException {
-    Map<Candidate, String> broken =
-        losses.broken(entrants.stream().map(Finalist::candidate).toList());
-    int blocks = timetable.blocks(elapsedNs.getAsLong());
-    return verification().of(entrants, blocks).stream()
-        .map(each -> each.breaking(broken.get(each.candidate())))
-        .toList();
-  }
-
-  private Verification verification() {
-    BooleanSupplier patience = () -> timetable.isPatient(elapsedNs.getAsLong());
-    return new Verification(trials, requirement.slo(), patience);
-  }
-
-  private SettingSearch search() {
-    return requirement.ratePerSecond().isPresent()
-        ? new SuccessiveHalving(
-            trials, timetable, elapsedNs, requirement.ratePerSecond().getAsLong())
-        : new RisingSearch(
-            trials, timetable, elapsedNs, requirement.slo().orElseThrow(), candidates.syncNs());
-  }
-
-  private Optional<TuningResult.Looser> looser(long ratePerSecond)
-      throws IOException, InterruptedException {
-    if (candidates.looser().isEmpty()) {
+    long firstNs = trials.loadNs(Stage.SEARCH, ratePerSecond);
+    long loads = trials.verificationLoads(ratePerSecond, firstNs);
+    if (candidates.looser().isEmpty() || loads <= (long) TimeBudget.MIN_BLOCKS * finalists) {
       return Optional.empty();
     }
     Candidate candidate = candidates.looser().get();
-    SettingLoad attempt = trials.load(candidate, ratePerSecond, SettingTrials.Stage.SEARCH);
-    return Optional.of(new TuningResult.Looser(candidate, attempt));
+    return Optional.of(
+        new TuningResult.Looser(candidate, trials.load(candidate, ratePerSecond, Stage.SEARCH)));
   }
 
-  /** Of those that come furthest, the fastest; of those that are as fast, the most usual. */
-  private VerifiedSetting best(List<VerifiedSetting> verified) {
-    Outcome furthest =
-        verified.stream().map(VerifiedSetting::outcome).min(Outcome::compareTo).orElseThrow();
-    List<VerifiedSetting> equals = verified.stream().filter(v -> v.outcome() == furthest).toList();
-    double lowest = equals.stream().mapToDouble(this::cost).min().orElseThrow();
-    return equals.stream()
-        .filter(each -> cost(each) <= ALIKE * lowest)
+  private List<VerifiedSetting> verified(
+      List<Finalist> finalists, Map<Candidate, String> broken, long reservedNs)
+      throws IOException, InterruptedException {
+    List<VerifiedSetting> verified = new ArrayList<>();
+    List<Finalist> intact = new ArrayList<>();
+    for (Finalist each : finalists) {
+      if (broken.containsKey(each.candidate())) {
+        verified.add(unverified(each, broken.get(each.candidate())));
+      } else {
+        intact.add(each);
+      }
+    }
+    if (!intact.isEmpty()) {
+      verified.addAll(
+          new Verification(trials, requirement.slo(), affordable(intact), reservedNs).run());
+    }
+    return verified;
+  }
+
+  private VerifiedSetting unverified(Finalist finalist, String brokenPromise) {
+    return new VerifiedSetting(finalist, requirement.slo(), List.of(), 0, brokenPromise);
+  }
+
+  /** Verifies one more rate, and leaves half of the time for further ones. */
+  private VerifiedSetting verifiedAlone(Finalist finalist)
+      throws IOException, InterruptedException {
+    return new Verification(trials, requirement.slo(), List.of(finalist), trials.leftNs() / 2)
+        .run()
+        .getFirst();
+  }
+
+  /** Takes the best outcome, then the highest rate, then the lowest p99, then the defaults. */
+  private static VerifiedSetting best(List<VerifiedSetting> verified) {
+    Comparator<VerifiedSetting> standing =
+        Comparator.comparing(VerifiedSetting::outcome)
+            .thenComparingDouble(each -> -each.entrant().ratePerSecond());
+    VerifiedSetting first =
+        verified.stream().min(standing.thenComparingLong(VerifiedSetting::p99Ns)).orElseThrow();
+    return verified.stream()
+        .filter(each -> each.outcome() == first.outcome())
+        .filter(each -> ALIKE * each.entrant().ratePerSecond() >= first.entrant().ratePerSecond())
+        .filter(each -> each.p99Ns() <= ALIKE * first.p99Ns())
         .min(
             Comparator.comparingInt((VerifiedSetting each) -> each.candidate().changes())
-                .thenComparingDouble(this::cost))
+                .thenComparingLong(VerifiedSetting::p99Ns))
         .orElseThrow();
-  }
-
-  /** Time at a rate that was asked for; else time per record at the rate that was found. */
-  private double cost(VerifiedSetting verified) {
-    return requirement.ratePerSecond().isPresent()
-        ? verified.p99Ns()
-        : 1.0 / verified.entrant().ratePerSecond();
-  }
-
-  /** Knows of settings that lose more than they promise. */
-  @FunctionalInterface
-  interface LossJudge {
-    /** Those of them, each with what it lost. May block while it crashes logs. */
-    Map<Candidate, String> broken(List<Candidate> candidates)
-        throws IOException, InterruptedException;
-  }
-
-  /** Finds the few settings that are worth a verification; short trials are all that it has. */
-  interface SettingSearch {
-    /**
-     * Returns the best, in order; never none. Adds each other setting to {@code fallen}, with its
-     * reason.
-     */
-    List<Finalist> among(List<Candidate> candidates, List<RuledOut> fallen)
-        throws IOException, InterruptedException;
   }
 }

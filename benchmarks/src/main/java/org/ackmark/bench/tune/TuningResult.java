@@ -16,6 +16,7 @@ import org.ackmark.results.Objective.Outcome;
  * @param tooMany the rate at which the best was verified too, and does not surely meet it; empty
  *     for none
  * @param recovery how long logs take to come back; empty if that was not asked
+ * @param trials the short trials at one rate
  */
 record TuningResult(
     VerifiedSetting best,
@@ -23,7 +24,8 @@ record TuningResult(
     List<RuledOut> ruledOut,
     Optional<Looser> looser,
     OptionalLong tooMany,
-    Optional<Recovery> recovery) {
+    Optional<Recovery> recovery,
+    TrialTable trials) {
   /** A setting that may lose more, and what it did. */
   record Looser(Candidate candidate, SettingLoad attempt) {}
 

@@ -2,56 +2,154 @@ package org.ackmark.bench.tune;
 
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.BooleanSupplier;
-import java.util.stream.IntStream;
 import org.ackmark.bench.load.Slo;
+import org.ackmark.results.Objective.Outcome;
+import org.ackmark.results.stats.SignedRank;
 
 /**
- * Loads the finalists once more, block by block: in fresh processes, on fresh files, in mirrored
- * order. Only this decides: the best of many short trials is as likely a lucky one as a good one.
- * Pure but for the trials.
+ * Loads the finalists again, block by block: in new processes, on new files, in mirrored order.
+ * Only this decides, because the best of many short trials may have been lucky. Once the finalists
+ * are ranked, the favourite goes on alone until its outcome is clear or the time is up. For one
+ * thread, once.
  */
-record Verification(SettingTrials trials, Optional<Slo> slo, BooleanSupplier patience) {
-  /** What the blocks say of each, in the given order. */
-  List<VerifiedSetting> of(List<Finalist> entrants, int mostBlocks)
-      throws IOException, InterruptedException {
-    List<List<SettingLoad>> attempts = new ArrayList<>();
-    entrants.forEach(_ -> attempts.add(new ArrayList<>()));
-    int blocks = 0;
-    while (blocks < mostBlocks && (blocks == 0 || patience.getAsBoolean())) {
-      trials.renewFiles(); // all of a block write to the same
-      for (int turn = 0; turn < entrants.size(); turn++) {
-        int at = blocks % 2 == 0 ? turn : entrants.size() - 1 - turn;
-        Finalist entrant = entrants.get(at);
-        attempts
-            .get(at)
-            .add(
-                trials.load(
-                    entrant.candidate(),
-                    entrant.ratePerSecond(),
-                    SettingTrials.Stage.VERIFICATION));
-      }
-      blocks++;
+final class Verification {
+  private static final int MAX_BLOCKS = 60;
+
+  /** Finalists that this many blocks don't separate are nearly equal. */
+  private static final int MAX_PAIRED_BLOCKS = 7;
+
+  /** The finalists are ranked when the favourite is surely not slower by more than this factor. */
+  private static final double TOLERANCE = 1.15;
+
+  private final TimedTrials trials;
+  private final Optional<Slo> slo;
+  private final List<Finalist> finalists;
+  private final long reservedNs;
+  private final List<Map<Finalist, SettingLoad>> blocks = new ArrayList<>();
+
+  /** Creates a verification that leaves {@code reservedNs} of the budget for later work. */
+  Verification(TimedTrials trials, Optional<Slo> slo, List<Finalist> finalists, long reservedNs) {
+    this.trials = trials;
+    this.slo = slo;
+    this.finalists = finalists;
+    this.reservedNs = reservedNs;
+  }
+
+  /** Returns what the blocks say of each finalist, in the given order. Blocks until then. */
+  List<VerifiedSetting> run() throws IOException, InterruptedException {
+    List<Finalist> next = finalists;
+    while (!next.isEmpty() && blocks.size() < MAX_BLOCKS && measure(next)) {
+      next = undecided();
     }
-    List<List<SettingLoad>> judged = attempts.stream().map(trials::judged).toList();
-    Set<Integer> disturbed = new HashSet<>();
-    judged.forEach(each ->
-        IntStream.range(0, each.size())
-            .filter(block -> each.get(block).disturbed())
-            .forEach(disturbed::add));
+    return verified();
+  }
+
+  /** Measures one block. Returns false if there was no time for all of it. */
+  private boolean measure(List<Finalist> settings) throws IOException, InterruptedException {
+    long keptNs = blocks.size() < TimeBudget.MIN_BLOCKS ? 0 : reservedNs;
+    if (loadsLeft(keptNs) < settings.size()) {
+      return false;
+    }
+    trials.renewFiles(); // all loads of a block write to the same files
+    Map<Finalist, SettingLoad> block = new HashMap<>();
+    for (Finalist each : blocks.size() % 2 == 0 ? settings : settings.reversed()) {
+      SettingLoad load =
+          trials.load(each.candidate(), each.ratePerSecond(), SettingTrials.Stage.VERIFICATION);
+      if (load.wasStopped()) {
+        return false;
+      }
+      block.put(each, load);
+    }
+    blocks.add(block);
+    return true;
+  }
+
+  private long loadsLeft(long keptNs) {
+    return trials.verificationLoads(finalists.getFirst().ratePerSecond(), keptNs);
+  }
+
+  /** Returns the finalists that need another block. */
+  private List<Finalist> undecided() {
+    List<VerifiedSetting> verified = verified();
+    VerifiedSetting favourite =
+        verified.stream()
+            .filter(each ->
+                blocks.size() > TimeBudget.MIN_BLOCKS
+                    || blocks.getLast().containsKey(each.entrant()))
+            .min(
+                Comparator.comparing((VerifiedSetting each) -> each.outcome() == Outcome.NOT_MET)
+                    .thenComparingLong(each -> -each.entrant().ratePerSecond())
+                    .thenComparingLong(VerifiedSetting::p99Ns))
+            .orElseThrow();
+    boolean paired = blocks.getLast().size() > 1;
+    int missing = TimeBudget.MIN_BLOCKS - blocks.size();
+    if (missing > 0) { // if the machine has become slower, only one can still be verified
+      boolean fit = loadsLeft(0) >= (long) missing * finalists.size();
+      return paired && fit ? finalists : List.of(favourite.entrant());
+    }
+    boolean mayPair =
+        blocks.size() < MAX_PAIRED_BLOCKS
+            && paired
+            && favourite.outcome() != Outcome.NOT_MET
+            && loadsLeft(reservedNs) >= finalists.size() + TimeBudget.MIN_BLOCKS;
+    if (mayPair && verified.stream().anyMatch(rival -> mayBeFaster(rival, favourite))) {
+      return finalists;
+    }
+    return favourite.isClear() ? List.of() : List.of(favourite.entrant());
+  }
+
+  private boolean mayBeFaster(VerifiedSetting rival, VerifiedSetting favourite) {
+    if (rival.outcome() == Outcome.NOT_MET
+        || rival.entrant().ratePerSecond() != favourite.entrant().ratePerSecond()) {
+      return false;
+    }
+    double[] logRatios =
+        blocks.stream()
+            .mapToDouble(block ->
+                Math.log(
+                    (double) block.get(favourite.entrant()).p99Ns()
+                        / block.get(rival.entrant()).p99Ns()))
+            .toArray();
+    return SignedRank.centerInterval(logRatios, Blocks.CONFIDENCE).high() > Math.log(TOLERANCE);
+  }
+
+  /**
+   * Leaves out the blocks with unusual conditions, for all finalists alike. But a setting that
+   * meets the requirement even with those blocks needs no others in their place.
+   */
+  private List<VerifiedSetting> verified() {
+    List<Map<Finalist, SettingLoad>> usual =
+        blocks.stream()
+            .filter(block ->
+                trials.judged(List.copyOf(block.values())).stream()
+                    .noneMatch(SettingLoad::disturbed))
+            .toList();
+    List<VerifiedSetting> strict = verified(usual);
+    List<VerifiedSetting> all = verified(blocks);
+    return metCount(all) > metCount(strict) ? all : strict;
+  }
+
+  private static long metCount(List<VerifiedSetting> verified) {
+    return verified.stream().filter(each -> each.outcome() == Outcome.MET).count();
+  }
+
+  private List<VerifiedSetting> verified(List<Map<Finalist, SettingLoad>> counted) {
     List<VerifiedSetting> verified = new ArrayList<>();
-    for (int i = 0; i < entrants.size(); i++) {
-      List<SettingLoad> counting =
-          IntStream.range(0, blocks)
-              .filter(block -> !disturbed.contains(block)) // for all, or the rest would be unfair
-              .mapToObj(judged.get(i)::get)
-              .toList();
-      verified.add(new VerifiedSetting(entrants.get(i), slo, counting, disturbed.size(), null));
+    for (Finalist each : finalists) {
+      List<SettingLoad> loads = loads(each, counted);
+      int disturbed = loads(each, blocks).size() - loads.size();
+      verified.add(new VerifiedSetting(each, slo, loads, disturbed, null));
     }
     return verified;
+  }
+
+  private static List<SettingLoad> loads(Finalist finalist, List<Map<Finalist, SettingLoad>> from) {
+    return from.stream().map(block -> block.get(finalist)).filter(Objects::nonNull).toList();
   }
 }

@@ -22,10 +22,8 @@ record VerifiedSetting(
     List<SettingLoad> blocks,
     int disturbed,
     String brokenPromise) {
-  /** This, which loses more than it promises: it meets nothing. */
-  VerifiedSetting breaking(String promise) {
-    return new VerifiedSetting(entrant, slo, blocks, disturbed, promise);
-  }
+  /** A result counts as clear if it is at least this factor away from the limit. */
+  private static final double CLEAR = 1.25;
 
   Candidate candidate() {
     return entrant.candidate();
@@ -42,6 +40,25 @@ record VerifiedSetting(
         Stream.concat(
             Stream.of(held()),
             slo.stream().flatMap(s -> s.terms().stream()).map(t -> Blocks.outcome(blocks, t))));
+  }
+
+  /**
+   * Returns whether more blocks are needless. Stopping at the first interval that excludes the
+   * limit would often err for a setting at the limit, so the centre must also be far from it.
+   */
+  boolean isClear() {
+    if (outcome() == Outcome.INCONCLUSIVE) {
+      return false;
+    }
+    double share =
+        slo.stream()
+            .flatMap(s -> s.terms().stream())
+            .mapToDouble(term -> (double) Blocks.centerNs(blocks, term.figure()) / term.limitNs())
+            .max()
+            .orElse(0);
+    return outcome() == Outcome.MET
+        ? share < 1 / CLEAR
+        : share > CLEAR || held() == Outcome.NOT_MET;
   }
 
   /** Why every load failed, if so: then nothing is known of the setting. */

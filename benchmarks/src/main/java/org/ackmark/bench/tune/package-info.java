@@ -3,9 +3,11 @@
  *
  * <pre>
  *   Requirement (Slo, rate, LossBound, CrashKind, ReplicaTerms) ── Candidates: worth a trial, or ruled out
- *     └── Recovery: how long logs take to come back
- *   Tuner ── SuccessiveHalving, or RisingSearch where no rate was asked for ── SettingTrials
- *     ├── LossJudge: who loses more than he promises
+ *     ├── SearchSpace: the values of each SearchKnob that can matter here
+ *     └── Recovery: recovery times
+ *   Tuner ── TimedTrials: keeps the TimeBudget
+ *     ├── KnobSearch, with its TrialTable; after RisingSearch if no rate is given
+ *     ├── LossJudge: finds settings that break their guarantee
  *     ├── Verification ── VerifiedSetting, by Blocks
  *     └── HighestRate: the best at other rates, where none was asked for
  *   TuneSession: all of that on this machine, with LoadTrials and LossCheck, as a recorded run

@@ -124,7 +124,7 @@ class CandidatesTest {
   @Test
   void shouldRuleOutWhatCantBeBackInTime() {
     Recovery slow = new Recovery(100_000_000, 100 << 20, 1072); // 10 MiB in 100 ms
-    Candidates.Ground ground = new Candidates.Ground(SYNC_NS, null, 4096, Optional.of(slow));
+    Candidates.Ground ground = new Candidates.Ground(SYNC_NS, null, 4096, Optional.of(slow), true);
     WalOptions small = WalOptions.of(Variant.GROUP).withSegmentBytes(8 << 20);
     Candidates left = of("1k/s", ground, Optional.of(small));
     assertEquals(List.of("group (segmentBytes 8MiB)"), tried(left));
@@ -137,30 +137,20 @@ class CandidatesTest {
   }
 
   @Test
-  void shouldTryDelaysFirstWhereManyCommitsComeInOneSync() {
-    List<String> crowded = tried(of("p99<20ms,11k/s"));
-    assertEquals(
-        List.of("group", "group (maxDelay 1ms)", "group-direct (maxDelay 1ms)"),
-        crowded.subList(0, 3));
-    List<String> few = tried(of("p99<2ms,9k/s"));
-    assertEquals(List.of("group", "group-direct", "mmap-group"), few.subList(0, 3));
-    assertEquals("group (maxDelay 100us)", few.get(3), "no longer than half a sync");
-  }
-
-  @Test
   void shouldSaveTheTrialsOfDelaysForWhichTooFewCommitsWait() {
-    Candidates few = of("p99<2ms,1k/s", new Candidates.Ground(SYNC_NS, null, 4), Optional.empty());
+    Candidates few = of("p99<2ms,9k/s", new Candidates.Ground(SYNC_NS, null, 4), Optional.empty());
     assertEquals(
-        "a group waits only while 5 commits do, and there are at most 4",
-        reason(few, "group (maxDelay"));
+        Optional.of("a group waits only while 5 commits do, and there are at most 4"),
+        few.space().objection(SearchKnob.DELAY));
+    assertFalse(few.space().knobs(few.likeliest()).contains(SearchKnob.DELAY));
   }
 
   @Test
-  void shouldSaveTheTrialsOfLogsThatSyncForEachCommitWhereTheRateIsFarBeyond() {
-    assertTrue(tried(of("9k/s")).contains("sync"));
+  void shouldSaveTheTrialsOfLogsThatSyncForEachCommitWhereTheRateIsBeyond() {
+    assertTrue(tried(of("3900/s")).contains("sync"));
     assertEquals(
         "syncs for each commit, and this device does about 5,000 syncs a second",
-        reason(of("11k/s"), "sync"));
+        reason(of("4100/s"), "sync"));
   }
 
   @Test

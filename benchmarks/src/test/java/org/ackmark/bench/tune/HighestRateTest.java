@@ -25,7 +25,7 @@ class HighestRateTest {
     return new VerifiedSetting(
         new Finalist(Candidate.of(WalOptions.of(Variant.GROUP)), rate),
         Optional.of(Slo.parse("p99<10ms")),
-        Collections.nCopies(TimeBudget.LEAST_BLOCKS, block),
+        Collections.nCopies(TimeBudget.MIN_BLOCKS, block),
         0,
         null);
   }

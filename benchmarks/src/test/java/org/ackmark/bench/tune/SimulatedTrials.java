@@ -1,15 +1,22 @@
 package org.ackmark.bench.tune;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.function.LongPredicate;
+import java.util.function.ToDoubleFunction;
 import org.ackmark.results.Latency;
 import org.ackmark.wal.Variant;
+import org.ackmark.wal.WalOptions;
 
-/** Trials of logs whose true response times are known, with noise on top; takes no time. */
+/** A machine whose true response times are known, with noise on top, and its own clock. */
 final class SimulatedTrials implements SettingTrials {
   private static final long UNKNOWN_NS = 50_000_000;
 
@@ -31,16 +38,85 @@ final class SimulatedTrials implements SettingTrials {
   /** How many loads there were. */
   int loads;
 
-  private int hiccup; // the load that misses any rate; 0 for none
+  /** The setting of each load, in order. */
+  final List<WalOptions> loaded = new ArrayList<>();
+
+  long elapsedNs = 4_000_000_000L; // the start of the JVM, and the doctor
+  int stoppedLoads;
+
+  private final Set<Integer> hiccups = new HashSet<>();
+  private ToDoubleFunction<WalOptions> model; // null for the times that log() has set
+  private ToDoubleFunction<WalOptions> median; // null for half of the p99
+  private double stallChance;
+  private double stallFactor;
+  private long overheadNs = 2_500_000_000L;
+  private TimeBudget budget;
 
   SimulatedTrials(long seed, double noise) {
-    this.random = new Random(seed);
+    this.random = new Random(new SplittableRandom(seed).nextLong());
     this.noise = noise;
   }
 
   SimulatedTrials log(Variant variant, long p99Ns) {
     trueP99Ns.put(variant, p99Ns);
     return this;
+  }
+
+  /** Sets the true p99 of every setting. */
+  SimulatedTrials model(ToDoubleFunction<WalOptions> p99Ns) {
+    model = p99Ns;
+    return this;
+  }
+
+  SimulatedTrials median(ToDoubleFunction<WalOptions> p50Ns) {
+    median = p50Ns;
+    return this;
+  }
+
+  /** Lets that share of the loads have a p99 that is longer by a factor. */
+  SimulatedTrials stalls(double chance, double factor) {
+    stallChance = chance;
+    stallFactor = factor;
+    return this;
+  }
+
+  /** Sets how long a load takes outside of its window, give or take a fifth. */
+  SimulatedTrials overheadS(int seconds) {
+    overheadNs = seconds * 1_000_000_000L;
+    return this;
+  }
+
+  TimedTrials timed(Requirement requirement, long budgetNs) {
+    budget = new TimeBudget(requirement, budgetNs);
+    return new TimedTrials(this, budget, () -> elapsedNs);
+  }
+
+  TuningResult tune(String requirement, Candidates.Ground ground, long budgetNs) {
+    Candidates all = Candidates.of(Requirement.parse(requirement), ground, Optional.empty());
+    return tune(all, budgetNs, Map.of());
+  }
+
+  /** Runs a tuner on this machine, where crashes find those settings broken. */
+  TuningResult tune(Candidates candidates, long budgetNs, Map<Candidate, String> broken) {
+    TimedTrials timed = timed(candidates.space().requirement(), budgetNs);
+    Tuner.LossJudge judge = _ -> Optional.of(broken).filter(_ -> spend(TimeBudget.LOSSES_NS));
+    try {
+      return new Tuner(candidates, timed, judge).tune();
+    } catch (IOException | InterruptedException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /** Advances the clock. Returns false if the work is stopped at the end of the budget. */
+  private boolean spend(long ns) {
+    long endNs = budget.budgetNs() - TimeBudget.END_NS;
+    boolean inTime = elapsedNs + ns <= endNs;
+    elapsedNs = Math.min(elapsedNs + ns, endNs);
+    return inTime;
+  }
+
+  static SettingLoad held(long p99Ns) {
+    return new SettingLoad(0, 20_000, response(p99Ns / 2, p99Ns), null, false);
   }
 
   /** A log that looks like this in every short trial. */
@@ -57,7 +133,7 @@ final class SimulatedTrials implements SettingTrials {
 
   /** That load, counted from 1, misses its rate, whatever that is. */
   SimulatedTrials hiccup(int load) {
-    hiccup = load;
+    hiccups.add(load);
     return this;
   }
 
@@ -74,11 +150,21 @@ final class SimulatedTrials implements SettingTrials {
 
   @Override
   public SettingLoad load(Candidate candidate, long ratePerSecond, Stage stage) {
+    long setupNs = (long) (overheadNs * (0.8 + 0.4 * random.nextDouble()));
+    if (!spend(setupNs + budget.windowNs(stage, ratePerSecond))) {
+      stoppedLoads++;
+      return SettingLoad.stopped(ratePerSecond);
+    }
     loads++;
+    WalOptions options = candidate.options();
+    loaded.add(options);
     rates.add(ratePerSecond);
     most.merge(candidate.variant(), ratePerSecond, Math::max);
     Variant variant = candidate.variant();
-    long ns = trueP99Ns.getOrDefault(variant, UNKNOWN_NS);
+    long ns =
+        model != null
+            ? Math.round(model.applyAsDouble(options))
+            : trueP99Ns.getOrDefault(variant, UNKNOWN_NS) + options.groupDelayNs();
     boolean disturbed = false;
     if (stage == Stage.VERIFICATION) {
       disturbed = disturbs.test(verified.size());
@@ -88,14 +174,22 @@ final class SimulatedTrials implements SettingTrials {
     }
     long held = capacityPerSecond(candidate);
     long p99Ns = Math.round(ns * Math.exp(noise * random.nextGaussian()));
-    return ratePerSecond > held || loads == hiccup
+    long p50Ns = median == null ? p99Ns / 2 : Math.round(median.applyAsDouble(options));
+    if (random.nextDouble() < stallChance) {
+      p99Ns = Math.round(stallFactor * p99Ns);
+    }
+    return ratePerSecond > held || hiccups.contains(loads)
         ? new SettingLoad(
-            loads, ratePerSecond, response(1_000_000_000), "missed its rate", disturbed)
-        : new SettingLoad(loads, ratePerSecond, response(p99Ns), null, disturbed);
+            loads,
+            ratePerSecond,
+            response(500_000_000, 1_000_000_000),
+            "missed its rate",
+            disturbed)
+        : new SettingLoad(loads, ratePerSecond, response(p50Ns, p99Ns), null, disturbed);
   }
 
-  private static Latency response(long p99Ns) {
-    return new Latency(p99Ns / 2, p99Ns, 2 * p99Ns, 3 * p99Ns, null);
+  private static Latency response(long p50Ns, long p99Ns) {
+    return new Latency(p50Ns, p99Ns, 2 * p99Ns, 3 * p99Ns, null);
   }
 
   @Override

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +24,7 @@ import org.ackmark.results.crash.CrashRow;
 import org.ackmark.results.crash.Losses;
 import org.ackmark.results.crash.Spread;
 import org.ackmark.results.table.TableStyle;
+import org.ackmark.results.tune.KnobCurve;
 import org.ackmark.results.tune.TuneResult;
 import org.ackmark.results.tune.TuneText;
 import org.ackmark.wal.Variant;
@@ -47,14 +47,10 @@ class TuneRecordsTest {
   private static TuneResult tune(
       String requirement, SimulatedTrials trials, Optional<WalOptions> inUse, Losses losses) {
     Requirement asked = Requirement.parse(requirement);
-    Candidates candidates = Candidates.of(asked, new Candidates.Ground(200_000, null, 4096), inUse);
-    TimeBudget time = TimeBudget.of(asked, BUDGET_NS, candidates.tried().size());
-    try {
-      return new TuneRecords(asked, time, losses)
-          .of(new Tuner(asked, candidates, time, trials, _ -> Map.of(), () -> 0).tune());
-    } catch (IOException | InterruptedException e) {
-      throw new IllegalStateException(e);
-    }
+    Candidates.Ground ground = new Candidates.Ground(200_000, null, 4096, Optional.empty(), true);
+    Candidates candidates = Candidates.of(asked, ground, inUse);
+    return new TuneRecords(candidates.space(), new TimeBudget(asked, BUDGET_NS), losses)
+        .of(trials.tune(candidates, BUDGET_NS, Map.of()));
   }
 
   private static String text(TuneResult result) {
@@ -80,7 +76,7 @@ class TuneRecordsTest {
     assertTrue(
         text.contains("If 20 ms and 4 MiB may be lost: async, p99 about 40.0 µs (one short trial)"),
         text);
-    assertTrue(text.contains("\n  group, runner-up"), text);
+    assertTrue(text.contains("us), runner-up "), text);
     assertTrue(text.contains("slower in the search: p99 50.0 ms"), text);
     assertTrue(text.contains("may lose any number of writes when the power fails"), text);
     assertEquals(WalOptions.of(Variant.MMAP_GROUP), WalOptions.of(result.best().options()));
@@ -191,18 +187,41 @@ class TuneRecordsTest {
     TuneResult result = tune("p99<2ms,20k/s", trials);
     assertEquals(Outcome.INCONCLUSIVE, result.outcome());
     assertTrue(
-        result.settle().matches("About \\d+ blocks would tell: --budget \\d+m\\.|It lies.*"));
+        result
+            .settle()
+            .matches(
+                "About \\d+ blocks would decide it: --budget \\d+m\\.|The result is too close.*"));
     assertTrue(
-        text(result).startsWith("It can't be told whether a setting meets p99<2ms at 20,000/s"));
+        text(result)
+            .startsWith(
+                "Inconclusive: the loads did not show that a setting meets p99<2ms at 20,000/s"));
   }
 
   @Test
   void shouldAskForAQuietMachineWhereItWasDisturbed() {
     SimulatedTrials trials =
-        new SimulatedTrials(4, 0).log(Variant.GROUP, 1_000_000).disturbed(_ -> true);
+        new SimulatedTrials(4, 0).log(Variant.GROUP, 3_000_000).disturbed(_ -> true);
     TuneResult result = tune("p99<2ms,20k/s", trials);
-    assertTrue(result.settle().endsWith("ask again when nothing else uses it."), result.settle());
+    assertTrue(result.settle().endsWith("try again when nothing else uses it."), result.settle());
     assertFalse(text(result).contains("null"), text(result));
+  }
+
+  @Test
+  void shouldRecordTheCurveThroughTheChoice() {
+    SimulatedTrials trials =
+        new SimulatedTrials(8, 0).model(o -> 1e6 + 2 * Math.abs(o.groupDelayNs() - 800_000));
+    TuneResult result = tune("p99<5ms,20k/s", trials);
+    KnobCurve curve = result.curves().getFirst();
+    assertEquals(List.of("maxDelay", "group"), List.of(curve.knob(), curve.setting()));
+    assertEquals(2_600_000, curve.points().getFirst().p99Ns());
+    assertEquals(
+        List.of("800us"),
+        curve.points().stream()
+            .filter(KnobCurve.Point::chosen)
+            .map(KnobCurve.Point::label)
+            .toList());
+    assertTrue(text(result).contains("p99 of group by maxDelay: 2.60 ms at 0, "), text(result));
+    assertTrue(text(result).contains("Not searched: preallocation: "), text(result));
   }
 
   @Test

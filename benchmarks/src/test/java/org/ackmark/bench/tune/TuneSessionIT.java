@@ -26,8 +26,14 @@ import org.ackmark.results.tune.TuneResult;
 import org.junit.jupiter.api.Test;
 
 class TuneSessionIT {
-  /** So short that one block is all there is patience for. */
-  private static final long NO_TIME_NS = 1_000_000;
+  private static final long BUDGET_NS = 300_000_000_000L;
+
+  private TuneSession search;
+
+  /** A clock on which the first load takes most of the budget, and the second one the rest. */
+  private long elapsedNs() {
+    return search.observations().size() * BUDGET_NS * 3 / 4;
+  }
 
   @Test
   void shouldKeepWhatItHasSeenAndClaimNoMore() throws Exception {
@@ -42,33 +48,34 @@ class TuneSessionIT {
               false,
               true,
               List.of("tune"));
-      TuneSession search =
+      search =
           new TuneSession(
               new TunePlan(
                   session,
-                  Requirement.parse("p99<1h,1000/s"),
-                  NO_TIME_NS,
+                  Requirement.parse("p99<1h,2000/s"),
+                  BUDGET_NS,
                   100,
                   ThreadKind.CALLBACKS,
                   64,
                   Optional.empty(),
                   List.of(),
-                  1));
+                  1),
+              this::elapsedNs);
 
       assertEquals(RunStatus.COMPLETE, run(session, search));
       TuneResult result = search.result().orElseThrow();
       assertEquals(Outcome.INCONCLUSIVE, result.outcome(), "one block proves nothing");
-      assertEquals(1, result.best().blocks());
-      assertTrue(result.settle().startsWith("Twice the budget"), result.settle());
+      assertEquals(1, result.best().blocks(), result::toString);
+      assertTrue(result.settle().startsWith("The budget allowed only 1 of 5"), result.settle());
       assertTrue(result.best().lossKnown().contains("lost nothing in"), result.best()::lossKnown);
       assertTrue(TunedFile.in(out).isEmpty(), "nothing was recommended");
+      assertTrue(TunedFile.unverifiedIn(out).isPresent());
       RunDirectory directory = RunDirectory.open(out);
       assertEquals(Optional.of(result), TuneResult.read(directory));
       assertFalse(CrashResult.read(directory).isEmpty());
       List<String> loaded =
           directory.completeObservations().stream().map(TuneSessionIT::variant).toList();
-      assertEquals(3, loaded.size(), "what may lose more, and one block of two settings");
-      assertEquals(List.of("async", "group"), loaded.subList(0, 2));
+      assertEquals(List.of("group", "group"), loaded, "a trial of the search, and a block");
     }
   }
 

@@ -1,7 +1,11 @@
 package org.ackmark.bench.tune;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -9,6 +13,8 @@ import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.tune.TuneResult;
 import org.ackmark.results.tune.TunedSetting;
 import org.ackmark.results.tune.TunedSetting.Place;
+import org.ackmark.wal.Variant;
+import org.ackmark.wal.WalOptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -16,10 +22,14 @@ class TunedFileTest {
   @TempDir private Path run;
 
   private boolean isWritten(Map<String, String> options) {
+    return isWritten(options, Outcome.MET);
+  }
+
+  private boolean isWritten(Map<String, String> options, Outcome outcome) {
     TunedSetting best =
         new TunedSetting(
             "any",
-            Place.RECOMMENDED,
+            outcome == Outcome.MET ? Place.RECOMMENDED : Place.NEAREST,
             false,
             options,
             null,
@@ -39,7 +49,7 @@ class TunedFileTest {
         run,
         new TuneResult(
             "1k/s",
-            Outcome.MET,
+            outcome,
             null,
             null,
             1000L,
@@ -48,8 +58,20 @@ class TunedFileTest {
             "the power fails",
             null,
             null,
-            List.of(best)));
+            List.of(best),
+            null,
+            null));
     return TunedFile.in(run).isPresent();
+  }
+
+  @Test
+  void shouldNotPassOffAnUnverifiedSettingAsTuned() throws IOException {
+    assertFalse(isWritten(Map.of("variant", "sync"), Outcome.NOT_MET));
+    assertTrue(TunedFile.unverifiedIn(run).isEmpty());
+    assertFalse(isWritten(Map.of("variant", "sync"), Outcome.INCONCLUSIVE));
+    Path file = TunedFile.unverifiedIn(run).orElseThrow();
+    assertTrue(Files.readString(file).startsWith("# UNVERIFIED"));
+    assertEquals(Variant.SYNC, WalOptions.read(file).variant());
   }
 
   @Test

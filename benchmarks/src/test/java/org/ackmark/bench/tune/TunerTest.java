@@ -4,11 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.LongSupplier;
 import org.ackmark.results.Objective.Outcome;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
@@ -18,7 +16,8 @@ class TunerTest {
   private static final long MINUTE_NS = 60_000_000_000L;
   private static final double SYNC_NS = 200_000;
   private static final double NOISE = 0.1;
-  private static final Candidates.Ground GROUND = new Candidates.Ground(SYNC_NS, null, 4096);
+  private static final Candidates.Ground GROUND =
+      new Candidates.Ground(SYNC_NS, null, 4096, Optional.empty(), true);
 
   private static TuningResult tune(String requirement, SimulatedTrials trials) {
     return tune(requirement, trials, Optional.empty());
@@ -26,22 +25,8 @@ class TunerTest {
 
   private static TuningResult tune(
       String requirement, SimulatedTrials trials, Optional<WalOptions> inUse) {
-    return tune(requirement, trials, inUse, () -> 0);
-  }
-
-  private static TuningResult tune(
-      String requirement,
-      SimulatedTrials trials,
-      Optional<WalOptions> inUse,
-      LongSupplier elapsedNs) {
-    Requirement asked = Requirement.parse(requirement);
-    Candidates candidates = Candidates.of(asked, GROUND, inUse);
-    TimeBudget time = TimeBudget.of(asked, 5 * MINUTE_NS, candidates.tried().size());
-    try {
-      return new Tuner(asked, candidates, time, trials, _ -> Map.of(), elapsedNs).tune();
-    } catch (IOException | InterruptedException e) {
-      throw new IllegalStateException(e);
-    }
+    Candidates candidates = Candidates.of(Requirement.parse(requirement), GROUND, inUse);
+    return trials.tune(candidates, 5 * MINUTE_NS, Map.of());
   }
 
   @Test
@@ -53,7 +38,7 @@ class TunerTest {
     TuningResult tuning = tune("p99<2ms,20k/s,lose nothing", trials);
     assertEquals(Outcome.MET, tuning.outcome());
     assertEquals(Variant.MMAP_GROUP, tuning.best().candidate().variant());
-    assertEquals(Variant.GROUP, tuning.runnerUp().orElseThrow().candidate().variant());
+    assertTrue(tuning.runnerUp().orElseThrow().p99Ns() < 1_500_000);
   }
 
   @Test
@@ -63,7 +48,7 @@ class TunerTest {
             .log(Variant.GROUP, 1_500_000)
             .log(Variant.MMAP_GROUP, 4_000_000)
             .lucky(Variant.MMAP_GROUP, 500_000);
-    TuningResult tuning = tune("p99<2ms,20k/s,lose nothing", trials);
+    TuningResult tuning = tune("p99<2ms,2k/s,lose nothing", trials);
     assertEquals(Variant.GROUP, tuning.best().candidate().variant());
     assertEquals(Outcome.NOT_MET, tuning.runnerUp().orElseThrow().outcome());
   }
@@ -103,32 +88,21 @@ class TunerTest {
   void shouldPreferTheDefaultsToWhatIsHardlyFaster() {
     SimulatedTrials trials =
         new SimulatedTrials(5, 0).log(Variant.GROUP, 1_040_000).log(Variant.MMAP_GROUP, 1_000_000);
-    assertEquals(Variant.GROUP, tune("p99<2ms,20k/s", trials).best().candidate().variant());
-    trials.log(Variant.GROUP, 1_060_000);
-    assertEquals(Variant.MMAP_GROUP, tune("p99<2ms,20k/s", trials).best().candidate().variant());
+    assertEquals(Variant.GROUP, tune("p99<2ms,2k/s", trials).best().candidate().variant());
+    trials =
+        new SimulatedTrials(5, 0).log(Variant.GROUP, 1_060_000).log(Variant.MMAP_GROUP, 1_000_000);
+    assertEquals(Variant.MMAP_GROUP, tune("p99<2ms,2k/s", trials).best().candidate().variant());
   }
 
   @Test
   void shouldVerifyInMirroredOrder() {
     SimulatedTrials trials =
         new SimulatedTrials(6, 0).log(Variant.GROUP, 1_000_000).log(Variant.MMAP_GROUP, 800_000);
-    tune("p99<2ms,20k/s", trials);
+    tune("p99<2ms,2k/s", trials);
     assertEquals(
         List.of(Variant.MMAP_GROUP, Variant.GROUP, Variant.GROUP, Variant.MMAP_GROUP),
         trials.verified.subList(0, 4));
-    assertTrue(trials.verified.size() >= 2 * TimeBudget.LEAST_BLOCKS);
-  }
-
-  @Test
-  void shouldLeaveOutTheBlocksOfBothWhereTheMachineWasDisturbed() {
-    SimulatedTrials trials =
-        new SimulatedTrials(7, 0).log(Variant.GROUP, 1_000_000).disturbed(load -> load == 0);
-    TuningResult once = tune("p99<2ms,20k/s", trials);
-    assertEquals(1, once.best().disturbed());
-    assertEquals(once.best().blocks().size(), once.runnerUp().orElseThrow().blocks().size());
-    assertEquals(Outcome.MET, once.outcome());
-    trials.disturbed(_ -> true);
-    assertEquals(Outcome.INCONCLUSIVE, tune("p99<2ms,20k/s", trials).outcome());
+    assertTrue(trials.verified.size() >= 2 * TimeBudget.MIN_BLOCKS);
   }
 
   @Test
@@ -161,7 +135,7 @@ class TunerTest {
   void shouldNotLeapToARateThatNothingSpeaksFor() {
     SimulatedTrials trials =
         new SimulatedTrials(15, 0.02).log(Variant.GROUP, 1_000_000).capacity(Variant.GROUP, 60_000);
-    tune("p99<2ms", trials, Optional.empty(), () -> trials.loads < 4 ? 0 : 4 * MINUTE_NS);
+    trials.tune("p99<2ms", GROUND, 5 * MINUTE_NS / 2);
     long tried = trials.rates.subList(0, 4).stream().mapToLong(Long::longValue).max().orElse(0);
     assertTrue(trials.rates.get(4) < 2 * tried, trials.rates::toString);
   }
@@ -170,8 +144,9 @@ class TunerTest {
   void shouldNotLoadWhoSyncsForEachCommitWithMoreThanTheDeviceDoes() {
     SimulatedTrials trials = new SimulatedTrials(16, 0.02).log(Variant.GROUP, 1_000_000);
     trials.capacity(Variant.SYNC, 5_000);
-    tune("p99<2ms", trials);
-    assertTrue(trials.most(Variant.SYNC) <= 2 * 1e9 / SYNC_NS, "rate=" + trials.most(Variant.SYNC));
+    trials.tune("p99<2ms", GROUND, 10 * MINUTE_NS);
+    assertTrue(
+        trials.most(Variant.SYNC) <= 1.05 * 1e9 / SYNC_NS, "rate=" + trials.most(Variant.SYNC));
     assertTrue(trials.most(Variant.SYNC) > 0, "it was not tried");
   }
 
@@ -209,24 +184,20 @@ class TunerTest {
   @Test
   void shouldGiveUpWhereLoadsTakeForEver() {
     SimulatedTrials trials = new SimulatedTrials(11, 0).log(Variant.GROUP, 1_000_000);
-    TuningResult tuning =
-        tune("p99<2ms,5k/s", trials, Optional.empty(), () -> trials.loads * MINUTE_NS);
-    assertTrue(trials.loads < 12, "loads=" + trials.loads);
+    TuningResult tuning = tune("p99<2ms,5k/s", trials.overheadS(60));
+    assertTrue(trials.loads < 6, "loads=" + trials.loads);
     assertEquals(Outcome.INCONCLUSIVE, tuning.outcome());
     assertTrue(tuning.ruledOut().stream().anyMatch(out -> out.reason().equals(TimeBudget.NO_TIME)));
   }
 
   @Test
-  void shouldNotRecommendWhatLosesMoreThanItPromises() throws Exception {
+  void shouldNotRecommendWhatLosesMoreThanItPromises() {
     SimulatedTrials trials =
         new SimulatedTrials(12, 0).log(Variant.GROUP, 1_500_000).log(Variant.MMAP_GROUP, 900_000);
-    Requirement asked = Requirement.parse("p99<2ms,20k/s");
+    Requirement asked = Requirement.parse("p99<2ms,2k/s");
     Candidates candidates = Candidates.of(asked, GROUND, Optional.empty());
-    TimeBudget time = TimeBudget.of(asked, 5 * MINUTE_NS, candidates.tried().size());
     Candidate broken = Candidate.of(WalOptions.of(Variant.MMAP_GROUP));
-    TuningResult tuning =
-        new Tuner(asked, candidates, time, trials, _ -> Map.of(broken, "lost 3 records"), () -> 0)
-            .tune();
+    TuningResult tuning = trials.tune(candidates, 5 * MINUTE_NS, Map.of(broken, "lost 3 records"));
     assertEquals(Variant.GROUP, tuning.best().candidate().variant());
     assertEquals("lost 3 records", tuning.runnerUp().orElseThrow().brokenPromise());
   }

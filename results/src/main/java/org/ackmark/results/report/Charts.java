@@ -1,12 +1,14 @@
 package org.ackmark.results.report;
 
 import java.util.List;
+import java.util.Set;
 
 public final class Charts {
   /** In their order: what a comparison found comes first, since the run was made for it. */
   public static final List<Chart<?>> ALL =
       List.of(
           new ForestChart(),
+          new KnobChart(),
           new TuneChart(),
           new LossChart(),
           new QuorumChart(),
@@ -21,7 +23,16 @@ public final class Charts {
           new CostChart(),
           new DriftChart());
 
+  /** A search loads each setting at one rate, so the charts of loads would show single points. */
+  private static final Set<String> OF_A_SEARCH = Set.of("knobs", "tune", "loss");
+
   private Charts() {}
+
+  /** Returns the charts that suit these runs. */
+  static List<Chart<?>> of(List<RunView> runs) {
+    boolean searches = runs.stream().allMatch(run -> run.tuned().isPresent());
+    return ALL.stream().filter(chart -> !searches || OF_A_SEARCH.contains(chart.id)).toList();
+  }
 
   /** What is drawn in those runs, so that each looks the same in every chart. */
   public static List<String> names(List<RunView> runs) {

@@ -60,7 +60,7 @@ public final class Page {
     if (figures) {
       shown.addAll(runs.size() == 1 ? rankings() : List.of(pairOfRankings()));
       int tables = shown.size();
-      Charts.ALL.forEach(chart -> ChartSection.of(chart, runs).ifPresent(shown::add));
+      Charts.of(runs).forEach(chart -> ChartSection.of(chart, runs).ifPresent(shown::add));
       shown.add(Math.min(Math.max(1, tables), shown.size()), TrustSection.section(runs));
     } else {
       shown.add(TrustSection.section(runs));

@@ -47,7 +47,7 @@ final class TuneChart extends Chart<TuneResult> {
   /** Those that were measured, by what they may lose: the least first, then the fastest. */
   private static Lanes<TunedSetting> lanes(TuneResult result) {
     List<TunedSetting> measured =
-        result.settings().stream()
+        result.notable().stream()
             .filter(setting -> setting.p99Ns() != null)
             .sorted(
                 Comparator.comparing(TunedSetting::mayLoseNs, LEAST_FIRST)
@@ -92,7 +92,7 @@ final class TuneChart extends Chart<TuneResult> {
                 .flatMap(result ->
                     Stream.concat(
                         Stream.of(result.p99LimitNs()),
-                        result.settings().stream()
+                        result.notable().stream()
                             .flatMap(s -> Stream.of(s.p99Ns(), s.p99LowNs(), s.p99HighNs())))));
     for (TuneResult result : panels) {
       Lanes<TunedSetting> lanes = lanes(result);

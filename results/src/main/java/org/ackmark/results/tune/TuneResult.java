@@ -1,7 +1,10 @@
 package org.ackmark.results.tune;
 
+import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.ackmark.results.Checks;
 import org.ackmark.results.Objective.Outcome;
@@ -22,6 +25,8 @@ import org.ackmark.results.tune.TunedSetting.Place;
  * @param settle what would settle it where the outcome is open; absent elsewhere
  * @param notes what else is worth knowing, a sentence each; absent in files of earlier versions
  * @param settings all that were looked at, the best first
+ * @param curves response times against each knob; absent in files of earlier versions
+ * @param skippedKnobs the knobs that can't matter here, each with the reason; absent likewise
  */
 public record TuneResult(
     String requirement,
@@ -34,7 +39,9 @@ public record TuneResult(
     String crash,
     String settle,
     List<String> notes,
-    List<TunedSetting> settings) {
+    List<TunedSetting> settings,
+    List<KnobCurve> curves,
+    List<String> skippedKnobs) {
   private static final String FILE = "tune.json";
 
   public TuneResult {
@@ -43,6 +50,8 @@ public record TuneResult(
     Checks.text("crash", crash);
     notes = notes == null ? List.of() : List.copyOf(notes);
     settings = List.copyOf(settings);
+    curves = curves == null ? List.of() : List.copyOf(curves);
+    skippedKnobs = skippedKnobs == null ? List.of() : List.copyOf(skippedKnobs);
     Place first = settings.isEmpty() ? null : settings.getFirst().place();
     if (first != (outcome == Outcome.MET ? Place.RECOMMENDED : Place.NEAREST)) {
       throw new IllegalArgumentException("outcome=" + outcome + " with " + first + " first");
@@ -64,6 +73,19 @@ public record TuneResult(
   /** The recommended setting, or the one that comes nearest. */
   public TunedSetting best() {
     return settings.getFirst();
+  }
+
+  /** Returns the settings without the slower values of a variant's knobs, which the curves show. */
+  public List<TunedSetting> notable() {
+    Set<List<String>> seen = new HashSet<>();
+    return settings.stream()
+        .filter(each ->
+            seen.add(Arrays.asList(each.options().get("variant"), each.replication()))
+                || each.place() != Place.RULED_OUT
+                || each.inUse()
+                || each.options().isEmpty()
+                || curves.isEmpty())
+        .toList();
   }
 
   /** What a looser requirement would buy, if that was measured. */

@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import org.ackmark.results.Quantities;
 import org.ackmark.results.table.TableStyle;
 import org.ackmark.results.table.Wrapping;
 import org.ackmark.results.tune.TunedSetting.Place;
@@ -25,7 +27,7 @@ public final class TuneText {
         .forEach(
             remark -> lines.addAll(Wrapping.lines(style.printable(remark), style.width(), INDENT)));
     List<TunedSetting> others =
-        result.settings().stream()
+        result.notable().stream()
             .skip(1)
             .filter(setting -> setting.place() != Place.LOOSER)
             .toList();
@@ -39,7 +41,24 @@ public final class TuneText {
       int column = Math.min(longest, style.width() / 3);
       named.forEach((reason, names) -> lines.addAll(other(names, reason, column, style)));
     }
+    result.curves().stream()
+        .filter(KnobCurve::numeric)
+        .findFirst()
+        .ifPresent(curve -> lines.addAll(curve(curve, style)));
+    for (String skipped : result.skippedKnobs()) {
+      lines.addAll(
+          Wrapping.lines(style.printable("Not searched: " + skipped + "."), style.width(), INDENT));
+    }
     return String.join(System.lineSeparator(), lines) + System.lineSeparator();
+  }
+
+  private static List<String> curve(KnobCurve curve, TableStyle style) {
+    String points =
+        curve.points().stream()
+            .map(point -> Quantities.time(point.p99Ns()) + " at " + point.label())
+            .collect(Collectors.joining(", "));
+    String text = "p99 of %s by %s: %s.".formatted(curve.setting(), curve.knob(), points);
+    return Wrapping.lines(style.printable(text), style.width(), INDENT);
   }
 
   private static String name(TunedSetting setting) {

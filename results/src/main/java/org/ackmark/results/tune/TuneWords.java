@@ -35,7 +35,7 @@ public final class TuneWords {
           "No setting meets %s here; %s comes nearest: %s."
               .formatted(asked(), best.setting(), reason(best));
       case INCONCLUSIVE ->
-          "It can't be told whether a setting meets %s here; %s comes nearest: %s."
+          "Inconclusive: the loads did not show that a setting meets %s. The best, unverified, is %s: %s."
               .formatted(asked(), best.setting(), figures(best));
     };
   }
@@ -46,7 +46,7 @@ public final class TuneWords {
     return switch (result.outcome()) {
       case MET -> best.setting() + " does what was asked," + p99;
       case NOT_MET -> "Nothing does what was asked; " + best.setting() + " comes nearest," + p99;
-      case INCONCLUSIVE -> "Nobody can tell yet; " + best.setting() + " comes nearest," + p99;
+      case INCONCLUSIVE -> "Inconclusive; " + best.setting() + " comes nearest," + p99;
     };
   }
 

@@ -9,6 +9,8 @@ import java.util.Map;
 import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.json.Redactor;
+import org.ackmark.results.tune.KnobCurve;
+import org.ackmark.results.tune.KnobCurve.Point;
 import org.ackmark.results.tune.TuneResult;
 import org.ackmark.results.tune.TunedSetting;
 import org.ackmark.results.tune.TunedSetting.Place;
@@ -27,7 +29,7 @@ class TuneReportTest {
         name,
         place,
         name.startsWith("sync"),
-        Map.of("variant", "group"),
+        Map.of("variant", name),
         reason,
         p99Ns == null ? null : 20_000L,
         p99Ns,
@@ -61,7 +63,17 @@ class TuneReportTest {
             setting("mmap-group", Place.RULED_OUT, "slower in the search", 3_100_000L, false, 0L),
             setting("sync", Place.RULED_OUT, "syncs for each commit", null, false, 0L),
             setting("buffered", Place.RULED_OUT, "may lose all", null, false, UNBOUNDED),
-            setting("async", Place.LOOSER, null, 90_000L, false, 20_000_000L)));
+            setting("async", Place.LOOSER, null, 90_000L, false, 20_000_000L)),
+        List.of(
+            new KnobCurve(
+                "maxDelay",
+                "group-direct",
+                20_000,
+                List.of(
+                    new Point("0", 0L, 300_000, 14_000_000, 1, false, false),
+                    new Point("500us", 500_000L, 600_000, 900_000, 3, true, true),
+                    new Point("2ms", 2_000_000L, 1_400_000, 2_600_000, 1, true, false)))),
+        List.of());
   }
 
   private ParsedPage page(TuneResult result) {
@@ -82,6 +94,20 @@ class TuneReportTest {
     assertTrue(text.contains("group · missed its rate"), "faster, and yet not the best: " + text);
     assertTrue(text.contains("may lose 20 ms and 4 MiB"), text);
     assertTrue(ParsedPage.cells(section).contains("in use; syncs for each commit"));
+  }
+
+  @Test
+  void shouldDrawResponseTimesAgainstTheKnobAndNoChartsOfSinglePoints() {
+    ParsedPage page = page(result());
+    Element section = page.byId("knobs").orElseThrow();
+    List<String> told = ParsedPage.told(section);
+    assertEquals(2 * 2 * 3, told.size(), told.toString()); // broad and narrow, p50 and p99
+    assertTrue(told.contains("maxDelay 500us: p99 900 µs in 3 trials"), told.toString());
+    assertTrue(told.contains("maxDelay 2ms: p50 1.40 ms in 1 trial"), told.toString());
+    assertTrue(section.getTextContent().contains("chosen: 500us"));
+    assertTrue(page.byId("percentiles").isEmpty());
+    ParsedPage plain = ParsedPage.of(SampleRun.many(folder.resolve("plain"), 2));
+    assertTrue(plain.byId("percentiles").isPresent());
   }
 
   @Test

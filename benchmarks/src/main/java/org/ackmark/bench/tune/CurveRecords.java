@@ -1,0 +1,82 @@
+package org.ackmark.bench.tune;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.ackmark.bench.load.Slo;
+import org.ackmark.results.tune.KnobCurve;
+import org.ackmark.wal.WalOptions;
+
+/** Turns the short trials of a search into the curves that are stored and drawn. */
+record CurveRecords(TrialTable table, Candidate chosen) {
+  /** Two values show a direction, three a curve. */
+  private static final int MIN_POINTS_BESIDE = 3;
+
+  /** Returns the curves through the choice, then those of other settings, then the variants. */
+  List<KnobCurve> all() {
+    List<Candidate> ranking = table.ranking().stream().filter(this::hasTimes).toList();
+    List<KnobCurve> curves = new ArrayList<>();
+    Set<List<Candidate>> seen = new HashSet<>();
+    for (Candidate each : Stream.concat(Stream.of(chosen), ranking.stream()).toList()) {
+      table
+          .curves(each)
+          .forEach((knob, curve) -> {
+            List<Candidate> tried = curve.stream().filter(this::hasTimes).toList();
+            int minPoints = each.equals(chosen) ? 2 : MIN_POINTS_BESIDE;
+            if (tried.size() >= minPoints && seen.add(tried)) {
+              curves.add(curve(knob, tried));
+            }
+          });
+    }
+    List<KnobCurve.Point> variants = variants(ranking);
+    if (variants.size() > 1) {
+      curves.add(new KnobCurve("variant", "the best of each", rate(ranking), variants));
+    }
+    return curves;
+  }
+
+  private boolean hasTimes(Candidate candidate) {
+    return table.tried().contains(candidate)
+        && table.of(candidate).stream().noneMatch(SettingLoad::failed);
+  }
+
+  private KnobCurve curve(SearchKnob knob, List<Candidate> tried) {
+    List<KnobCurve.Point> points = new ArrayList<>();
+    for (Candidate each : tried) {
+      Long value = knob.isNumeric() ? knob.value(each.options()) : null;
+      points.add(point(each, knob.text(each.options()), value));
+    }
+    return new KnobCurve(knob.key(), tried.getFirst().titleWithout(knob), rate(tried), points);
+  }
+
+  private List<KnobCurve.Point> variants(List<Candidate> ranking) {
+    List<KnobCurve.Point> points = new ArrayList<>();
+    Set<String> seen = new HashSet<>();
+    for (Candidate each : Stream.concat(Stream.of(chosen), ranking.stream()).toList()) {
+      WalOptions defaults = WalOptions.of(each.variant());
+      String name = new Candidate(defaults, false, each.replication(), each.foreign()).title();
+      if (hasTimes(each) && seen.add(name)) {
+        points.add(point(each, name, null));
+      }
+    }
+    return points;
+  }
+
+  private long rate(List<Candidate> tried) {
+    return table.of(tried.getFirst()).getFirst().ratePerSecond();
+  }
+
+  private KnobCurve.Point point(Candidate candidate, String label, Long value) {
+    List<SettingLoad> trials = table.of(candidate);
+    return new KnobCurve.Point(
+        label,
+        value,
+        table.ns(candidate, Slo.Figure.P50),
+        table.ns(candidate, Slo.Figure.P99),
+        trials.size(),
+        trials.stream().anyMatch(SettingLoad::held),
+        candidate.equals(chosen));
+  }
+}

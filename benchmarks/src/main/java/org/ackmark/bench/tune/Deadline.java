@@ -1,0 +1,70 @@
+package org.ackmark.bench.tune;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * Stops work that takes too long by interrupting its thread, as Ctrl-C does. A load then ends its
+ * JVM and leaves complete files.
+ */
+final class Deadline {
+  private final Thread worker = Thread.currentThread();
+  private boolean ended; // guarded by this
+  private boolean expired; // guarded by this
+
+  private Deadline() {}
+
+  /** Work that blocks, and ends soon after an interrupt. */
+  @FunctionalInterface
+  interface Work<T> {
+    T run() throws IOException, InterruptedException;
+  }
+
+  /** Runs the work on this thread, and returns its result; empty if it was stopped. */
+  static <T> Optional<T> within(long timeoutNs, Work<T> work)
+      throws IOException, InterruptedException {
+    if (timeoutNs <= 0) {
+      return Optional.empty();
+    }
+    Deadline deadline = new Deadline();
+    Thread timer =
+        Thread.ofPlatform().daemon().name("ackmark-budget").start(() -> deadline.await(timeoutNs));
+    try {
+      return Optional.of(work.run());
+    } catch (IOException | InterruptedException | RuntimeException e) {
+      if (deadline.end()) { // an interrupt surfaces as any of these
+        return Optional.empty();
+      }
+      throw e;
+    } finally {
+      deadline.end();
+      timer.interrupt();
+    }
+  }
+
+  private void await(long timeoutNs) {
+    try {
+      Thread.sleep(Duration.ofNanos(timeoutNs));
+      expire();
+    } catch (InterruptedException e) {
+      // the work has ended in time
+    }
+  }
+
+  private synchronized void expire() {
+    if (!ended) {
+      expired = true;
+      worker.interrupt();
+    }
+  }
+
+  /** Returns whether the time ran out. If so, clears the interrupt that this has caused. */
+  private synchronized boolean end() {
+    ended = true;
+    if (expired) {
+      Thread.interrupted();
+    }
+    return expired;
+  }
+}

@@ -1,0 +1,249 @@
+package org.ackmark.bench.tune;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.Set;
+import org.ackmark.bench.load.Slo;
+import org.ackmark.results.Quantities;
+import org.ackmark.wal.Level;
+
+/**
+ * Searches for the setting with the lowest p99 at one rate. For one thread, once.
+ *
+ * <ol>
+ *   <li>Sweeps the knobs of the likeliest variant over orders of magnitude.
+ *   <li>Tries the other variants with the best values so far.
+ *   <li>Halves the gaps around the leader, in rounds that also repeat the leader and its close
+ *       rivals, until the leader no longer improves or the time is up.
+ * </ol>
+ */
+final class KnobSearch {
+  /** Scores within this distance may be in the wrong order after one trial. */
+  private static final double CLOSE = 0.25;
+
+  /** A smaller gain is not worth another trial. */
+  private static final double FLAT = 0.07;
+
+  /** No valley fits between two equal scores that are at most this many steps apart. */
+  private static final int NARROW_STEPS = 3;
+
+  /** Variants are compared after this many rounds, because a bad delay hides their differences. */
+  private static final int FIRST_ROUNDS = 2;
+
+  private static final int MAX_TRIALS = 3;
+  private static final int MAX_CONTENDERS = 3;
+  private static final int MAX_IDLE_ROUNDS = 2;
+
+  private final SearchSpace space;
+  private final TimedTrials trials;
+  private final TrialTable table;
+  private final long ratePerSecond;
+  private int rounds;
+
+  KnobSearch(SearchSpace space, TimedTrials trials, TrialTable table, long ratePerSecond) {
+    this.space = space;
+    this.trials = trials;
+    this.table = table;
+    this.ratePerSecond = ratePerSecond;
+  }
+
+  /** Returns the finalists, the best first. Adds every other setting to {@code ruledOut}. */
+  List<Finalist> among(Candidates candidates, List<RuledOut> ruledOut)
+      throws IOException, InterruptedException {
+    Candidate first = candidates.likeliest();
+    Set<Candidate> untried = new LinkedHashSet<>(List.of(first));
+    untried.addAll(candidates.tried());
+    List<RuledOut> skipped = new ArrayList<>();
+    if (tryOnce(first)) {
+      for (Candidate named : candidates.tried()) {
+        if (named.inUse() || named.foreign().isPresent()) {
+          tryOnce(named);
+        }
+      }
+      sweep(first, space.knobs(first));
+      for (int i = 0; i < FIRST_ROUNDS; i++) {
+        round(probes(leader()));
+      }
+      untried.removeAll(table.tried());
+      tryOthers(untried, space.knobs(first), skipped);
+      refine();
+    }
+    List<Candidate> order = new ArrayList<>(table.ranking());
+    order.addAll(untried);
+    List<Candidate> finalists = order.subList(0, Math.min(order.size(), TimeBudget.FINALISTS));
+    for (Candidate other : order.subList(finalists.size(), order.size())) {
+      ruledOut.add(
+          table.of(other).isEmpty()
+              ? RuledOut.untried(other, TimeBudget.NO_TIME)
+              : table.ruledOut(other));
+    }
+    ruledOut.addAll(skipped);
+    return finalists.stream().map(each -> new Finalist(each, ratePerSecond)).toList();
+  }
+
+  /** Refines the knobs of one setting, and returns the best; that one if there is no time. */
+  Candidate around(Candidate start) throws IOException, InterruptedException {
+    if (space.knobs(start).isEmpty() || !tryOnce(start)) {
+      return start;
+    }
+    refine();
+    return leader();
+  }
+
+  /** Sweeps one knob after the other, each from the best value of those before. */
+  private void sweep(Candidate start, List<SearchKnob> knobs)
+      throws IOException, InterruptedException {
+    Candidate best = start;
+    for (SearchKnob knob : knobs) {
+      for (Candidate each : space.coarse(best, knob)) {
+        if (canWin(each) && tryOnce(each) && table.score(each) < table.score(best) - FLAT) {
+          best = each;
+        }
+      }
+    }
+  }
+
+  /** Tries each with the leader's values, and removes it from the set unless the time is up. */
+  private void tryOthers(Set<Candidate> others, List<SearchKnob> swept, List<RuledOut> skipped)
+      throws IOException, InterruptedException {
+    Candidate model = leader();
+    for (Candidate start : List.copyOf(others)) {
+      Candidate other = space.like(start, model);
+      if (losesToTheFloor(other)) {
+        String sync = Quantities.time(space.ground().syncNs());
+        skipped.add(RuledOut.untried(start, "waits for a sync, which alone takes " + sync));
+      } else if (tryOnce(other)) {
+        followUp(other, swept);
+      } else {
+        return;
+      }
+      others.remove(start);
+    }
+  }
+
+  private void followUp(Candidate other, List<SearchKnob> swept)
+      throws IOException, InterruptedException {
+    Candidate rival =
+        table.ranking().stream().filter(c -> !c.equals(other)).findFirst().orElse(other);
+    if (table.score(other) > table.score(rival) + CLOSE
+        && table.ns(other, Slo.Figure.P50) < table.ns(rival, Slo.Figure.P50)) {
+      load(other); // a better median with a far worse tail may be a stall of the machine
+    }
+    double lead = table.score(rival) - table.bestScore(other);
+    if (lead > -CLOSE) {
+      sweep(
+          other,
+          space.knobs(other).stream()
+              .filter(knob -> lead > 2 * CLOSE || !swept.contains(knob))
+              .toList());
+    }
+  }
+
+  /** Returns whether it waits for a sync, and a log that does not is faster than any sync. */
+  private boolean losesToTheFloor(Candidate candidate) {
+    Candidate leader = leader();
+    return candidate.level() == Level.SYNCED
+        && leader.level() != Level.SYNCED
+        && table.of(leader).stream().anyMatch(SettingLoad::held)
+        && table.ns(leader, Slo.Figure.P99) < space.ground().syncNs();
+  }
+
+  /** A delay that is longer than the leader's p99 can't lower it. */
+  private boolean canWin(Candidate candidate) {
+    return candidate.options().groupDelayNs() < table.ns(leader(), Slo.Figure.P99);
+  }
+
+  private void refine() throws IOException, InterruptedException {
+    int idleRounds = 0;
+    while (idleRounds < MAX_IDLE_ROUNDS) {
+      Candidate before = leader();
+      Set<Candidate> next = probes(before);
+      next.addAll(repeats());
+      if (!round(next)) {
+        return;
+      }
+      Candidate leader = leader();
+      boolean gained = table.score(leader) < table.score(before) - FLAT;
+      idleRounds = gained ? 0 : idleRounds + 1;
+    }
+  }
+
+  /** Returns the settings that show whether the curves fall on either side of the leader. */
+  private Set<Candidate> probes(Candidate leader) {
+    Set<Candidate> probes = new LinkedHashSet<>();
+    table
+        .curves(leader)
+        .forEach((knob, curve) -> {
+          for (int direction : new int[] {-1, 1}) {
+            int at = curve.indexOf(leader);
+            int steps = probeSteps(knob, curve, at, direction);
+            Candidate probe = curve.get(Math.clamp(at + direction * steps, 0, curve.size() - 1));
+            if (!probe.equals(leader) && canWin(probe)) {
+              probes.add(probe);
+            }
+          }
+        });
+    return probes;
+  }
+
+  /** Returns how far from the leader the next trial lies in one direction; 0 for no trial. */
+  private int probeSteps(SearchKnob knob, List<Candidate> curve, int at, int direction) {
+    OptionalInt known = table.gap(curve, at, direction);
+    if (known.isEmpty()) {
+      return Math.max(knob.fineSteps(), knob.coarseSteps() / 2);
+    }
+    int gap = known.getAsInt();
+    Candidate neighbour = curve.get(at + direction * gap);
+    double rise = table.score(neighbour) - table.score(curve.get(at));
+    if (gap > knob.fineSteps()) {
+      return rise < FLAT && gap <= NARROW_STEPS ? 0 : gap / 2;
+    }
+    // One stalled trial must not pass for a cliff, and hide the values behind it.
+    return knob.isNumeric() && rise > CLOSE && table.of(neighbour).size() == 1 ? gap : 0;
+  }
+
+  /** Returns the leader and its close rivals, while they have few trials. */
+  private List<Candidate> repeats() {
+    List<Candidate> ranking = table.ranking();
+    double limit = table.score(ranking.getFirst()) + CLOSE;
+    List<Candidate> close =
+        ranking.stream()
+            .filter(each -> table.bestScore(each) < limit)
+            .limit(MAX_CONTENDERS)
+            .toList();
+    // The verification decides between two, but it can't bring back a third.
+    int wanted = close.size() > TimeBudget.FINALISTS ? MAX_TRIALS : MAX_TRIALS - 1;
+    return close.stream().filter(each -> table.of(each).size() < wanted).toList();
+  }
+
+  /** Loads each once, in alternating order. Returns false if there was none, or no time. */
+  private boolean round(Set<Candidate> settings) throws IOException, InterruptedException {
+    List<Candidate> order = List.copyOf(settings);
+    for (Candidate each : rounds++ % 2 == 0 ? order : order.reversed()) {
+      if (!load(each)) {
+        return false;
+      }
+    }
+    return !order.isEmpty();
+  }
+
+  private Candidate leader() {
+    return table.ranking().getFirst();
+  }
+
+  /** Returns whether the setting has a trial now. */
+  private boolean tryOnce(Candidate candidate) throws IOException, InterruptedException {
+    return !table.of(candidate).isEmpty() || load(candidate);
+  }
+
+  private boolean load(Candidate candidate) throws IOException, InterruptedException {
+    if (!trials.allowsSearch(ratePerSecond)) {
+      return false;
+    }
+    table.add(candidate, trials.load(candidate, ratePerSecond, SettingTrials.Stage.SEARCH));
+    return true;
+  }
+}

@@ -1,0 +1,172 @@
+package org.ackmark.bench.tune;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.ackmark.bench.load.Slo;
+import org.ackmark.results.Quantities;
+import org.ackmark.wal.Preallocation;
+import org.ackmark.wal.Variant;
+import org.ackmark.wal.WalOptions;
+import org.ackmark.wal.io.FileMethod;
+
+/**
+ * The values of each knob that can matter for a requirement on a device. Immutable.
+ *
+ * @param starts the settings from which the search starts
+ */
+record SearchSpace(Requirement requirement, Candidates.Ground ground, List<Candidate> starts) {
+  static final List<Preallocation> PREALLOCATIONS =
+      List.of(
+          Preallocation.APPEND,
+          Preallocation.SPARSE,
+          Preallocation.RECYCLED,
+          Preallocation.ZERO_FILLED);
+
+  /** Round numbers that are about a quarter apart. */
+  private static final long[] DECADE = {10, 12, 15, 20, 25, 30, 40, 50, 60, 80};
+
+  private static final long ASSUMED_SYNC_NS = 200_000;
+
+  /** A delay of many syncs can pay where the processor or the host limits the rate of syncs. */
+  private static final int MAX_DELAY_SYNCS = 100;
+
+  private static final long MAX_LAG_NS = 1_000_000_000;
+
+  /** With fewer commits in the time of a sync, five wait before less than 1 in 5,000 groups. */
+  private static final double MIN_COMMITS_PER_SYNC = 0.5;
+
+  /** Returns the knobs that have more than one value for this setting. */
+  List<SearchKnob> knobs(Candidate candidate) {
+    return Arrays.stream(SearchKnob.values())
+        .filter(knob -> values(candidate, knob).size() > 1)
+        .toList();
+  }
+
+  /** Returns the setting with each value of the knob, its own included, in rising order. */
+  List<Candidate> curve(Candidate candidate, SearchKnob knob) {
+    return values(candidate, knob).stream().map(value -> with(candidate, knob, value)).toList();
+  }
+
+  /** Returns the other values of the first sweep, which are orders of magnitude apart. */
+  List<Candidate> coarse(Candidate candidate, SearchKnob knob) {
+    List<Candidate> curve = curve(candidate, knob);
+    int own = curve.indexOf(candidate);
+    List<Candidate> coarse = new ArrayList<>();
+    for (int i = own % knob.coarseSteps(); i < curve.size(); i += knob.coarseSteps()) {
+      if (i != own) {
+        coarse.add(curve.get(i));
+      }
+    }
+    return coarse;
+  }
+
+  /** Returns the setting with the model's values, as far as both have the same knobs. */
+  Candidate like(Candidate candidate, Candidate model) {
+    Candidate alike = candidate;
+    for (SearchKnob knob : knobs(model)) {
+      long value = knob.value(model.options());
+      if (values(alike, knob).contains(value)) {
+        alike = with(alike, knob, value);
+      }
+    }
+    return alike;
+  }
+
+  private Candidate with(Candidate candidate, SearchKnob knob, long value) {
+    if (value == knob.value(candidate.options())) {
+      return candidate;
+    }
+    Candidate changed =
+        new Candidate(knob.with(candidate.options(), value), false, candidate.replication());
+    return starts.stream().filter(changed::isSame).findFirst().orElse(changed);
+  }
+
+  private List<Long> values(Candidate candidate, SearchKnob knob) {
+    LongStream own = LongStream.of(knob.value(candidate.options()));
+    boolean varies = knob.affects(candidate) && objection(knob).isEmpty();
+    return (varies ? LongStream.concat(own, range(candidate.options(), knob)) : own)
+        .distinct()
+        .sorted()
+        .boxed()
+        .toList();
+  }
+
+  private LongStream range(WalOptions options, SearchKnob knob) {
+    long syncNs = ground.syncNs() == 0 ? ASSUMED_SYNC_NS : Math.round(ground.syncNs());
+    return switch (knob) {
+      case DELAY ->
+          LongStream.concat(
+              LongStream.of(0), grid(syncNs / 2, Math.min(MAX_DELAY_SYNCS * syncNs, limitNs())));
+      case IN_FLIGHT -> // after a long delay the last group is no longer in flight
+          options.groupDelayNs() < 2 * syncNs ? LongStream.of(1, 2, 4, 8, 16) : LongStream.empty();
+      case LAG -> lags(options);
+      case INTERVAL -> grid(2 * syncNs, options.lagNs() / 2); // it syncs at half the lag anyway
+      case PREALLOCATION -> preallocations(options);
+    };
+  }
+
+  /** Filling with zeros is recycling without its gain, and a mapped file can't grow. */
+  private static LongStream preallocations(WalOptions options) {
+    boolean mapped = options.variant().fileMethod() == FileMethod.MAPPED;
+    return Stream.of(Preallocation.APPEND, Preallocation.SPARSE, Preallocation.RECYCLED)
+        .filter(kind -> !mapped || kind != Preallocation.APPEND)
+        .mapToLong(PREALLOCATIONS::indexOf);
+  }
+
+  /** A lag below the default only makes writers wait sooner, so the search goes up. */
+  private LongStream lags(WalOptions options) {
+    long minNs = Math.max(options.intervalNs(), WalOptions.of(options.variant()).lagNs());
+    return grid(minNs, MAX_LAG_NS)
+        .filter(ns -> requirement.isPromisedBy(SearchKnob.LAG.with(options, ns)));
+  }
+
+  private static LongStream grid(long minNs, long maxNs) {
+    return LongStream.iterate(100, scale -> scale <= maxNs, scale -> 10 * scale)
+        .flatMap(scale -> Arrays.stream(DECADE).map(value -> value * scale))
+        .filter(ns -> ns >= minNs && ns <= maxNs);
+  }
+
+  /** Returns the tightest bound on a response time; the largest value if there is none. */
+  private long limitNs() {
+    return requirement.slo().stream()
+        .flatMap(slo -> slo.terms().stream())
+        .mapToLong(Slo.Term::limitNs)
+        .min()
+        .orElse(Long.MAX_VALUE);
+  }
+
+  /** Returns why a knob can't matter here; empty if it can. */
+  Optional<String> objection(SearchKnob knob) {
+    int siblings = WalOptions.of(Variant.GROUP).groupSiblings();
+    if (knob == SearchKnob.DELAY && ground.writers() < siblings) {
+      return Optional.of(
+          "a group waits only while %s commits do, and there are at most %s"
+              .formatted(siblings, ground.writers()));
+    }
+    if ((knob == SearchKnob.DELAY || knob == SearchKnob.IN_FLIGHT) && isSparse()) {
+      return Optional.of(
+          "commits rarely overlap at this rate, with syncs of " + Quantities.time(ground.syncNs()));
+    }
+    return knob == SearchKnob.PREALLOCATION && ground.overwritesInPlace()
+        ? Optional.of("recycled segments need no metadata on this file system")
+        : Optional.empty();
+  }
+
+  private boolean isSparse() {
+    return ground.syncNs() > 0
+        && requirement.ratePerSecond().stream()
+            .anyMatch(rate -> rate * ground.syncNs() / 1e9 < MIN_COMMITS_PER_SYNC);
+  }
+
+  /** Returns a sentence for each knob that a start has and that is not searched. */
+  List<String> skippedKnobs() {
+    return Arrays.stream(SearchKnob.values())
+        .filter(knob -> starts.stream().anyMatch(knob::affects))
+        .flatMap(knob -> objection(knob).map(why -> knob.key() + ": " + why).stream())
+        .toList();
+  }
+}

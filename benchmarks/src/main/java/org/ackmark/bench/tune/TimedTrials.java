@@ -1,0 +1,106 @@
+package org.ackmark.bench.tune;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.LongSupplier;
+import org.ackmark.bench.probe.Quartiles;
+
+/**
+ * Trials that keep a budget: learns from the clock how long a load takes on this machine, and says
+ * whether another one fits. For one thread.
+ */
+final class TimedTrials implements SettingTrials {
+  /** Loads of the verification also create new files. */
+  private static final double VERIFICATION_FACTOR = 1.15;
+
+  /** The search leaves up to this share of the budget for blocks beyond the minimum. */
+  private static final double SPARE_SHARE = 0.12;
+
+  /** The speed of a machine changes, so only the latest loads predict the next. */
+  private static final int RECENT_LOADS = 5;
+
+  private final SettingTrials trials;
+  private final TimeBudget budget;
+  private final LongSupplier elapsedNs;
+  private final List<Long> overheadsNs = new ArrayList<>();
+
+  /** Creates trials for a command that has run for {@code elapsedNs}. */
+  TimedTrials(SettingTrials trials, TimeBudget budget, LongSupplier elapsedNs) {
+    this.trials = trials;
+    this.budget = budget;
+    this.elapsedNs = elapsedNs;
+  }
+
+  @Override
+  public SettingLoad load(Candidate candidate, long ratePerSecond, Stage stage)
+      throws IOException, InterruptedException {
+    long startNs = elapsedNs.getAsLong();
+    SettingLoad load = trials.load(candidate, ratePerSecond, stage);
+    long overheadNs = elapsedNs.getAsLong() - startNs - budget.windowNs(stage, ratePerSecond);
+    if (overheadNs > 0) { // a resumed run reads its earlier loads in no time
+      overheadsNs.add(overheadNs);
+    }
+    return load;
+  }
+
+  @Override
+  public void renewFiles() throws IOException {
+    trials.renewFiles();
+  }
+
+  @Override
+  public long capacityPerSecond(Candidate candidate) throws IOException, InterruptedException {
+    return trials.capacityPerSecond(candidate);
+  }
+
+  @Override
+  public List<SettingLoad> judged(List<SettingLoad> loads) {
+    return trials.judged(loads);
+  }
+
+  /** Returns the time until the last load must have ended; negative after that. */
+  long leftNs() {
+    return budget.budgetNs() - elapsedNs.getAsLong() - scaledNs(TimeBudget.END_NS);
+  }
+
+  /** Returns a planned time, stretched as much as the loads are slower than planned. */
+  private long scaledNs(long plannedNs) {
+    return (long) (plannedNs * Math.max(1, (double) overheadNs() / budget.overheadNs()));
+  }
+
+  /** Returns whether another trial of the search leaves enough time for the verification. */
+  boolean allowsSearch(long ratePerSecond) {
+    return searchLeftNs() >= loadNs(Stage.SEARCH, ratePerSecond);
+  }
+
+  /** Returns the time that is not reserved for the verification. */
+  long searchLeftNs() {
+    long loadNs = (long) (VERIFICATION_FACTOR * overheadNs()) + budget.blockWindowNs();
+    long spareNs = TimeBudget.MIN_BLOCKS * loadNs;
+    if (budget.requirement().ratePerSecond().isPresent()) { // else it verifies a second rate
+      spareNs = Math.min(spareNs, (long) (SPARE_SHARE * budget.budgetNs()));
+    }
+    long minNs = TimeBudget.MIN_BLOCKS * TimeBudget.FINALISTS * loadNs;
+    return leftNs() - scaledNs(TimeBudget.LOSSES_NS) - minNs - spareNs;
+  }
+
+  /** Returns how many loads of the verification fit after other work of {@code firstNs}. */
+  long verificationLoads(long ratePerSecond, long firstNs) {
+    return Math.max(0, leftNs() - firstNs) / loadNs(Stage.VERIFICATION, ratePerSecond);
+  }
+
+  long loadNs(Stage stage, long ratePerSecond) {
+    double factor = stage == Stage.VERIFICATION ? VERIFICATION_FACTOR : 1;
+    return (long) (factor * overheadNs()) + budget.windowNs(stage, ratePerSecond);
+  }
+
+  private long overheadNs() {
+    if (overheadsNs.size() < 2) { // the first load also creates the files of the search
+      return budget.overheadNs();
+    }
+    List<Long> recent =
+        overheadsNs.subList(Math.max(1, overheadsNs.size() - RECENT_LOADS), overheadsNs.size());
+    return (long) Quartiles.of(recent.stream().mapToDouble(Long::doubleValue).toArray()).median();
+  }
+}

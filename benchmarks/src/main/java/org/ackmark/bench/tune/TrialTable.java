@@ -1,0 +1,151 @@
+package org.ackmark.bench.tune;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.Set;
+import org.ackmark.bench.load.Slo;
+import org.ackmark.bench.probe.Quartiles;
+
+/**
+ * The short trials at one rate, and what they say about each setting. A score is the logarithm of
+ * the p99 plus penalties, so lower is better and a difference of 0.1 is about 10 %. For one thread.
+ */
+final class TrialTable {
+  /** Puts a setting that misses its rate, or a bound other than p99, behind those that don't. */
+  private static final double MISS_PENALTY = 3;
+
+  /** Each change from the defaults must gain this much. */
+  private static final double CHANGE_PENALTY = 0.03;
+
+  /** The best of several single trials is lucky by about this much; repeats earn it back. */
+  private static final double LUCK_PENALTY = 0.1;
+
+  /** The two adjacent values of a knob together count like this many trials. */
+  private static final double NEIGHBOUR_WEIGHT = 0.7;
+
+  /** Curves have cliffs, so neighbours may disagree with a setting by at most this much. */
+  private static final double MAX_PULL = 0.2;
+
+  private final SearchSpace space;
+  private final Map<Candidate, List<SettingLoad>> trials = new LinkedHashMap<>();
+  private final Map<Candidate, Map<SearchKnob, List<Candidate>>> curves = new HashMap<>();
+  private final Map<Candidate, Integer> changes = new HashMap<>();
+
+  TrialTable(SearchSpace space) {
+    this.space = space;
+  }
+
+  void add(Candidate candidate, SettingLoad trial) {
+    trials.computeIfAbsent(candidate, _ -> new ArrayList<>()).add(trial);
+    changes.computeIfAbsent(candidate, Candidate::changes);
+  }
+
+  Set<Candidate> tried() {
+    return trials.keySet();
+  }
+
+  List<SettingLoad> of(Candidate candidate) {
+    return trials.getOrDefault(candidate, List.of());
+  }
+
+  /** Returns the settings that were tried, the best first. */
+  List<Candidate> ranking() {
+    Map<Candidate, Double> scores = new HashMap<>();
+    tried()
+        .forEach(each ->
+            scores.put(
+                each,
+                estimate(each)
+                    + LUCK_PENALTY / of(each).size()
+                    + CHANGE_PENALTY * changes.get(each)));
+    return tried().stream().sorted(Comparator.comparingDouble(scores::get)).toList();
+  }
+
+  /** Returns the median score of a setting that was tried. */
+  double score(Candidate candidate) {
+    return Quartiles.of(of(candidate).stream().mapToDouble(this::score).toArray()).median();
+  }
+
+  /** Returns the score of its best trial. A stall of the machine only ever makes a trial worse. */
+  double bestScore(Candidate candidate) {
+    return of(candidate).stream().mapToDouble(this::score).min().orElseThrow();
+  }
+
+  long ns(Candidate candidate, Slo.Figure figure) {
+    return Blocks.centerNs(of(candidate), figure);
+  }
+
+  private double score(SettingLoad trial) {
+    double excess =
+        space.requirement().slo().stream()
+            .flatMap(slo -> slo.terms().stream())
+            .filter(term -> term.figure() != Slo.Figure.P99)
+            .mapToDouble(term -> Math.log((double) trial.ns(term.figure()) / term.limitNs()))
+            .max()
+            .orElse(-1);
+    return Math.log((double) Math.max(1, trial.p99Ns()))
+        + (trial.held() ? 0 : MISS_PENALTY)
+        + (excess < 0 ? 0 : MISS_PENALTY + excess);
+  }
+
+  /**
+   * Returns the score, pulled towards the line between the neighbours on each knob's curve. Near
+   * neighbours pull more, and a setting with more trials is pulled less.
+   */
+  private double estimate(Candidate candidate) {
+    double own = score(candidate);
+    double weight = of(candidate).size();
+    double pull = 0;
+    for (var entry : curves(candidate).entrySet()) {
+      List<Candidate> curve = entry.getValue();
+      int at = curve.indexOf(candidate);
+      OptionalInt below = gap(curve, at, -1);
+      OptionalInt above = gap(curve, at, 1);
+      if (entry.getKey().isNumeric() && below.isPresent() && above.isPresent()) {
+        int left = below.getAsInt();
+        int right = above.getAsInt();
+        double line =
+            (right * score(curve.get(at - left)) + left * score(curve.get(at + right)))
+                / (left + right);
+        double share = NEIGHBOUR_WEIGHT * 2 / (left + right);
+        pull += share * Math.clamp(line - own, -MAX_PULL, MAX_PULL);
+        weight += share;
+      }
+    }
+    return own + pull / weight;
+  }
+
+  /** Returns the steps to the next tried setting in a direction, -1 or 1; empty if none is. */
+  OptionalInt gap(List<Candidate> curve, int from, int direction) {
+    for (int i = from + direction; i >= 0 && i < curve.size(); i += direction) {
+      if (trials.containsKey(curve.get(i))) {
+        return OptionalInt.of(Math.abs(i - from));
+      }
+    }
+    return OptionalInt.empty();
+  }
+
+  /** Returns the curve of each knob that the setting has. */
+  Map<SearchKnob, List<Candidate>> curves(Candidate candidate) {
+    return curves.computeIfAbsent(candidate, this::newCurves);
+  }
+
+  private Map<SearchKnob, List<Candidate>> newCurves(Candidate candidate) {
+    Map<SearchKnob, List<Candidate>> all = new LinkedHashMap<>();
+    space.knobs(candidate).forEach(knob -> all.put(knob, space.curve(candidate, knob)));
+    return all;
+  }
+
+  /** Says why a setting that was tried is no finalist. */
+  RuledOut ruledOut(Candidate candidate) {
+    List<SettingLoad> its = of(candidate);
+    return its.stream().noneMatch(SettingLoad::held)
+        ? new RuledOut(candidate, its.getLast().trouble(), null)
+        : new RuledOut(candidate, "slower in the search", ns(candidate, Slo.Figure.P99));
+  }
+}

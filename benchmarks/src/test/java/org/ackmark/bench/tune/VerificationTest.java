@@ -1,0 +1,85 @@
+package org.ackmark.bench.tune;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import org.ackmark.bench.load.Slo;
+import org.ackmark.results.Latency;
+import org.ackmark.results.Objective.Outcome;
+import org.ackmark.wal.Variant;
+import org.ackmark.wal.WalOptions;
+import org.junit.jupiter.api.Test;
+
+/** An objective that is met a hundred times over must not end as inconclusive. */
+class VerificationTest {
+  private static final Requirement EASY = Requirement.parse("p99<200ms,500/s");
+  private static final long MS = 1_000_000;
+  private static final long MINUTE_NS = 60_000 * MS;
+
+  private static SimulatedTrials machine() {
+    return new SimulatedTrials(1, 0.1).log(Variant.GROUP, 2 * MS).log(Variant.SYNC, 4 * MS);
+  }
+
+  private static List<VerifiedSetting> verify(SimulatedTrials machine, long budgetNs)
+      throws IOException, InterruptedException {
+    List<Finalist> finalists =
+        List.of(Variant.GROUP, Variant.SYNC).stream()
+            .map(variant -> new Finalist(Candidate.of(WalOptions.of(variant)), 500))
+            .toList();
+    return new Verification(machine.timed(EASY, budgetNs), EASY.slo(), finalists, 0).run();
+  }
+
+  @Test
+  void shouldNotDiscardADisturbedBlockThatMeetsTheBoundsAnyway() throws Exception {
+    VerifiedSetting group = verify(machine().disturbed(load -> load == 3), MINUTE_NS).getFirst();
+    assertEquals(Outcome.MET, group.outcome());
+    assertEquals(TimeBudget.MIN_BLOCKS, group.blocks().size());
+  }
+
+  @Test
+  void shouldReplaceADisturbedBlockThatFails() throws Exception {
+    List<VerifiedSetting> verified =
+        verify(machine().hiccup(1).hiccup(2).disturbed(load -> load == 1), 5 * MINUTE_NS);
+    assertEquals(Outcome.MET, verified.getFirst().outcome());
+    assertTrue(verified.getFirst().blocks().stream().allMatch(SettingLoad::held));
+    assertEquals(1, verified.getFirst().disturbed());
+    assertEquals(1, verified.getLast().disturbed(), "the block is left out for both");
+  }
+
+  @Test
+  void shouldNotBlameASettingForADisturbedMachine() throws Exception {
+    SimulatedTrials slow = machine().model(_ -> 900.0 * MS);
+    assertEquals(Outcome.NOT_MET, verify(slow, 5 * MINUTE_NS).getFirst().outcome());
+    SimulatedTrials disturbed = machine().model(_ -> 900.0 * MS).disturbed(_ -> true);
+    assertEquals(Outcome.INCONCLUSIVE, verify(disturbed, 5 * MINUTE_NS).getFirst().outcome());
+  }
+
+  @Test
+  void shouldOutweighOneMissedRateWithMoreBlocks() throws Exception {
+    for (int load = 1; load <= 2 * TimeBudget.MIN_BLOCKS; load++) {
+      VerifiedSetting group = verify(machine().hiccup(load), 2 * MINUTE_NS).getFirst();
+      assertEquals(Outcome.MET, group.outcome(), "load=" + load);
+    }
+  }
+
+  @Test
+  void shouldTellAStallAtTheEndOfTheWindowFromAnOverload() {
+    Latency stalled = new Latency(MS / 5, 55 * MS, null, 60 * MS, "too few values");
+    Latency overloaded = new Latency(30 * MS, 59 * MS, null, 60 * MS, "too few values");
+    assertTrue(SettingLoad.isAllowedStall(60 * MS, stalled, EASY.slo()));
+    assertFalse(SettingLoad.isAllowedStall(60 * MS, overloaded, EASY.slo()));
+    assertFalse(SettingLoad.isAllowedStall(300 * MS, stalled, EASY.slo()));
+    assertFalse(SettingLoad.isAllowedStall(60 * MS, stalled, Optional.empty()));
+  }
+
+  @Test
+  void shouldNotTakeTooFewValuesForAnEndlessWait() {
+    Latency few = new Latency(MS, null, null, 3 * MS, "too few values");
+    assertEquals(3 * MS, new SettingLoad(0, 500, few, null, false).ns(Slo.Figure.P99));
+    assertEquals(SettingLoad.FOR_EVER_NS, SettingLoad.stopped(500).ns(Slo.Figure.P99));
+  }
+}

@@ -1,0 +1,43 @@
+package org.ackmark.results.tune;
+
+import java.util.List;
+import org.ackmark.results.Checks;
+
+/**
+ * The response times that short trials found for the values of one knob. Immutable.
+ *
+ * @param knob its name in a profile, such as {@code maxDelay}, or {@code variant}
+ * @param setting what the points have in common, such as {@code group}
+ * @param ratePerSecond the rate of the trials
+ * @param points in rising order if the values are numbers
+ */
+public record KnobCurve(String knob, String setting, long ratePerSecond, List<Point> points) {
+  public KnobCurve {
+    Checks.text("knob", knob);
+    Checks.text("setting", setting);
+    points = List.copyOf(points);
+    if (points.isEmpty()) {
+      throw new IllegalArgumentException("knob=" + knob + " has no points");
+    }
+  }
+
+  /**
+   * One value of the knob.
+   *
+   * @param label the value as people write it
+   * @param value the value, in nanoseconds for a time; absent if it is no number
+   * @param held whether at least one trial held the rate
+   * @param chosen whether this is the best setting of the run
+   */
+  public record Point(
+      String label, Long value, long p50Ns, long p99Ns, int trials, boolean held, boolean chosen) {
+    public Point {
+      Checks.text("label", label);
+      Checks.atLeast(0, "value", value);
+    }
+  }
+
+  public boolean numeric() {
+    return points.stream().allMatch(point -> point.value() != null);
+  }
+}
