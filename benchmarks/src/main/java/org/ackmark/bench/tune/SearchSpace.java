@@ -2,7 +2,9 @@ package org.ackmark.bench.tune;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -162,11 +164,16 @@ record SearchSpace(Requirement requirement, Candidates.Ground ground, List<Candi
             .anyMatch(rate -> rate * ground.syncNs() / 1e9 < MIN_COMMITS_PER_SYNC);
   }
 
-  /** Returns a sentence for each knob that a start has and that is not searched. */
+  /** Returns the knobs that a start has and that are not searched, with their reasons. */
   List<String> skippedKnobs() {
-    return Arrays.stream(SearchKnob.values())
-        .filter(knob -> starts.stream().anyMatch(knob::affects))
-        .flatMap(knob -> objection(knob).map(why -> knob.key() + ": " + why).stream())
+    Map<String, String> byReason = new LinkedHashMap<>();
+    for (SearchKnob knob : SearchKnob.values()) {
+      objection(knob)
+          .filter(_ -> starts.stream().anyMatch(knob::affects))
+          .ifPresent(why -> byReason.merge(why, knob.key(), (some, more) -> some + ", " + more));
+    }
+    return byReason.entrySet().stream()
+        .map(each -> each.getValue() + " (" + each.getKey() + ")")
         .toList();
   }
 }

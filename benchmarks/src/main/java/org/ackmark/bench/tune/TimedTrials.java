@@ -3,12 +3,14 @@ package org.ackmark.bench.tune;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.ackmark.bench.probe.Quartiles;
 
 /**
  * Trials that keep a budget: learns from the clock how long a load takes on this machine, and says
- * whether another one fits. For one thread.
+ * whether another one fits. Work that would overrun the budget all the same is stopped. For one
+ * thread.
  */
 final class TimedTrials implements SettingTrials {
   /** Loads of the verification also create new files. */
@@ -36,7 +38,9 @@ final class TimedTrials implements SettingTrials {
   public SettingLoad load(Candidate candidate, long ratePerSecond, Stage stage)
       throws IOException, InterruptedException {
     long startNs = elapsedNs.getAsLong();
-    SettingLoad load = trials.load(candidate, ratePerSecond, stage);
+    SettingLoad load =
+        inTime(() -> trials.load(candidate, ratePerSecond, stage))
+            .orElseGet(() -> SettingLoad.stopped(ratePerSecond));
     long overheadNs = elapsedNs.getAsLong() - startNs - budget.windowNs(stage, ratePerSecond);
     if (overheadNs > 0) { // a resumed run reads its earlier loads in no time
       overheadsNs.add(overheadNs);
@@ -51,12 +55,17 @@ final class TimedTrials implements SettingTrials {
 
   @Override
   public long capacityPerSecond(Candidate candidate) throws IOException, InterruptedException {
-    return trials.capacityPerSecond(candidate);
+    return inTime(() -> trials.capacityPerSecond(candidate)).orElse(0L);
   }
 
   @Override
   public List<SettingLoad> judged(List<SettingLoad> loads) {
     return trials.judged(loads);
+  }
+
+  /** Runs work, and returns its result; empty if it was stopped at the end of the budget. */
+  <T> Optional<T> inTime(Deadline.Work<T> work) throws IOException, InterruptedException {
+    return Deadline.within(leftNs(), work);
   }
 
   /** Returns the time until the last load must have ended; negative after that. */
@@ -97,7 +106,7 @@ final class TimedTrials implements SettingTrials {
 
   private long overheadNs() {
     if (overheadsNs.size() < 2) { // the first load also creates the files of the search
-      return budget.overheadNs();
+      return Math.max(budget.overheadNs(), overheadsNs.isEmpty() ? 0 : overheadsNs.getFirst() / 2);
     }
     List<Long> recent =
         overheadsNs.subList(Math.max(1, overheadsNs.size() - RECENT_LOADS), overheadsNs.size());

@@ -94,10 +94,10 @@ public final class TuneSession implements Experiment {
       }
       TimeBudget budget = plan.timetable();
       LossCheck losses = new LossCheck(recording);
-      LoadTrials loads = new LoadTrials(observer, recording, budget, elapsedNs);
-      Tuner.LossJudge judge = finalists -> loads.inTime(() -> losses.broken(finalists));
-      TuningResult tuning =
-          new Tuner(candidates, new TimedTrials(loads, budget, elapsedNs), judge).tune();
+      TimedTrials trials = new TimedTrials(new LoadTrials(observer, budget), budget, elapsedNs);
+      Tuner.LossJudge judge = finalists -> trials.inTime(() -> losses.broken(finalists));
+      TuningResult tuning = new Tuner(candidates, trials, judge).tune();
+      recording.requireGoingOn(); // Ctrl-C may have come together with the end of the budget
       Optional<String> failure = tuning.best().failure();
       if (failure.isPresent()) {
         return new ExperimentEnd(RunStatus.FAILED, "no load ran: " + failure.get(), List.of());

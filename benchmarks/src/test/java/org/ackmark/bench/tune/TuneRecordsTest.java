@@ -221,7 +221,7 @@ class TuneRecordsTest {
             .map(KnobCurve.Point::label)
             .toList());
     assertTrue(text(result).contains("p99 of group by maxDelay: 2.60 ms at 0, "), text(result));
-    assertTrue(text(result).contains("Not searched: preallocation: "), text(result));
+    assertTrue(text(result).contains("Not searched: preallocation ("), text(result));
   }
 
   @Test
