@@ -102,7 +102,10 @@ public final class TuneSession implements Experiment {
       if (failure.isPresent()) {
         return new ExperimentEnd(RunStatus.FAILED, "no load ran: " + failure.get(), List.of());
       }
-      result = new TuneRecords(candidates.space(), budget, losses.known()).of(tuning);
+      result =
+          new TuneRecords(candidates.space(), budget, losses.known())
+              .of(tuning)
+              .withNotes(LimitNotes.of(tuning.best().blocks(), observations()));
       result.write(recording.results());
       TunedFile.write(recording.results().path(), result);
       return ExperimentEnd.COMPLETE.with(List.of(objective()));

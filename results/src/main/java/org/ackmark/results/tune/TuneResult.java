@@ -58,6 +58,24 @@ public record TuneResult(
     }
   }
 
+  /** Returns a copy with more notes after its own. */
+  public TuneResult withNotes(List<String> more) {
+    return new TuneResult(
+        requirement,
+        outcome,
+        bounds,
+        p99LimitNs,
+        ratePerSecond,
+        mostLostNs,
+        mostLostBytes,
+        crash,
+        settle,
+        Stream.concat(notes.stream(), more.stream()).toList(),
+        settings,
+        curves,
+        skippedKnobs);
+  }
+
   /** Writes it: replaced as a whole, synced. */
   public void write(RunDirectory directory) {
     directory.write(FILE, this);

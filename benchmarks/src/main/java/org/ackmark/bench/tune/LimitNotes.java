@@ -1,0 +1,33 @@
+package org.ackmark.bench.tune;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.ackmark.results.Limit;
+import org.ackmark.results.Limit.Cause;
+import org.ackmark.results.Observation;
+
+/** Says what holds the best setting back, and whether the machine stalls with others. Pure. */
+final class LimitNotes {
+  private LimitNotes() {}
+
+  /** Returns the notes for the blocks of the best setting, among all loads of the run. */
+  static List<String> of(List<SettingLoad> blocks, List<Observation> all) {
+    List<String> notes = new ArrayList<>();
+    Optional<Limit> limit =
+        Limit.mostCommon(blocks.stream().map(block -> all.get(block.number())).toList());
+    limit.filter(each -> each.cause() != Cause.NONE).map(Limit::paragraph).ifPresent(notes::add);
+    long stalled = all.stream().map(Observation::limit).filter(LimitNotes::isStall).count();
+    if (stalled > 1 && !isStall(limit.orElse(null))) {
+      notes.add(
+          "This machine stalls under load: pauses set the p99 in %d of all %d loads."
+              .formatted(stalled, all.size()));
+    }
+    return notes;
+  }
+
+  private static boolean isStall(Limit limit) {
+    return limit != null
+        && (limit.cause() == Cause.PAUSED_MACHINE || limit.cause() == Cause.CPU_QUOTA);
+  }
+}
