@@ -30,8 +30,8 @@ public final class Expectation {
         .orElseGet(() ->
             String.format(
                 Locale.ROOT,
-                "not calibrated for this machine and profile: changes within %.0f %% count as the"
-                    + " same; ackmark calibrate measures which changes can be found",
+                "not calibrated for this machine, profile and method: changes within %.0f %% count"
+                    + " as the same; ackmark calibrate measures which changes can be found",
                 Margin.DEFAULT.percent()));
   }
 

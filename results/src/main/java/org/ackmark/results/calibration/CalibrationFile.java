@@ -38,7 +38,7 @@ public final class CalibrationFile {
     return file;
   }
 
-  /** That of the machine and the profile of a run; empty if there is none. */
+  /** Returns that of a run's machine, profile and method version; empty if there is none. */
   public Optional<Calibration> of(StoredRun run) {
     return of(run.environment().fingerprint(), run.run());
   }
@@ -46,16 +46,24 @@ public final class CalibrationFile {
   /** The same for a run that has only begun on a machine of that fingerprint. */
   public Optional<Calibration> of(String fingerprint, Run run) {
     Path file = file(fingerprint, ProfileHash.of(run.profile()));
-    return Files.exists(file) ? Optional.of(read(file, fingerprint, run)) : Optional.empty();
+    return Optional.of(file)
+        .filter(Files::exists)
+        .map(CalibrationFile::read)
+        .filter(
+            found -> found.methodVersion() == run.methodVersion()) // else from before an upgrade
+        .map(found -> checked(found, file, fingerprint, run));
   }
 
   /** Reads one; refuses that of another machine, profile or method with a ResultsException. */
   public static Calibration read(Path file, StoredRun run) {
-    return read(file, run.environment().fingerprint(), run.run());
+    return checked(read(file), file, run.environment().fingerprint(), run.run());
   }
 
-  private static Calibration read(Path file, String fingerprint, Run run) {
-    Calibration read = new JsonReader(Calibration.SCHEMA).object(file, Calibration.class);
+  private static Calibration read(Path file) {
+    return new JsonReader(Calibration.SCHEMA).object(file, Calibration.class);
+  }
+
+  private static Calibration checked(Calibration read, Path file, String fingerprint, Run run) {
     same(file, "fingerprint", read.fingerprint(), fingerprint);
     same(file, "profile", read.profileHash(), ProfileHash.of(run.profile()));
     same(

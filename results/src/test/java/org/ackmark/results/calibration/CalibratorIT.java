@@ -110,6 +110,16 @@ class CalibratorIT {
   }
 
   @Test
+  void shouldNotStopARunForTheCalibrationOfAnEarlierMethod(@TempDir Path folder) throws Exception {
+    StoredRun run = aa(1, 0.03);
+    CalibrationFile files = new CalibrationFile(folder);
+    Path file = files.write(CALIBRATOR.calibrate(run));
+    Files.writeString(file, Files.readString(file).replaceFirst("(\"methodVersion\" ?: ?)", "$19"));
+    assertTrue(files.of(run).isEmpty());
+    assertThrows(ResultsException.class, () -> CalibrationFile.read(file, run));
+  }
+
+  @Test
   void shouldNotTakeAFewWildBlocksForTheNoiseOfAll() {
     StoredRun quiet = aa(3, 0.03);
     List<Observation> some = new ArrayList<>(quiet.observations());
