@@ -8,6 +8,7 @@ import org.ackmark.bench.limit.LogUse;
 import org.ackmark.bench.limit.MachineUse;
 import org.ackmark.bench.limit.MachineWatch;
 import org.ackmark.bench.probe.Probe;
+import org.ackmark.bench.probe.ProbeMethod;
 import org.ackmark.bench.probe.ProbePlan;
 import org.ackmark.bench.probe.Setting;
 import org.ackmark.results.Limit;
@@ -35,7 +36,7 @@ final class LimitTrial implements Probe.Progress {
     Setting alone = new Setting(pattern.method(), pattern.sizeBytes(), 1);
     long bytes = Math.max(FILE_BYTES, pattern.sizeBytes());
     return new ProbePlan(List.of(alone), ROUNDS, 1, bytes, bytes)
-        .lasting(Math.min(MAX_NS, checkNs / 10));
+        .lasting(Math.min(MAX_NS, checkNs / 3));
   }
 
   /** Returns the limit; null if this kind of write is not possible here. */
@@ -61,6 +62,7 @@ final class LimitTrial implements Probe.Progress {
             point.latency().maxNs(),
             null,
             true,
+            plan.settings().getFirst().method() == ProbeMethod.MMAP_MSYNC,
             true);
     return new Limits(use, log).ofRate();
   }

@@ -39,6 +39,8 @@ public enum Figure {
   MAX_NS("maxNs", "ns"),
   /** Share of the requested processor time that other processes used. */
   LOST_CPU_PERCENT("lostCpuPercent", "percent"),
+  /** Processor time that a quota of the control group withheld. */
+  THROTTLED_NS("throttledNs", "ns"),
   /** Requests to replicas of registers for each operation. */
   REQUESTS_PER_OPERATION("requestsPerOperation", "requests/op"),
   /** Median time of a commit as predicted from the times of each replica. */

@@ -19,6 +19,7 @@ import org.ackmark.wal.WalCounters;
  * @param requests number of requests to replicas; 0 if not counted
  * @param lostCpuPercent share of the requested processor time that other processes used; null if
  *     not known
+ * @param throttledNs processor time that a quota withheld
  * @param forecast the prediction for a commit; null if there is none
  * @param outage the fault of a replica; null if there was none
  */
@@ -32,6 +33,7 @@ record MeasuredIteration(
     boolean endedAtBytes,
     List<LatencyInterval> intervals,
     Double lostCpuPercent,
+    long throttledNs,
     Forecast forecast,
     Outage outage) {
   /** Returns the results as named numbers; unknown ones are absent. */
@@ -44,6 +46,7 @@ record MeasuredIteration(
     put(figures, Figure.ACTIVE_NS, stretch.activeNs());
     put(figures, Figure.ENDED_AT_BYTES, endedAtBytes ? 1 : 0);
     put(figures, Figure.LOST_CPU_PERCENT, lostCpuPercent);
+    put(figures, Figure.THROTTLED_NS, throttledNs);
     deviceFlushes.ifPresent(count -> put(figures, Figure.DEVICE_FLUSHES, count));
     Latency latency = LatencyInterval.merged(intervals, Timing.SERVICE).latency();
     put(figures, Figure.P50_NS, latency.p50Ns());

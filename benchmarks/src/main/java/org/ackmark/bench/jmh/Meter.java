@@ -116,6 +116,7 @@ final class Meter {
     whole.reset();
     Iteration next = new Iteration();
     next.cpuBefore = lostCpu.read();
+    next.throttledBeforeNs = lostCpu.withheldNs();
     next.countersBefore = counters.get();
     next.limit = limit;
     next.loggedBefore = writtenBytes.getAsLong();
@@ -224,6 +225,7 @@ final class Meter {
     long allocatedByWatch = ended.watch == null ? 0 : ended.watch.stop();
     long allocated = THREADS.getTotalThreadAllocatedBytes() - ended.allocatedBefore;
     Double lostCpuPercent = lostCpu.percentSince(ended.cpuBefore);
+    long throttledNs = lostCpu.withheldNs() - ended.throttledBeforeNs;
     measured =
         new MeasuredIteration(
             ended.stretch,
@@ -235,6 +237,7 @@ final class Meter {
             ended.watch != null && ended.watch.sawEnd(),
             List.copyOf(ended.intervals),
             lostCpuPercent,
+            throttledNs,
             forecast,
             outage);
     outage = null;
@@ -268,6 +271,7 @@ final class Meter {
   /** The counts at the start of an iteration, and the sums since then. */
   private static final class Iteration {
     Optional<LostCpu.Reading> cpuBefore;
+    long throttledBeforeNs;
     WalCounters countersBefore; // null if a replica did not report them
     long requestsBefore;
     long allocatedBefore;

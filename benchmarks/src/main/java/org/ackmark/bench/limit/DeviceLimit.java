@@ -79,7 +79,10 @@ record DeviceLimit(DeviceUse device, LogUse log) {
       String evidence =
           "The device wrote %s, and the log only %s."
               .formatted(rate(device.bytesPerSecond()), rate(log.bytesPerSecond()));
-      return limit(Cause.OTHER_WRITERS, evidence, advice);
+      return log.mapped()
+          ? limit(
+              Cause.UNKNOWN, evidence + " Others write to it, or msync writes whole folios.", null)
+          : limit(Cause.OTHER_WRITERS, evidence, advice);
     }
     Double flushes = device.flushesPerSecond();
     if (flushes != null && flushes > ownFlushes + IDLE_FLUSHES_PER_SECOND) {

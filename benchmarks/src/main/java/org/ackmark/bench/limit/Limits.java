@@ -47,7 +47,7 @@ public final class Limits {
   private Optional<Limit> pausedRate() {
     boolean lost =
         machine.lostCpuPercent() != null && machine.lostCpuPercent() >= LARGE_LOST_PERCENT;
-    if (machine.throttledShare() >= LARGE_SHARE || (lost && machine.cpuQuota() != null)) {
+    if (machine.throttledShare() >= LARGE_SHARE) {
       return Optional.of(quota());
     }
     if (machine.share(Wait.JVM_PAUSE) >= LARGE_SHARE) {
@@ -65,7 +65,7 @@ public final class Limits {
     if (log.busyShare() >= BUSY_DEVICE_SHARE) {
       return device.limit();
     }
-    if (uses(1) || machine.share(Wait.PROCESSOR) >= LARGE_SHARE) {
+    if ((log.seenWhole() && uses(1)) || machine.share(Wait.PROCESSOR) >= LARGE_SHARE) {
       return processor();
     }
     return device
@@ -121,9 +121,7 @@ public final class Limits {
     String allowed =
         machine.cpuQuota() == null ? "" : " to " + Quantities.plain(machine.cpuQuota()) + " CPUs";
     String withheld =
-        machine.throttledNs() > 0
-            ? Quantities.time(machine.throttledNs()) + " in " + Quantities.time(machine.elapsedNs())
-            : Quantities.percent(machine.lostCpuPercent()) + " of the requested time";
+        Quantities.time(machine.throttledNs()) + " in " + Quantities.time(machine.elapsedNs());
     return new Limit(
         Cause.CPU_QUOTA,
         "The control group limits this process" + allowed + ", and withheld " + withheld + ".",

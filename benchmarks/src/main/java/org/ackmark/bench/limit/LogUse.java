@@ -10,6 +10,7 @@ package org.ackmark.bench.limit;
  * @param smallSyncNs median time of a small write and its sync before the measurement; null if not
  *     known
  * @param commitsWait whether an acknowledgement waits for a sync
+ * @param mapped whether it stores into a mapping, whose syncs can write whole folios
  * @param seenWhole false if commits also wait for what was not measured, such as other replicas
  */
 public record LogUse(
@@ -20,6 +21,7 @@ public record LogUse(
     Long maxCallNs,
     Long smallSyncNs,
     boolean commitsWait,
+    boolean mapped,
     boolean seenWhole) {
   /** Returns the mean time of a sync and the writes before it. There must have been syncs. */
   double meanSyncNs() {

@@ -3,6 +3,7 @@ package org.ackmark.bench.load;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import org.ackmark.bench.limit.LogUse;
 import org.ackmark.bench.limit.MachineUse;
 import org.ackmark.bench.profile.Replication;
@@ -18,6 +19,7 @@ import org.ackmark.results.Parameters;
 import org.ackmark.results.Point;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.WalOptions;
+import org.ackmark.wal.io.FileMethod;
 
 /**
  * The measurement of one rate as an observation. The point's number of writers is the largest
@@ -106,6 +108,7 @@ record LoadFigures(
             calls.maxNs(),
             smallSyncNs,
             subject.level() == Level.SYNCED,
+            subject.fileMethod().equals(Optional.of(FileMethod.MAPPED)),
             seenWhole);
     return missed
         ? evidence.ofMissedRate(log, result.counts().getOrDefault("blockedSends", 0L) > 0)
@@ -156,17 +159,21 @@ record LoadFigures(
                 null),
             true,
             result.deviceFlushes() == null ? null : result.deviceFlushes() / all);
+    return subject.replication().isPresent() ? cost : withUsage(cost);
+  }
+
+  /** Adds the kernel's counts. What a log never syncs is mostly still in the page cache. */
+  private Cost withUsage(Cost cost) {
     MachineUse machine = result.evidence().machine();
-    double secondsEach = machine.elapsedNs() / 1e9 / all;
-    // Replicas in other processes would be missing from the processor time.
-    boolean cpuKnown = machine.usedCpus() != null && subject.replication().isEmpty();
+    double secondsEach = machine.elapsedNs() / 1e9 / result.acknowledged();
+    double bytesPerSecond =
+        machine.device() == null || !subject.variant().syncs()
+            ? 0
+            : machine.device().bytesPerSecond();
+    double cpus = machine.usedCpus() == null ? 0 : machine.usedCpus();
     return cost.withUsage(
-        machine.device() == null
-                || machine.device().bytesPerSecond() == 0
-                || subject.options().variant().fileMethod() == null
-            ? null
-            : machine.device().bytesPerSecond() * secondsEach,
-        cpuKnown && machine.usedCpus() > 0 ? machine.usedCpus() * 1e9 * secondsEach : null);
+        bytesPerSecond == 0 ? null : bytesPerSecond * secondsEach,
+        cpus == 0 ? null : cpus * 1e9 * secondsEach);
   }
 
   private void addResponse(ObservationBuilder builder) {

@@ -3,16 +3,20 @@ package org.ackmark.bench.run;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.ackmark.bench.env.KernelFiles;
 import org.ackmark.bench.env.LostCpu;
 import org.ackmark.bench.env.MeasuredDirectory;
 import org.ackmark.bench.env.WriteCaps;
+import org.ackmark.bench.jmh.Figure;
 import org.ackmark.bench.limit.DeviceUse;
 import org.ackmark.bench.limit.Limits;
 import org.ackmark.bench.limit.LogUse;
 import org.ackmark.bench.limit.MachineUse;
 import org.ackmark.results.Cost;
+import org.ackmark.results.Guarantee;
 import org.ackmark.results.Limit;
+import org.ackmark.wal.io.FileMethod;
 import org.ackmark.wal.io.PosixDisk;
 
 /**
@@ -38,7 +42,7 @@ record ClosedLoopLimit(int cpus, Double cpuQuota, WriteCaps caps, boolean copies
    *     or not only for this disk
    * @param smallSyncNs probed time of a small write and its sync; null if not known
    */
-  Limit of(Cost cost, long durationNs, Double lostCpuPercent, Double syncNs, Long smallSyncNs) {
+  Limit of(LogSetup log, Cost cost, ForkResult result, Double syncNs, Long smallSyncNs) {
     double syncs = perSecond(cost, cost.syncsPerCommit());
     double busyShare = syncNs == null ? 0 : Math.min(1, syncs * syncNs / 1e9);
     Double flushes =
@@ -56,10 +60,30 @@ record ClosedLoopLimit(int cpus, Double cpuQuota, WriteCaps caps, boolean copies
     Double usedCpus =
         cost.cpuNsPerCommit() == null ? null : perSecond(cost, cost.cpuNsPerCommit()) / 1e9;
     double logBytes = perSecond(cost, cost.bytesPerCommit());
+    MachineUse machine =
+        new MachineUse(
+            result.count(Figure.ACTIVE_NS),
+            Map.of(),
+            result.count(Figure.THROTTLED_NS),
+            result.figures().get(Figure.LOST_CPU_PERCENT),
+            usedCpus,
+            cpus,
+            cpuQuota,
+            device);
+    boolean commitsWait = log.guarantee() == Guarantee.POWER_LOSS || log.replication().isPresent();
+    boolean mapped = log.fileMethod().equals(Optional.of(FileMethod.MAPPED));
     return new Limits(
-            new MachineUse(
-                durationNs, Map.of(), 0, lostCpuPercent, usedCpus, cpus, cpuQuota, device),
-            new LogUse(syncs, logBytes, busyShare, null, null, smallSyncNs, syncNs != null, false))
+            machine,
+            new LogUse(
+                syncs,
+                logBytes,
+                busyShare,
+                null,
+                null,
+                smallSyncNs,
+                commitsWait,
+                mapped,
+                syncNs != null))
         .ofRate();
   }
 

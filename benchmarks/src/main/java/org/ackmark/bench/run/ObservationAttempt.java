@@ -128,12 +128,7 @@ record ObservationAttempt(
       Cost cost = cost(activeNs, before, after);
       builder.cost(cost);
       builder.limit(
-          limit.of(
-              cost,
-              activeNs,
-              conditions.lostCpuPercent(),
-              syncNs(cost, before),
-              before.referenceP50Ns()));
+          limit.of(subject.log(), cost, result, syncNs(cost, before), before.referenceP50Ns()));
     }
     if (result.count(Figure.OPERATIONS) > 0) {
       double perSecond = result.count(Figure.OPERATIONS) * NS_PER_SECOND / activeNs;

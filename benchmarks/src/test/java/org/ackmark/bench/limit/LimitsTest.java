@@ -31,6 +31,7 @@ class LimitsTest {
   private long medianSyncNs = 200_000;
   private long smallSyncNs = 200_000;
   private boolean commitsWait = true;
+  private boolean mapped;
   private boolean seenWhole = true;
 
   private Limits limits() {
@@ -45,6 +46,7 @@ class LimitsTest {
             20 * MS,
             smallSyncNs,
             commitsWait,
+            mapped,
             seenWhole));
   }
 
@@ -136,6 +138,8 @@ class LimitsTest {
   void shouldTellOtherWritersFromTheFileSystemsOwnWrites() {
     deviceBytes = 400 * MIB;
     assertEquals(Cause.OTHER_WRITERS, ofWait(Wait.DEVICE));
+    mapped = true;
+    assertEquals(Cause.UNKNOWN, ofWait(Wait.DEVICE));
     copiesOnWrite = true;
     assertEquals(Cause.SYNC_TIME, ofWait(Wait.DEVICE));
     flushes = 4 * syncs;

@@ -2,7 +2,12 @@ package org.ackmark.bench.run;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.ackmark.bench.env.WriteCaps;
+import org.ackmark.bench.jmh.Figure;
+import org.ackmark.bench.load.LoadPlan;
 import org.ackmark.results.Cost;
 import org.ackmark.results.Limit.Cause;
 import org.junit.jupiter.api.Test;
@@ -18,27 +23,49 @@ class ClosedLoopLimitTest {
           .with(1.0, null, null)
           .withUsage(5_120.0, 66_000.0);
 
-  private static Cause cause(ClosedLoopLimit limit, Cost cost, double lostPercent, Double syncNs) {
-    return limit.of(cost, SECOND_NS, lostPercent, syncNs, 50_000L).cause();
+  private static Cause cause(ClosedLoopLimit limit, String variant, Cost cost, Double syncNs) {
+    return cause(limit, variant, cost, syncNs, 0, 0);
+  }
+
+  private static Cause cause(
+      ClosedLoopLimit limit,
+      String variant,
+      Cost cost,
+      Double syncNs,
+      double lostPercent,
+      double throttledNs) {
+    LogSetup log =
+        LoadPlan.subjects(List.of(variant), List.of(), List.of(), List.of(), Optional.empty())
+            .getFirst();
+    Map<Figure, Double> figures =
+        Map.of(
+            Figure.ACTIVE_NS,
+            1e9,
+            Figure.LOST_CPU_PERCENT,
+            lostPercent,
+            Figure.THROTTLED_NS,
+            throttledNs);
+    return limit.of(log, cost, new ForkResult(figures, 1, null, null), syncNs, 50_000L).cause();
   }
 
   @Test
   void shouldNameTheSyncTimeOnlyIfTheProbedSyncsFillTheTime() {
-    assertEquals(Cause.SYNC_TIME, cause(FREE, LONE, 0, 180_000.0));
-    assertEquals(Cause.UNKNOWN, cause(FREE, LONE, 0, 50_000.0));
+    assertEquals(Cause.SYNC_TIME, cause(FREE, "sync", LONE, 180_000.0));
+    assertEquals(Cause.UNKNOWN, cause(FREE, "sync", LONE, 50_000.0));
   }
 
   @Test
   void shouldNameTheProcessorOfALogThatNeverSyncs() {
     Cost cost = Cost.of(500_000, SECOND_NS, 500_000, 0, 532_000_000).withUsage(null, 2_000.0);
-    assertEquals(Cause.PROCESSOR, cause(FREE, cost, 0, null));
+    assertEquals(Cause.PROCESSOR, cause(FREE, "buffered", cost, null));
+    assertEquals(Cause.UNKNOWN, cause(FREE, "group", cost, null), "its syncs were not seen");
   }
 
   @Test
   void shouldNameWhatTheControlGroupWithholds() {
     ClosedLoopLimit limited = new ClosedLoopLimit(2, 0.5, new WriteCaps(10_000L, null), false);
-    assertEquals(Cause.OPERATION_CAP, cause(limited, LONE, 0, 50_000.0));
-    assertEquals(Cause.CPU_QUOTA, cause(limited, LONE, 40, 50_000.0));
-    assertEquals(Cause.PAUSED_MACHINE, cause(FREE, LONE, 40, 50_000.0));
+    assertEquals(Cause.OPERATION_CAP, cause(limited, "sync", LONE, 50_000.0));
+    assertEquals(Cause.CPU_QUOTA, cause(limited, "sync", LONE, 50_000.0, 40, 4e8));
+    assertEquals(Cause.PAUSED_MACHINE, cause(limited, "sync", LONE, 50_000.0, 40, 0));
   }
 }

@@ -3,6 +3,7 @@ package org.ackmark.results.summary;
 import java.util.Objects;
 import java.util.Optional;
 import org.ackmark.results.Cost;
+import org.ackmark.results.Limit;
 import org.ackmark.results.Point;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Replication;
@@ -28,7 +29,7 @@ public record WriteAmplification(double loggedBytes, double deviceBytes) {
    */
   public static Optional<WriteAmplification> excessive(Summary row) {
     Cost cost = row.cost();
-    if (cost.deviceBytesPerCommit() == null || row.doubtful() || sharesDevice(row.point())) {
+    if (cost.deviceBytesPerCommit() == null || row.doubtful() || sharesDevice(row)) {
       return Optional.empty();
     }
     double counted = Objects.requireNonNullElse(cost.bytesPerCommit(), 0.0);
@@ -40,8 +41,10 @@ public record WriteAmplification(double loggedBytes, double deviceBytes) {
         : Optional.empty();
   }
 
-  private static boolean sharesDevice(Point point) {
+  private static boolean sharesDevice(Summary row) {
+    Point point = row.point();
     return Replication.of(point).isPresent()
+        || (row.limit() != null && row.limit().cause() == Limit.Cause.OTHER_WRITERS)
         || point.params().values().containsKey(BACKGROUND_WRITER);
   }
 
