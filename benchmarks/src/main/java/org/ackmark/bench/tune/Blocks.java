@@ -8,8 +8,8 @@ import org.ackmark.results.stats.Interval;
 import org.ackmark.results.stats.SignedRank;
 
 /**
- * What repeated loads on one setting say together: each is one value, whatever it consists of. On
- * logarithms, as times spread by factors. Pure.
+ * Combines repeated loads of one setting. Each load is one value, taken as a logarithm because
+ * times spread by factors. Pure.
  */
 final class Blocks {
   /** Both bounds hold with it, so that one of them holds in 95 of 100 cases. */
@@ -19,7 +19,7 @@ final class Blocks {
 
   private Blocks() {}
 
-  /** The centre of a figure; as long as can be where most loads failed. */
+  /** Returns the centre of a metric; very large if most loads failed. */
   static long centerNs(List<SettingLoad> blocks, Slo.Figure figure) {
     return Math.round(Math.exp(SignedRank.center(logs(blocks, figure))));
   }
@@ -33,7 +33,7 @@ final class Blocks {
     return values(blocks, block -> Math.log((double) Math.max(1, block.ns(figure))));
   }
 
-  /** Whether a bound holds: surely, surely not, or nobody can tell yet. */
+  /** Returns whether a bound holds; inconclusive if the interval includes it. */
   static Outcome outcome(List<SettingLoad> blocks, Slo.Term term) {
     Interval ns = intervalNs(blocks, term.figure());
     if (ns.high() < term.limitNs()) {

@@ -68,7 +68,7 @@ record Candidate(
     return replication.map(on -> on.quorum().level()).orElse(variant().level());
   }
 
-  /** By how many steps it is away from the log as it comes: another variant is one, a knob too. */
+  /** Returns the number of changes from the default log; a variant or a knob is one each. */
   int changes() {
     boolean usual = variant() == Variant.GROUP && foreign.isEmpty();
     return KnobTexts.changed(options).size() + (usual ? 0 : 1);

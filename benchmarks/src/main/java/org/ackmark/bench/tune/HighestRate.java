@@ -13,7 +13,7 @@ final class HighestRate {
   private static final double UP = 1.2;
   private static final double FAR_UP = 1.6;
 
-  /** Who takes less of a bound is far from the highest rate. */
+  /** A setting that uses less than this share of a bound is far from its highest rate. */
   private static final double LITTLE = 0.25;
 
   private static final double DOWN = 0.7;
@@ -21,7 +21,7 @@ final class HighestRate {
   /** Rates that are nearer to each other are one. */
   private static final double RESOLUTION = 1.08;
 
-  private static final int MOST_STEPS = 8;
+  private static final int MAX_STEPS = 8;
 
   private VerifiedSetting found;
   private long met; // 0 for none
@@ -44,7 +44,7 @@ final class HighestRate {
     if (found.brokenPromise() != null
         || found.failure().isPresent()
         || isNarrow()
-        || steps++ == MOST_STEPS) {
+        || steps++ == MAX_STEPS) {
       return false;
     }
     VerifiedSetting next = verifier.verify(new Finalist(found.candidate(), rate()));

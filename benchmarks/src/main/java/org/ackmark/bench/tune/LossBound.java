@@ -71,7 +71,7 @@ public record LossBound(long ns, long bytes) {
     }
   }
 
-  /** Whether whoever keeps this bound keeps the other one too. */
+  /** Returns whether this bound is at least as strict. */
   public boolean within(LossBound other) {
     return ns <= other.ns && bytes <= other.bytes;
   }

@@ -9,9 +9,8 @@ import org.ackmark.wal.Wal;
 import org.ackmark.wal.WalOptions;
 
 /**
- * How long a log takes to come back after a crash: it is replayed from the last snapshot on. How
- * much that is, its user decides; a setting only says how large the pieces are in which the log is
- * cleaned. Immutable.
+ * Recovery time. After a crash a log is replayed from the last snapshot on. Its user decides how
+ * much that is; a setting only gives the size of the pieces in which the log is cleaned. Immutable.
  *
  * @param withinNs how long it may take
  * @param bytesPerSecond what this machine replays
@@ -19,7 +18,7 @@ import org.ackmark.wal.WalOptions;
  */
 record Recovery(long withinNs, double bytesPerSecond, int recordBytes) {
   private static final long SAMPLE_BYTES = 64L << 20;
-  private static final long MOST_RECORDS = 500_000;
+  private static final long MAX_RECORDS = 500_000;
   private static final int BESIDE_RECORD_BYTES = 48;
 
   /**
@@ -29,7 +28,7 @@ record Recovery(long withinNs, double bytesPerSecond, int recordBytes) {
   static Recovery measured(Path folder, long withinNs, int payloadBytes)
       throws IOException, InterruptedException {
     int recordBytes = payloadBytes + BESIDE_RECORD_BYTES;
-    long records = Math.clamp(SAMPLE_BYTES / recordBytes, 1, MOST_RECORDS);
+    long records = Math.clamp(SAMPLE_BYTES / recordBytes, 1, MAX_RECORDS);
     WalOptions options = WalOptions.of(Variant.GROUP);
     try (Wal wal = Wal.open(folder, options)) {
       ByteBuffer record = ByteBuffer.allocate(payloadBytes);

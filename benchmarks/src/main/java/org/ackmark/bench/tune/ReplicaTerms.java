@@ -22,7 +22,7 @@ import org.ackmark.wal.Variant;
  * @param placement where they are while settings are measured
  */
 public record ReplicaTerms(int n, OptionalInt w, Failures failures, Placement placement) {
-  private static final int LEAST = 2;
+  private static final int MIN_REPLICAS = 2;
   private static final Pattern FORM =
       Pattern.compile("([0-9]{1,4})(?:/([0-9]{1,4})/([0-9]{1,4}))?");
 
@@ -45,12 +45,12 @@ public record ReplicaTerms(int n, OptionalInt w, Failures failures, Placement pl
           "must be a number such as 3, or N/R/W such as 3/2/2, not '" + text + "'");
     }
     int asked = Integer.parseInt(matcher.group(1));
-    int n = Math.clamp(asked, LEAST, Quorum.MOST_REPLICAS);
+    int n = Math.clamp(asked, MIN_REPLICAS, Quorum.MOST_REPLICAS);
     if (matcher.group(2) == null) {
       if (n != asked) {
         throw new IllegalArgumentException(
             "must be from %s to %s, but is %s; did you mean %s?"
-                .formatted(LEAST, Quorum.MOST_REPLICAS, text, n));
+                .formatted(MIN_REPLICAS, Quorum.MOST_REPLICAS, text, n));
       }
       return new ReplicaTerms(n, OptionalInt.empty(), failures, placement);
     }
@@ -59,7 +59,7 @@ public record ReplicaTerms(int n, OptionalInt w, Failures failures, Placement pl
     if (!nearest.equals(text.strip())) {
       throw new IllegalArgumentException(
           "can't be %s: N is from %s to %s, W at most N, and a log is read from R = N - W + 1; did"
-                  .formatted(text, LEAST, Quorum.MOST_REPLICAS)
+                  .formatted(text, MIN_REPLICAS, Quorum.MOST_REPLICAS)
               + " you mean "
               + nearest
               + "?");

@@ -43,7 +43,7 @@ final class RisingSearch {
   private static final double SPREAD = 0.35;
 
   /** No short trial is believed more than that. */
-  private static final double MOST_BELIEF = 0.95;
+  private static final double MAX_BELIEF = 0.95;
 
   private final TimedTrials trials;
   private final Slo slo;
@@ -109,14 +109,14 @@ final class RisingSearch {
   /** How likely the bounds hold at that rate, going by this one trial. */
   private double belief(SettingLoad attempt) {
     if (!attempt.held()) {
-      return 1 - MOST_BELIEF;
+      return 1 - MAX_BELIEF;
     }
     double margin =
         slo.terms().stream()
             .mapToDouble(term -> Math.log((double) term.limitNs() / attempt.ns(term.figure())))
             .min()
             .orElseThrow();
-    return Math.clamp(1 / (1 + Math.exp(-margin / SPREAD)), 1 - MOST_BELIEF, MOST_BELIEF);
+    return Math.clamp(1 / (1 + Math.exp(-margin / SPREAD)), 1 - MAX_BELIEF, MAX_BELIEF);
   }
 
   /** Returns the finalists, the best first. Adds every other setting to {@code fallen}. */
@@ -162,7 +162,7 @@ final class RisingSearch {
     void of(Climber climber) throws IOException, InterruptedException;
   }
 
-  /** Each has a turn; the best are first afterwards, and who got none is last. */
+  /** Gives each a trial while there is time, then sorts them: the best first, the untried last. */
   private void round(List<Climber> climbers, Turn turn) throws IOException, InterruptedException {
     for (Climber climber : climbers) {
       if (isOver()) {
