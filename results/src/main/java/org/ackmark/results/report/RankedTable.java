@@ -211,15 +211,16 @@ final class RankedTable {
     Element cell = Element.of("td", "number").with("data-value", Double.toString(median));
     cell.add(Html.text("strong", Quantities.rate(median)));
     if (measured.summary().used() > 1) {
-      cell.add(
-          Html.text("span", "range", rangeEnd(rates.getMin()) + " to " + rangeEnd(rates.getMax())));
+      cell.add(Html.text("span", "range", range(rates)));
     }
     return cell;
   }
 
   /** Shortens large rates, so that their range is not much wider than their median. */
-  private static String rangeEnd(double perSecond) {
-    return perSecond < 100_000 ? Quantities.rate(perSecond) : Quantities.shortRate(perSecond);
+  private static String range(DoubleSummaryStatistics rates) {
+    return rates.getMax() < 100_000
+        ? Quantities.rate(rates.getMin()) + " to " + Quantities.rate(rates.getMax())
+        : Quantities.shortRate(rates.getMin()) + " to " + Quantities.shortRate(rates.getMax());
   }
 
   /** What was done a second in each block, as dots on a line, the same line for a whole table. */

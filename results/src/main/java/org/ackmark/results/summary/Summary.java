@@ -26,6 +26,7 @@ import org.ackmark.results.Status;
  * @param doubtful whether the figures come from observations that did not run as intended
  * @param worst the worst status among them all
  * @param cost medians, but {@code commits} is the total
+ * @param minDeviceBytesPerCommit the lowest of the used blocks; other writers can only raise it
  * @param latency medians, but {@code maxNs} is the greatest
  * @param metrics medians of the other figures that every used observation has
  * @param limit the one that most of the used observations name; null if none names one
@@ -39,6 +40,7 @@ public record Summary(
     boolean doubtful,
     Status worst,
     Cost cost,
+    Double minDeviceBytesPerCommit,
     Latency latency,
     SortedMap<String, Double> metrics,
     Limit limit,
@@ -109,6 +111,11 @@ public record Summary(
         used.stream().anyMatch(observation -> observation.status() != Status.OK),
         worst(all),
         cost(used),
+        used.stream()
+            .map(observation -> observation.cost().deviceBytesPerCommit())
+            .filter(Objects::nonNull)
+            .min(Double::compare)
+            .orElse(null),
         latency(used),
         metrics(used),
         Limit.mostCommon(used).orElse(null),

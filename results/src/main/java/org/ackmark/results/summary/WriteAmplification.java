@@ -25,7 +25,8 @@ public record WriteAmplification(double loggedBytes, double deviceBytes) {
 
   /**
    * Returns the amplification of a row; empty if it is ordinary or unknown. It is unknown where the
-   * device's count includes other writers: replicas, a background writer, or a disturbance.
+   * device's count includes other writers: replicas, a background writer, or a disturbance. A log
+   * amplifies in every block, so a single ordinary block clears it.
    */
   public static Optional<WriteAmplification> excessive(Summary row) {
     Cost cost = row.cost();
@@ -36,7 +37,7 @@ public record WriteAmplification(double loggedBytes, double deviceBytes) {
     double logged = Math.max(counted, row.point().recordBytes());
     double syncs = Objects.requireNonNullElse(cost.syncsPerCommit(), 1.0);
     double ordinary = MAX_COPIES * logged + syncs * MAX_BYTES_PER_SYNC;
-    return logged > 0 && cost.deviceBytesPerCommit() > ordinary
+    return logged > 0 && row.minDeviceBytesPerCommit() > ordinary
         ? Optional.of(new WriteAmplification(logged, cost.deviceBytesPerCommit()))
         : Optional.empty();
   }

@@ -44,8 +44,15 @@ class WriteAmplificationTest {
     assertFalse(flagged(row(Parameters.none(), 1.0, 1064.0, 99_000.0).disturbed("others wrote")));
   }
 
-  private static boolean flagged(Observation observation) {
-    return WriteAmplification.excessive(Summary.of(List.of(observation)).getFirst()).isPresent();
+  @Test
+  void shouldNotBlameALogForOneBlockInWhichOthersWrote() {
+    Observation shared = row(Parameters.none(), 1.0, 4096.0, 62_925.0).ok();
+    assertFalse(flagged(shared, row(Parameters.none(), 1.0, 4096.0, 4_677.0).ok()));
+    assertTrue(flagged(shared, shared));
+  }
+
+  private static boolean flagged(Observation... blocks) {
+    return WriteAmplification.excessive(Summary.of(List.of(blocks)).getFirst()).isPresent();
   }
 
   private static ObservationBuilder row(
