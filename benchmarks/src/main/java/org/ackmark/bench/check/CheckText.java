@@ -1,6 +1,7 @@
 package org.ackmark.bench.check;
 
 import org.ackmark.results.Finding;
+import org.ackmark.results.Limit;
 import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.ProbePoint;
 import org.ackmark.results.Quantities;
@@ -48,7 +49,12 @@ public final class CheckText {
     out.paragraph(answer());
     instead();
     if (result.limit() != null) {
-      out.paragraph(result.limit().paragraph());
+      Limit limit = result.limit();
+      Limit shown =
+          result.outcome() == Outcome.MET
+              ? new Limit(limit.cause(), limit.evidence(), null)
+              : limit;
+      out.paragraph("Limit, in a short trial afterwards: " + shown.details());
     }
     out.line("");
     out.paragraph(burst() + " Only a real power failure reveals a device that loses synced data.");
@@ -115,7 +121,11 @@ public final class CheckText {
   }
 
   private String verdict() {
-    String asked = result.needs() + (result.source() == null ? "" : ", as its makers require");
+    // The makers' bounds come first in the needs; a rate is always the user's.
+    String asked =
+        result.source() == null
+            ? result.needs()
+            : result.needs().replaceFirst("(, \\d+/s)?$", ", as its makers require$1");
     String carries =
         result.commitsPerSecond() == null
             ? "nothing was measured"
@@ -145,8 +155,7 @@ public final class CheckText {
     }
     out.paragraph(
         result.instead().isEmpty()
-            ? "None of its other settings that still sync would meet this here: it needs a faster"
-                + " disk."
+            ? "None of its other settings that still sync would meet this here."
             : "It carries these settings, which still sync; check what they may lose:");
     result
         .instead()

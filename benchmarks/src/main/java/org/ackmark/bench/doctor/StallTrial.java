@@ -1,6 +1,8 @@
 package org.ackmark.bench.doctor;
 
 import java.io.IOException;
+import java.util.List;
+import java.util.stream.Stream;
 import org.ackmark.bench.env.MeasuredDirectory;
 import org.ackmark.bench.limit.MachineUse;
 import org.ackmark.bench.limit.MachineWatch;
@@ -12,20 +14,24 @@ import org.ackmark.wal.io.Joining;
  * machine's processor time stops it only then, so an idle machine shows nothing.
  */
 final class StallTrial {
+  /** A large machine may have other work, which the trial must leave room for. */
+  private static final int MAX_THREADS = 8;
+
   private StallTrial() {}
 
-  /** Keeps one thread syncing and one computing for this long. Leaves no file. */
+  /** Keeps one thread syncing and the processors computing for this long. Leaves no file. */
   static MachineUse run(MeasuredDirectory directory, long durationNs) throws IOException {
     long startNs = System.nanoTime();
-    Thread computing =
-        Thread.ofPlatform()
-            .daemon()
-            .name("ackmark-load")
-            .start(() -> {
-              while (System.nanoTime() - startNs < durationNs) {
-                // no spin-wait hint: a hypervisor would give this processor away
-              }
-            });
+    Runnable compute =
+        () -> {
+          while (System.nanoTime() - startNs < durationNs) {
+            // no spin-wait hint: a hypervisor would give this processor away
+          }
+        };
+    List<Thread> computing =
+        Stream.generate(() -> Thread.ofPlatform().daemon().name("ackmark-load").start(compute))
+            .limit(Math.min(MAX_THREADS, Runtime.getRuntime().availableProcessors()))
+            .toList();
     try (MachineWatch watch = MachineWatch.start(directory, System::nanoTime)) {
       FlushTrial.keepSyncing(directory.path(), durationNs);
       return watch.stop().use();

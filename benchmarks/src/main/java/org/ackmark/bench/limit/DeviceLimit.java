@@ -29,7 +29,7 @@ record DeviceLimit(DeviceUse device, LogUse log) {
 
   private static final double IDLE_FLUSHES_PER_SECOND = 50;
   private static final long LARGE_SYNC_BYTES = 128 << 10;
-  private static final double SATURATED_SHARE = 0.9;
+  private static final double MIN_THROTTLED_SHARE = 0.4;
 
   private static final String FEWER_SYNCS =
       "Share each sync among more commits (group commit, more writers, a group delay)";
@@ -98,7 +98,7 @@ record DeviceLimit(DeviceUse device, LogUse log) {
   private Optional<Limit> hiddenCap() {
     if (device == null
         || !device.steady()
-        || log.busyShare() < SATURATED_SHARE
+        || log.busyShare() < MIN_THROTTLED_SHARE
         || log.medianSyncNs() == null
         || log.meanSyncNs() < 3 * log.medianSyncNs()) {
       return Optional.empty();

@@ -81,15 +81,19 @@ public final class Limits {
   /** Returns why the slowest commits of a load that kept its rate were slow. */
   public Limit ofSlowCommits(SlowCommits slow) {
     String waits =
-        "The %s of %s or more waited for: %s."
+        "The %s of %s or more, by what they waited for: %s."
             .formatted(
                 Quantities.count(slow.count(), "commit"),
                 Quantities.time(slow.fromNs()),
                 slow.breakdown());
-    return withStalls(cause(slow.majority()).withMoreEvidence(waits));
+    return withStalls(cause(slow).withMoreEvidence(waits));
   }
 
-  private Limit cause(Wait wait) {
+  private Limit cause(SlowCommits slow) {
+    // A host that stops a machine also stops the threads that do its I/O, and not always together.
+    // So some of the commits that it holds up seem to wait for the device.
+    boolean mostlyPaused = machine.stalls() && 2 * slow.count(Wait.PAUSED_MACHINE) > slow.count();
+    Wait wait = mostlyPaused ? Wait.PAUSED_MACHINE : slow.majority();
     boolean throttled = machine.throttledShare() >= MIN_THROTTLED_SHARE;
     if (machine.throttledShare() >= LARGE_SHARE || (throttled && wait == Wait.PAUSED_MACHINE)) {
       return quota();
@@ -104,7 +108,8 @@ public final class Limits {
               "The log waited for its next segment.",
               "Take larger segments, and recycle them.");
       case DEVICE -> device.limit();
-      case SENDER -> sender("Records were sent late.");
+      case SENDER ->
+          sender("Records were sent late: append blocked, or the sender got no processor.");
       case QUEUE -> log.seenWhole() ? queue() : unknown();
       case UNKNOWN -> device.declaredCap().or(device::otherWriters).orElseGet(Limits::unknown);
     };
@@ -121,7 +126,9 @@ public final class Limits {
     String allowed =
         machine.cpuQuota() == null ? "" : " to " + Quantities.plain(machine.cpuQuota()) + " CPUs";
     String withheld =
-        Quantities.time(machine.throttledNs()) + " in " + Quantities.time(machine.elapsedNs());
+        Quantities.time(machine.throttledNs())
+            + " of processor time in "
+            + Quantities.time(machine.elapsedNs());
     return new Limit(
         Cause.CPU_QUOTA,
         "The control group limits this process" + allowed + ", and withheld " + withheld + ".",

@@ -30,8 +30,8 @@ public final class MachineWatch implements AutoCloseable {
   private static final int MIN_SAMPLES = 4;
   private static final int MAX_SAMPLES = 10_000;
 
-  /** A device by itself varies by more between the quartiles of its half seconds. */
-  private static final double MAX_STEADY_SPREAD = 0.03;
+  /** Between the quartiles. A half second holds part of a throttle's period more or less. */
+  private static final double MAX_STEADY_SPREAD = 0.15;
 
   private final MeasuredDirectory directory;
   private final LongSupplier clock;

@@ -25,10 +25,10 @@ public record SlowCommits(long fromNs, Map<Wait, Long> byWait) {
     return byWait.getOrDefault(wait, 0L);
   }
 
-  /** Returns what more than half of them waited for; unknown if there is no such thing. */
+  /** Returns what two thirds of them waited for; unknown if there is no such thing. */
   Wait majority() {
     return Arrays.stream(Wait.values())
-        .filter(wait -> 2 * count(wait) > count())
+        .filter(wait -> 3 * count(wait) >= 2 * count())
         .findFirst()
         .orElse(Wait.UNKNOWN);
   }

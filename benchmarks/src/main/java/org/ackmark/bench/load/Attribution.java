@@ -6,6 +6,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.ackmark.bench.limit.SlowCommits;
 import org.ackmark.bench.limit.Span;
 import org.ackmark.bench.limit.Wait;
@@ -27,14 +28,16 @@ final class Attribution {
   private static final int MAX_CALLS_PER_COMMIT = 20;
 
   private final Map<Wait, Coverage> pauses = new EnumMap<>(Wait.class);
-  private final Coverage rolls;
+  private final List<Span> allPauses;
+  private final Coverage rollsAndPauses;
   private final List<Span> calls;
 
   /** Takes the pauses by kind, the changes of segment, and the longest calls to the device. */
   Attribution(Map<Wait, List<Span>> pauses, List<Span> rolls, List<Span> calls) {
     Wait.PAUSES.forEach(
         kind -> this.pauses.put(kind, new Coverage(pauses.getOrDefault(kind, List.of()))));
-    this.rolls = new Coverage(rolls);
+    this.allPauses = pauses.values().stream().flatMap(List::stream).toList();
+    this.rollsAndPauses = withPauses(rolls.stream());
     this.calls = List.copyOf(calls);
   }
 
@@ -44,10 +47,7 @@ final class Attribution {
    */
   SlowCommits of(List<Span> commits, long fromNs) {
     Coverage device =
-        new Coverage(
-            calls.stream()
-                .filter(call -> MAX_CALLS_PER_COMMIT * call.lengthNs() >= fromNs)
-                .toList());
+        withPauses(calls.stream().filter(call -> MAX_CALLS_PER_COMMIT * call.lengthNs() >= fromNs));
     return new SlowCommits(
         fromNs,
         commits.stream()
@@ -56,26 +56,28 @@ final class Attribution {
                 Collectors.groupingBy(commit -> cause(commit, device), Collectors.counting())));
   }
 
-  private Wait cause(Span commit, Coverage device) {
+  private Coverage withPauses(Stream<Span> spans) {
+    return new Coverage(Stream.concat(spans, allPauses.stream()).toList());
+  }
+
+  private Wait cause(Span commit, Coverage callsAndPauses) {
     long pausedNs = pauses.values().stream().mapToLong(kind -> kind.coveredNs(commit)).sum();
     if (isHalf(pausedNs, commit)) {
       return Wait.PAUSES.stream()
           .max(Comparator.comparingLong(kind -> pauses.get(kind).coveredNs(commit)))
           .orElseThrow();
     }
-    if (isHalf(rolls.coveredNs(commit) - pausedNs, commit)) {
+    if (isHalf(rollsAndPauses.coveredNs(commit) - pausedNs, commit)) {
       return Wait.ROLL;
     }
-    if (isHalf(device.coveredNs(commit) - pausedNs, commit)) {
+    if (isHalf(callsAndPauses.coveredNs(commit) - pausedNs, commit)) {
       return Wait.DEVICE;
-    }
-    if (isHalf(2 * pausedNs, commit)) {
-      return Wait.UNKNOWN; // no cause has half of it, but the rest is not all queue either
     }
     if (commit.note() == SENT_LATE) {
       return Wait.SENDER;
     }
-    return commit.note() > 0 ? Wait.QUEUE : Wait.UNKNOWN;
+    boolean mixed = isHalf(2 * pausedNs, commit); // then the rest is not all queue either
+    return commit.note() > 0 && !mixed ? Wait.QUEUE : Wait.UNKNOWN;
   }
 
   private static boolean isHalf(long ns, Span commit) {

@@ -22,6 +22,9 @@ record LoadEvidence(
   /** Without an objective that asks for less, shorter response times count as quick. */
   private static final long QUICK_NS = 2_000_000;
 
+  /** A percentile nearer to the median is set by what every commit waits for, plus chance. */
+  private static final int MIN_TAIL_FACTOR = 3;
+
   /** Returns the limit of a load that missed its rate. */
   Limit ofMissedRate(LogUse log, boolean senderWasBlocked) {
     Limits limits = new Limits(machine, log);
@@ -45,7 +48,10 @@ record LoadEvidence(
             .orElse(slow.containsKey(Slo.Figure.P99) ? Slo.Figure.P99 : Slo.Figure.P50);
     SlowCommits commits = slow.get(figure);
     if (commits == null || commits.count() == 0) {
-      return new Limit(Limit.Cause.UNKNOWN, "Too few commits were acknowledged.", null);
+      return new Limit(
+          Limit.Cause.UNKNOWN,
+          "There were too few commits to judge; a longer --duration gives more.",
+          null);
     }
     if (broken.isEmpty() && commits.fromNs() < QUICK_NS) {
       String evidence =
@@ -53,6 +59,8 @@ record LoadEvidence(
               .formatted(figure.label(), Quantities.time(figure.of(response)));
       return new Limit(Limit.Cause.NONE, evidence, null);
     }
-    return new Limits(machine, log).ofSlowCommits(commits);
+    SlowCommits slowerHalf = slow.getOrDefault(Slo.Figure.P50, commits);
+    boolean hasTail = commits.fromNs() >= MIN_TAIL_FACTOR * slowerHalf.fromNs();
+    return new Limits(machine, log).ofSlowCommits(hasTail ? commits : slowerHalf);
   }
 }

@@ -6,6 +6,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
+import org.ackmark.bench.doctor.BriefDiagnosis;
+import org.ackmark.bench.doctor.Diagnosis;
 import org.ackmark.bench.files.Folders;
 import org.ackmark.bench.run.LogSetup;
 import org.ackmark.bench.session.BlockProbe;
@@ -58,6 +60,11 @@ public final class LoadSession implements Experiment {
   @Override
   public List<String> announcement() {
     return List.of(LoadText.announcement(plan));
+  }
+
+  @Override
+  public String describe(Diagnosis diagnosis) {
+    return BriefDiagnosis.render(diagnosis);
   }
 
   @Override

@@ -252,7 +252,7 @@ public final class LoadText {
     }
 
     private void add(RateTrial trial, String sentence) {
-      add(Status.OK, Quantities.number(trial.ratePerSecond()) + "/s " + sentence);
+      add(Status.OK, Quantities.number(trial.ratePerSecond()) + "/s: " + sentence);
     }
 
     /** Adds a remark after the sign of the rows that it explains. */

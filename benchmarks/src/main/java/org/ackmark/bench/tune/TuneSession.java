@@ -8,6 +8,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import org.ackmark.bench.doctor.BriefDiagnosis;
+import org.ackmark.bench.doctor.Diagnosis;
 import org.ackmark.bench.files.Folders;
 import org.ackmark.bench.load.RateObserver;
 import org.ackmark.bench.probe.ProbeMethod;
@@ -72,6 +74,11 @@ public final class TuneSession implements Experiment {
   @Override
   public List<String> announcement() {
     return plan.summary();
+  }
+
+  @Override
+  public String describe(Diagnosis diagnosis) {
+    return BriefDiagnosis.render(diagnosis);
   }
 
   @Override

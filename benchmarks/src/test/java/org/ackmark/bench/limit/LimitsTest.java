@@ -99,6 +99,14 @@ class LimitsTest {
   }
 
   @Test
+  void shouldTakeANarrowMajorityOnlyFromAMachineThatStalls() {
+    SlowCommits slow = new SlowCommits(14 * MS, Map.of(Wait.DEVICE, 40L, Wait.PAUSED_MACHINE, 60L));
+    assertEquals(Cause.UNKNOWN, limits().ofSlowCommits(slow).cause());
+    pauses = Map.of(Wait.PAUSED_MACHINE, OFTEN);
+    assertEquals(Cause.PAUSED_MACHINE, limits().ofSlowCommits(slow).cause());
+  }
+
+  @Test
   void shouldNameTheCollectionsThatTheJvmReports() {
     pauses = Map.of(Wait.JVM_PAUSE, OFTEN);
     assertEquals(Cause.JVM_PAUSE, ofRate());
@@ -171,7 +179,7 @@ class LimitsTest {
   @Test
   void shouldCallOnlyAnEvenRateSteady() {
     assertTrue(MachineWatch.isSteady(List.of(1000.0, 1002.0, 998.0, 1000.0, 1200.0)));
-    assertFalse(MachineWatch.isSteady(List.of(1000.0, 1100.0, 900.0, 950.0, 1200.0)));
+    assertFalse(MachineWatch.isSteady(List.of(1000.0, 1300.0, 700.0, 850.0, 1200.0)));
     assertFalse(MachineWatch.isSteady(List.of(1000.0, 1000.0)));
   }
 }

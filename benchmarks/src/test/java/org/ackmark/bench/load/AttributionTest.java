@@ -56,7 +56,7 @@ class AttributionTest {
   void shouldNotCountPausedTimeForTheDevice() {
     Map<Wait, List<Span>> pauses = Map.of(Wait.PAUSED_MACHINE, from(100, 140));
     assertEquals(Wait.UNKNOWN, waitOf(new Attribution(pauses, NONE, from(100, 170)), 1));
-    assertEquals(Wait.DEVICE, waitOf(new Attribution(NO_PAUSES, NONE, from(100, 170)), 1));
+    assertEquals(Wait.DEVICE, waitOf(new Attribution(pauses, NONE, from(140, 195)), 1));
   }
 
   @Test

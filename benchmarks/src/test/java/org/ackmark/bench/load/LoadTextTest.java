@@ -132,7 +132,7 @@ class LoadTextTest {
     assertTrue(text.contains("group 20,000/s  p99 1.41 ms < 2 ms  PASS"), text);
     assertTrue(text.contains("group meets p99<2ms by response time up to 20,000/s here"), text);
     assertTrue(text.contains("Limit at 20,000/s: none."), text);
-    assertTrue(text.contains("20,000/s 2 times of more than an hour count as an hour"), text);
+    assertTrue(text.contains("20,000/s: 2 times of more than an hour count as an hour"), text);
     assertTrue(text.contains("the sender waited 3 times because 4,096 records"), text);
   }
 

@@ -1,0 +1,45 @@
+package org.ackmark.bench.load;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.Map;
+import java.util.Optional;
+import org.ackmark.bench.limit.LogUse;
+import org.ackmark.bench.limit.MachineUse;
+import org.ackmark.bench.limit.SlowCommits;
+import org.ackmark.bench.limit.Wait;
+import org.ackmark.results.Latency;
+import org.ackmark.results.Limit.Cause;
+import org.junit.jupiter.api.Test;
+
+/** The slower half waits for the device, the slowest 1 % in the queue, the slowest for a roll. */
+class LoadEvidenceTest {
+  private static final long US = 1_000;
+
+  private static Cause cause(long p50Ns, long p99Ns, String slo) {
+    Latency response = new Latency(p50Ns, p99Ns, p99Ns, 100 * p99Ns, null);
+    LoadEvidence evidence =
+        new LoadEvidence(
+            new MachineUse(1_000_000_000, Map.of(), 0, null, null, 2, null, null),
+            new WatchedDisk.Calls(100, 900_000_000, p50Ns, p50Ns),
+            Map.of(
+                Slo.Figure.P50, new SlowCommits(p50Ns, Map.of(Wait.DEVICE, 500L)),
+                Slo.Figure.P99, new SlowCommits(p99Ns, Map.of(Wait.QUEUE, 10L)),
+                Slo.Figure.MAX, new SlowCommits(response.maxNs(), Map.of(Wait.ROLL, 1L))));
+    LogUse log = new LogUse(100, 1e6, 0.9, p50Ns, p50Ns, p50Ns, true, false, true);
+    return evidence.ofResponse(log, response, Optional.ofNullable(slo).map(Slo::parse)).cause();
+  }
+
+  @Test
+  void shouldNameNothingForQuickCommitsUnlessTheyBreakTheObjective() {
+    assertEquals(Cause.NONE, cause(200 * US, 900 * US, null));
+    assertEquals(Cause.QUEUE, cause(200 * US, 900 * US, "p99<500us"));
+    assertEquals(Cause.SEGMENT_ROLL, cause(200 * US, 900 * US, "p99<1ms,max<10ms"));
+  }
+
+  @Test
+  void shouldJudgeByTheSlowerHalfWhereThereIsNoTail() {
+    assertEquals(Cause.SYNC_TIME, cause(10_000 * US, 20_000 * US, null));
+    assertEquals(Cause.QUEUE, cause(1_000 * US, 20_000 * US, null));
+  }
+}
