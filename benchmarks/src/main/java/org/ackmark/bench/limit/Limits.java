@@ -53,9 +53,12 @@ public final class Limits {
     if (machine.share(Wait.JVM_PAUSE) >= LARGE_SHARE) {
       return Optional.of(collections());
     }
-    return machine.share(Wait.PAUSED_MACHINE) >= LARGE_SHARE || lost
-        ? Optional.of(pausedMachine())
-        : Optional.empty();
+    if (machine.share(Wait.PAUSED_MACHINE) < LARGE_SHARE && !lost) {
+      return Optional.empty();
+    }
+    // Heavy writers also make a host pause the machine, but cost the log more at the device.
+    boolean mostlyAtDevice = log.busyShare() >= 2 * machine.share(Wait.PAUSED_MACHINE);
+    return device.otherWriters().filter(_ -> mostlyAtDevice).or(() -> Optional.of(pausedMachine()));
   }
 
   private Limit runningRate() {
@@ -70,6 +73,7 @@ public final class Limits {
     }
     return device
         .declaredCap()
+        .or(device::otherWriters)
         .orElseGet(() ->
             new Limit(Cause.UNKNOWN, "Neither device nor processor was seen to be used up.", null));
   }

@@ -155,6 +155,15 @@ class LimitsTest {
   }
 
   @Test
+  void shouldNameOtherWritersBeforeThePausesThatTheyCause() {
+    pauses = Map.of(Wait.PAUSED_MACHINE, OFTEN);
+    deviceBytes = 400 * MIB;
+    assertEquals(Cause.OTHER_WRITERS, ofRate());
+    busyShare = 0.2;
+    assertEquals(Cause.PAUSED_MACHINE, ofRate());
+  }
+
+  @Test
   void shouldNameTheProcessorOfALogThatDoesNotWaitForItsSyncs() {
     usedCpus = 1;
     assertEquals(Cause.SYNC_TIME, ofRate());
