@@ -168,7 +168,7 @@ public final class Limits {
     String used =
         machine.usedCpus() == null
             ? ""
-            : "The process used %s of %d processors."
+            : "The process used %s of %s processors."
                 .formatted(Quantities.ratio(machine.usedCpus()), machine.cpus());
     String waited =
         machine.pauses(Wait.PROCESSOR).count() == 0

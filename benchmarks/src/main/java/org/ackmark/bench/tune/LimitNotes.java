@@ -20,7 +20,7 @@ final class LimitNotes {
     long stalled = all.stream().map(Observation::limit).filter(LimitNotes::isStall).count();
     if (stalled > 1 && !isStall(limit.orElse(null))) {
       notes.add(
-          "This machine stalls under load: pauses set the p99 in %d of all %d loads."
+          "This machine stalls under load: pauses set the p99 in %s of all %s loads."
               .formatted(stalled, all.size()));
     }
     return notes;
