@@ -30,9 +30,9 @@ class TuneSessionIT {
 
   private TuneSession search;
 
-  /** A clock on which the first load takes most of the budget, and the second one the rest. */
+  /** A clock on which two loads, and the end on so slow a machine, take all of the budget. */
   private long elapsedNs() {
-    return search.observations().size() * BUDGET_NS * 3 / 4;
+    return search.observations().size() * BUDGET_NS * 2 / 5;
   }
 
   @Test
