@@ -119,7 +119,7 @@ final class MachineChecks {
         pauses.count() == 0 ? "no pause" : "stood still " + pauses.describe(use.get().elapsedNs());
     return use.get().stalls()
         ? Symptom.warning(
-            "the machine stalls under load, which sets the p99 of every log",
+            "the machine stalls under load, which can set the p99 of a log",
             evidence,
             "look for a CPU quota of the container or the host; fewer syncs may stay below it")
         : Symptom.fine("the machine does not stall under load", evidence);
