@@ -127,8 +127,9 @@ class DriverIT {
     String published = Files.readString(Path.of("drivers", "files"));
     assertFalse(killed(published).broken());
     String acknowledge = "    echo \"ack $i\"\n";
-    String hasty =
-        published.replace(acknowledge, "").replace("    sync new", acknowledge + "    sync new");
+    // Without the sleep, all five kills now and then come after the rename, and lose nothing.
+    String early = acknowledge + "    sleep 0.3\n    sync new";
+    String hasty = published.replace(acknowledge, "").replace("    sync new", early);
     assertTrue(killed(hasty).broken());
   }
 
