@@ -7,5 +7,12 @@ public enum ThreadKind implements Labelled {
   /** One virtual thread per writer, which blocks. */
   VIRTUAL,
   /** One thread; each writer is a write whose acknowledgement calls back. */
-  CALLBACKS;
+  CALLBACKS,
+  /** One application thread, to which the log hands each acknowledgement through a queue. */
+  EVENT_LOOP;
+
+  /** Returns whether each writer is a thread that blocks. */
+  public boolean blocks() {
+    return this == PLATFORM || this == VIRTUAL;
+  }
 }

@@ -186,6 +186,11 @@ final class LoadCommand extends RecordingCommand {
    * @param asked null for the default of these callers
    */
   static int underWay(String option, Integer asked, ThreadKind threads) {
+    if (threads == ThreadKind.EVENT_LOOP) {
+      throw new UsageException(
+          "--threads event-loop is for closed loops; under an open load, callbacks already are one"
+              + " application thread that sends all records");
+    }
     boolean callbacks = threads == ThreadKind.CALLBACKS;
     int usual = callbacks ? 4096 : 64;
     int most = callbacks ? MOST_OUTSTANDING : MOST_THREADS;

@@ -56,8 +56,8 @@ final class PairedOptions {
       paramLabel = "KIND",
       defaultValue = "callbacks",
       description =
-          "With --against: how writers wait: platform, virtual (threads) or callbacks (default:"
-              + " ${DEFAULT-VALUE}).")
+          "With --against: how writers wait: platform, virtual (threads), callbacks or"
+              + " event-loop (default: ${DEFAULT-VALUE}).")
   private ThreadKind threads;
 
   @Option(

@@ -22,7 +22,8 @@ public final class Logs {
   /** Returns the foreign logs whose classes this program can load, in all their settings. */
   public static List<LogProvider> foreign() {
     return providers()
-        .flatMap(log -> Stream.concat(Stream.of(log), log.otherSettings().stream()))
+        .flatMap(log -> Stream.of(List.of(log), log.otherSettings(), log.tunings()))
+        .flatMap(List::stream)
         .toList();
   }
 

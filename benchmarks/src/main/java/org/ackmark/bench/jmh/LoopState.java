@@ -1,13 +1,7 @@
 package org.ackmark.bench.jmh;
 
-import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
 import org.ackmark.bench.profile.Replication;
-import org.ackmark.wal.AckListener;
-import org.ackmark.wal.Wal;
 import org.openjdk.jmh.annotations.Level;
 import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
@@ -25,6 +19,8 @@ public class LoopState extends RigState {
 
   private static final String COMMIT = "commit";
   private static final String CALLBACKS = "callbacks";
+  private static final String EVENT_LOOP = "event-loop";
+  private static final String VIRTUAL = "virtual";
   private static final List<String> ON_LOG = List.of(COMMIT, "append");
 
   @Param({"memory", "sync", "group"})
@@ -38,7 +34,7 @@ public class LoopState extends RigState {
   @Param(COMMIT)
   public String work;
 
-  /** How writers wait: callbacks (only for commit) or virtual. */
+  /** How writers wait: virtual, or only for commit callbacks and event-loop. */
   @Param(CALLBACKS)
   public String threadKind;
 
@@ -60,10 +56,10 @@ public class LoopState extends RigState {
 
   @Setup(Level.Trial)
   public void open() throws Exception {
-    if (threadKind.equals(CALLBACKS) && !work.equals(COMMIT)) {
+    if (!threadKind.equals(VIRTUAL) && !work.equals(COMMIT)) {
       throw new IllegalArgumentException(
-          "work=%s with threadKind=callbacks, which only commits; use threadKind=virtual"
-              .formatted(work));
+          "work=%s with threadKind=%s, which only commits; use threadKind=virtual"
+              .formatted(work, threadKind));
     }
     openRig(
         directory ->
@@ -73,7 +69,8 @@ public class LoopState extends RigState {
     load =
         switch (threadKind) {
           case CALLBACKS -> new CallbackLoad(rig(), writers, batch);
-          case "virtual" -> new VirtualLoad(rig().meter(), chosenWork(), writers, batch);
+          case EVENT_LOOP -> new EventLoopLoad(rig().meter(), rig().log(), writers, batch);
+          case VIRTUAL -> new VirtualLoad(rig().meter(), chosenWork(), writers, batch);
           default -> throw new IllegalArgumentException("threadKind=" + threadKind);
         };
   }
@@ -108,138 +105,5 @@ public class LoopState extends RigState {
   @TearDown(Level.Trial)
   public void close() throws Exception {
     closeRig();
-  }
-
-  /**
-   * A load of virtual threads, each of which repeats a blocking operation. Each performs at least
-   * one, as JMH's own threads do.
-   */
-  private static final class VirtualLoad implements ClosedLoad {
-    private final Meter meter;
-    private final WriterOperation work;
-    private final LoadBatch batch;
-    private final List<Writer> writers = new ArrayList<>();
-    private final List<Thread> threads = new ArrayList<>();
-
-    VirtualLoad(Meter meter, WriterOperation work, int threadCount, LoadBatch batch) {
-      this.meter = meter;
-      this.work = work;
-      this.batch = batch;
-      for (int i = 0; i < threadCount; i++) {
-        writers.add(meter.writer());
-      }
-    }
-
-    @Override
-    public void start() {
-      for (Writer writer : writers) {
-        threads.add(Thread.ofVirtual().name("ackmark-writer").start(() -> run(writer)));
-      }
-    }
-
-    private void run(Writer writer) {
-      try {
-        do {
-          work.once(writer);
-          batch.done();
-        } while (meter.open());
-      } catch (Exception e) {
-        batch.failed(e);
-      }
-    }
-
-    @Override
-    public void drain() throws InterruptedException {
-      for (Thread thread : threads) {
-        thread.join();
-      }
-      threads.clear();
-    }
-  }
-
-  /**
-   * A load without waiting threads: a fixed number of commits is always under way. When one is
-   * acknowledged, its listener runs on the log's completion thread, records the time, and appends
-   * the next record.
-   */
-  private static final class CallbackLoad implements ClosedLoad {
-    private static final long LOOK_NS = 1_000_000;
-
-    private final Rig rig;
-    private final Wal log;
-    private final LoadBatch batch;
-    private final List<Slot> slots = new ArrayList<>();
-    private final AtomicInteger outstanding = new AtomicInteger();
-
-    CallbackLoad(Rig rig, int slotCount, LoadBatch batch) {
-      this.rig = rig;
-      this.log = rig.log();
-      this.batch = batch;
-      Writer shared = rig.meter().writer();
-      for (int i = 0; i < slotCount; i++) {
-        slots.add(
-            new Slot(rig.acknowledgesConcurrently() && i > 0 ? rig.meter().writer() : shared));
-      }
-    }
-
-    @Override
-    public void start() throws IOException {
-      outstanding.set(slots.size());
-      for (Slot slot : slots) {
-        slot.submit();
-      }
-    }
-
-    @Override
-    public void drain() {
-      while (outstanding.get() > 0) {
-        LockSupport.parkNanos(LOOK_NS);
-      }
-    }
-
-    /**
-     * One record under way. Only the submitter uses its fields, and after the commit the listener.
-     */
-    private final class Slot implements AckListener {
-      private final Writer writer;
-      private long startNs;
-
-      Slot(Writer writer) {
-        this.writer = writer;
-      }
-
-      void submit() throws IOException {
-        startNs = System.nanoTime();
-        log.commit(log.append(writer.record().duplicate()), this);
-      }
-
-      @Override
-      public void completed(long lsn, IOException failure) {
-        if (failure != null) {
-          end(failure);
-          return;
-        }
-        writer.committed(startNs, System.nanoTime());
-        batch.done();
-        if (rig.meter().open()) {
-          next();
-        } else {
-          outstanding.decrementAndGet();
-        }
-      }
-
-      private void next() {
-        try {
-          submit();
-        } catch (IOException | RuntimeException e) {
-          end(e);
-        }
-      }
-
-      private void end(Exception cause) {
-        outstanding.decrementAndGet();
-        batch.failed(cause);
-      }
-    }
   }
 }

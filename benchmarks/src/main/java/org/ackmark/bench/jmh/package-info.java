@@ -4,7 +4,7 @@
  * <pre>
  *   LogBenchmark    one JMH thread per writer        ─┐
  *   StoreBenchmark  the same over the store          ─┼─ Rig ── Wal | LogStore
- *   LoopBenchmark   callbacks or virtual threads     ─┘   ├──── Meter ── Writer (one per thread)
+ *   LoopBenchmark   all other kinds of writers       ─┘   ├──── Meter ── Writer (one per thread)
  *   RecoveryBenchmark, SnapshotBenchmark (single shot)    └──── Recycler, BackgroundWriter
  * </pre>
  *

@@ -56,6 +56,7 @@ final class InFlight implements OpenLoop.Target, AutoCloseable {
     this.callers =
         switch (threads) {
           case CALLBACKS -> new CallbackCaller(log, ticker, record, bound, this);
+          case EVENT_LOOP -> throw new IllegalArgumentException("threads=" + threads.label());
           case VIRTUAL -> new BlockedCallers(log, ticker, record, bound, Thread.ofVirtual(), this);
           case PLATFORM ->
               new BlockedCallers(log, ticker, record, bound, Thread.ofPlatform().daemon(), this);

@@ -5,6 +5,8 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
@@ -42,7 +44,11 @@ final class ClosedLoop {
     long start = System.nanoTime();
     LatencyHistogram times = new LatencyHistogram();
     long commits =
-        kind == ThreadKind.CALLBACKS ? callbacks(durationNs, times) : threads(durationNs, times);
+        switch (kind) {
+          case PLATFORM, VIRTUAL -> threads(durationNs, times);
+          case CALLBACKS -> callbacks(durationNs, times);
+          case EVENT_LOOP -> eventLoop(durationNs, times);
+        };
     return new Work(commits, System.nanoTime() - start, times.nsOfShare(0.5));
   }
 
@@ -101,6 +107,31 @@ final class ClosedLoop {
     }
     requireNone(loop.failure);
     return loop.commits;
+  }
+
+  /** Takes the acknowledgements from a queue on this thread, and submits a record for each. */
+  private long eventLoop(long durationNs, LatencyHistogram times)
+      throws IOException, InterruptedException {
+    record Ended(long startNs, IOException failure) {}
+    long deadline = System.nanoTime() + durationNs;
+    BlockingQueue<Ended> ended = new ArrayBlockingQueue<>(writers);
+    ByteBuffer own = ByteBuffer.wrap(record);
+    long commits = 0;
+    long nowNs = System.nanoTime();
+    int inFlight = 0;
+    do {
+      for (; inFlight < writers && (commits == 0 || nowNs - deadline < 0); inFlight++) {
+        long startNs = nowNs;
+        AckListener.Brief listener = (_, failure) -> ended.add(new Ended(startNs, failure));
+        log.commit(log.append(own), listener);
+      }
+      Ended next = ended.take();
+      requireNone(next.failure);
+      nowNs = System.nanoTime();
+      times.record(nowNs - next.startNs);
+      commits++;
+    } while (--inFlight > 0 || nowNs - deadline < 0);
+    return commits;
   }
 
   private static void requireNone(Exception failure) throws IOException {

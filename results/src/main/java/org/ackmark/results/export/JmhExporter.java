@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Locale;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Point;
-import org.ackmark.results.ThreadKind;
 import org.ackmark.results.environment.Jdk;
 import org.ackmark.results.jmh.JmhScore;
 import org.ackmark.results.json.JsonText;
@@ -42,7 +41,7 @@ final class JmhExporter {
     result.put("jmhVersion", "ackmark " + run.run().toolVersion());
     result.put("benchmark", name(point));
     result.put("mode", headline.rate() ? "thrpt" : "ss");
-    result.put("threads", point.threadKind() == ThreadKind.CALLBACKS ? 1 : point.writers());
+    result.put("threads", point.threadKind().blocks() ? point.writers() : 1);
     result.put("forks", series.observations().size());
     putJvm(result, run.environment().jdk());
     putTimes(result, run, series);

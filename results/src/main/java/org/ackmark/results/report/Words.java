@@ -29,6 +29,7 @@ public final class Words {
           case PLATFORM -> "writer";
           case VIRTUAL -> "virtual thread";
           case CALLBACKS -> "callback";
+          case EVENT_LOOP -> "event-loop writer";
         };
     return Quantities.count(writers, noun);
   }

@@ -159,12 +159,14 @@ public final class ResultTable {
 
     private static void columns(
         List<Summary> summaries, List<Summary> single, Map<String, String> terms) {
-      boolean callbacks =
-          summaries.stream().anyMatch(s -> s.point().threadKind() == ThreadKind.CALLBACKS);
+      List<ThreadKind> kinds = summaries.stream().map(s -> s.point().threadKind()).toList();
       terms.put(
           "writers",
           "How many writes wait for acknowledgement at once; as threads, if nothing else is said"
-              + (callbacks ? ", or as callbacks to one thread." : "."));
+              + (kinds.contains(ThreadKind.CALLBACKS) ? ", or as callbacks to one thread." : ".")
+              + (kinds.contains(ThreadKind.EVENT_LOOP)
+                  ? " An event loop is one thread that takes acknowledgements from a queue."
+                  : ""));
       RunFigure.of(summaries).stream()
           .filter(figure -> !single.isEmpty() || OF_QUORUMS.contains(figure.name()))
           .forEach(figure -> terms.put(figure.name(), figure.meaning()));

@@ -45,4 +45,23 @@ public interface LogProvider {
   default List<LogProvider> otherSettings() {
     return List.of();
   }
+
+  /**
+   * The same log with the same guarantee, in settings that may be faster for some number of
+   * writers. Each has a name of its own, for {@code --log}. A profile with {@code tuning} tries
+   * them all, and measures the fastest under the name of this provider.
+   */
+  default List<LogProvider> tunings() {
+    return List.of();
+  }
+
+  /** The settings that differ from the log's defaults, in the words of its manual. */
+  default Optional<String> settings() {
+    return Optional.empty();
+  }
+
+  /** What the adapter does that the log does not do itself, such as grouping commits. */
+  default Optional<String> adapterWork() {
+    return Optional.empty();
+  }
 }
