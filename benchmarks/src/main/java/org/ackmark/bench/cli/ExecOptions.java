@@ -45,6 +45,14 @@ final class ExecOptions {
   private Long recoverWithinNs = Driver.RECOVERY_NS;
 
   @Option(
+      names = "--operations",
+      paramLabel = "N",
+      description =
+          "With --exec, cut the power of a run after so many operations (default: 300). A run"
+              + " should reach a checkpoint of the program.")
+  private int operations = Driver.OPERATIONS;
+
+  @Option(
       names = "--cost",
       description =
           "With --exec, also run the driver without a crash in --dir for 10 s, and show what its"
@@ -76,12 +84,16 @@ final class ExecOptions {
 
   Optional<Driver> driver() {
     if (exec == null) {
-      requireWith("--exec", "--user", "--promise", "--recover-within", "--cost");
+      requireWith("--exec", "--user", "--promise", "--recover-within", "--operations", "--cost");
       return Optional.empty();
     }
     if (exec.isBlank()) {
       throw new UsageException("--exec needs the command of a driver");
     }
-    return Optional.of(Driver.of(exec, user, promise, recoverWithinNs));
+    if (operations < 1 || operations > Driver.MAX_OPERATIONS) {
+      throw new UsageException(
+          "--operations must be from 1 to %s, not %s".formatted(Driver.MAX_OPERATIONS, operations));
+    }
+    return Optional.of(Driver.of(exec, user, promise, recoverWithinNs).withOperations(operations));
   }
 }

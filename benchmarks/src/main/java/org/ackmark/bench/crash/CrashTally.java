@@ -12,16 +12,47 @@ import org.ackmark.results.crash.Spread;
 
 /** Sums up the crash states of one log, one class of crashes and one file system. Thread-safe. */
 public final class CrashTally {
+  /** The states are a sample, so the worst of them may lie somewhat before the end of its run. */
+  private static final double WHOLE = 0.75;
+
+  /** To lose all of a shorter run does not show that nothing limits the loss. */
+  private static final long MIN_WHOLE_RECORDS = 100;
+
   private final Set<Long> hashes = new HashSet<>(); // guarded by this, as is all below
   private final List<State> states = new ArrayList<>();
   private final Map<ContentFault, Long> faults = new EnumMap<>(ContentFault.class);
   private int runs;
   private long tried;
+  private int runsLostWhole; // of those before the newest
+  private int firstOfRun; // index of the newest run's first state
+  private long unsyncedRecords;
 
   private record State(long acknowledgedLsn, Loss loss, long recoveryNs) {}
 
-  public synchronized void addRun() {
+  /** Begins a run in which nothing but the subject itself decides when to sync. */
+  public void addRun() {
+    addRun(Long.MAX_VALUE);
+  }
+
+  /**
+   * Begins a run, to which the following states belong.
+   *
+   * @param unsyncedRecords the number of records after which the run makes its subject sync
+   */
+  public synchronized void addRun(long unsyncedRecords) {
+    runsLostWhole = runsLostWhole();
+    firstOfRun = states.size();
+    this.unsyncedRecords = unsyncedRecords;
     runs++;
+  }
+
+  private int runsLostWhole() {
+    List<State> run = states.subList(firstOfRun, states.size());
+    long acknowledged = run.stream().mapToLong(State::acknowledgedLsn).max().orElse(0);
+    long lost = run.stream().mapToLong(state -> state.loss.records()).max().orElse(0);
+    boolean whole =
+        lost >= MIN_WHOLE_RECORDS && lost >= WHOLE * Math.min(acknowledged, unsyncedRecords);
+    return runsLostWhole + (whole ? 1 : 0);
   }
 
   /**
@@ -80,7 +111,8 @@ public final class CrashTally {
         faults.getOrDefault(ContentFault.REFUSED, 0L) + late,
         late,
         torn,
-        spread(State::recoveryNs));
+        spread(State::recoveryNs),
+        timed ? runsLostWhole() : null);
   }
 
   private Spread spread(ToLongFunction<State> value) {

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.ackmark.bench.crash.lab.KnownLosses;
 import org.ackmark.bench.env.KernelFiles;
 import org.ackmark.bench.env.Surroundings;
@@ -51,6 +52,17 @@ public record LocalCosts(Path runs, Environment here) {
     return found;
   }
 
+  /** Returns the runs of this machine that claim figures, the newest first. Reads them lazily. */
+  public Stream<StoredRun> stored() {
+    return newestFirst().stream()
+        .flatMap(run -> read(run).stream())
+        .filter(LocalCosts::claimsFigures);
+  }
+
+  private static boolean claimsFigures(StoredRun run) {
+    return run.run().arms() == null && run.run().claimsFigures();
+  }
+
   /** Sorts by name, because names begin with the time. */
   private List<Path> newestFirst() {
     return RunDirectory.entries(
@@ -77,7 +89,7 @@ public record LocalCosts(Path runs, Environment here) {
 
   private Map<String, MeasuredVariant> measured(StoredRun run) {
     Map<String, List<MeasuredVariant.Load>> loads = new LinkedHashMap<>();
-    if (run.run().arms() == null && run.run().claimsFigures()) {
+    if (claimsFigures(run)) {
       Contender.of(run.observations()).stream()
           .filter(Contender::sound)
           .sorted(Comparator.comparingInt(each -> each.summary().point().writers()))

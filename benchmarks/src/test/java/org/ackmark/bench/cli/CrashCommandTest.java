@@ -42,7 +42,8 @@ class CrashCommandTest {
             0,
             0L,
             0L,
-            new Spread(1, 1, 1));
+            new Spread(1, 1, 1),
+            null);
     return CrashRow.of(
         TestedLog.of(WalOptions.of(variant)).log(), CrashClass.SIMULATED, "posix-worst", outcome);
   }

@@ -12,6 +12,7 @@ import org.ackmark.results.systems.DocumentedLoss;
 import org.ackmark.results.systems.MeasuredSystems;
 import org.ackmark.results.systems.RunLoss;
 import org.ackmark.results.systems.SettingLoss;
+import org.ackmark.results.systems.Setup;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,7 +21,7 @@ class SystemsCommandTest {
 
   private void store(String system, String setting) {
     DocumentedLoss nothing = new DocumentedLoss("none", 0L, null, false, "manual");
-    RunLoss run = new RunLoss(Instant.EPOCH, 11, 0, 0, 0L, 0L, 0L, 0, 0);
+    RunLoss run = new RunLoss(Instant.EPOCH, 11, 0, 0, 0L, 0L, 0L, 0, 0, false);
     MeasuredSystems.write(
         folder,
         new SettingLoss(
@@ -34,7 +35,8 @@ class SystemsCommandTest {
             "ackmark crash",
             List.of(),
             List.of(run),
-            List.of()));
+            List.of(),
+            Setup.UNSTATED));
   }
 
   @Test

@@ -20,6 +20,7 @@ import org.ackmark.results.Latency;
 import org.ackmark.results.systems.MeasuredSetting;
 import org.ackmark.results.systems.MeasuredSystems;
 import org.ackmark.results.systems.SettingCost;
+import org.ackmark.results.systems.Setup;
 import org.ackmark.results.table.TableStyle;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -86,7 +87,9 @@ class SystemsTest {
             Instant.EPOCH,
             1,
             5_000,
-            new Latency(1L, 2_000_000L, 3_000_000L, 4_000_000L, null));
+            new Latency(1L, 2_000_000L, 3_000_000L, 4_000_000L, null),
+            Setup.UNSTATED,
+            null);
     List<MeasuredSetting> measured =
         new MeasuredSystems(List.of(), List.of(cost), Map.of()).settings(List.of());
     String text =

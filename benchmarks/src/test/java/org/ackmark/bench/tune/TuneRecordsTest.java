@@ -113,7 +113,8 @@ class TuneRecordsTest {
             0,
             0L,
             0L,
-            lost);
+            lost,
+            null);
     CrashRow row =
         CrashRow.of(
             TestedLog.of(WalOptions.of(variant)).log(),

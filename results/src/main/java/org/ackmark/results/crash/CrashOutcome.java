@@ -26,6 +26,9 @@ import org.ackmark.results.Checks;
  * @param tornTails those of the states with wrong bytes in which all acknowledged records were
  *     right; 0 if absent
  * @param recoveryNs time until the log served again
+ * @param runsLostWhole runs in which a state lost about all that the run gave it to lose, so that
+ *     the amount tells only how long the run was; absent in older results, and where time means
+ *     nothing
  */
 public record CrashOutcome(
     int independentRuns,
@@ -43,12 +46,16 @@ public record CrashOutcome(
     long refusedStarts,
     Long lateStarts,
     Long tornTails,
-    Spread recoveryNs) {
+    Spread recoveryNs,
+    Integer runsLostWhole) {
   /** With no event in n independent trials its probability is below 3/n, with 95 % confidence. */
   private static final double RULE_OF_THREE = 3;
 
-  private static final int FEWEST_RUNS = 2;
-  private static final int FEWEST_STATES = 30;
+  /** A loss is called none only after so many runs. */
+  public static final int MIN_RUNS = 2;
+
+  /** A loss is called none only after so many distinct states. */
+  public static final int MIN_STATES = 30;
 
   /** From so many runs on that bound says something: fewer than 1 in 10. */
   private static final int RUNS_FOR_A_BOUND = 30;
@@ -70,6 +77,9 @@ public record CrashOutcome(
     Checks.atLeast(0, "lateStarts", lateStarts);
     Checks.atLeast(lateStarts, "refusedStarts", refusedStarts);
     Checks.present("recoveryNs", recoveryNs);
+    if (runsLostWhole != null) {
+      Checks.atLeast(0, "runsLostWhole", runsLostWhole);
+    }
     if ((statesLosing == 0) != (lostRecords.max() == 0)) {
       throw new IllegalArgumentException(
           "statesLosing=" + statesLosing + " with lostRecords.max=" + lostRecords.max());
@@ -80,9 +90,14 @@ public record CrashOutcome(
     return statesLosing == 0;
   }
 
+  /** Whether the largest loss is only the length of a run. */
+  public boolean lostAWholeRun() {
+    return runsLostWhole != null && runsLostWhole > 0;
+  }
+
   /** Whether no loss in so many runs and distinct states says anything about a log. */
   public static boolean isTelling(int runs, long states) {
-    return runs >= FEWEST_RUNS && states >= FEWEST_STATES;
+    return runs >= MIN_RUNS && states >= MIN_STATES;
   }
 
   @JsonIgnore

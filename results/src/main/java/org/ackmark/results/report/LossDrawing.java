@@ -133,6 +133,9 @@ final class LossDrawing {
       return;
     }
     double x = nothing ? frame.left() : timed(frame).x(windows, window(loss));
+    if (row.kind() == LossChart.Kind.UNBOUNDED && !LossWords.hasAmount(loss)) {
+      x = frame.right() - ARROW; // the same for all, since the time is only that of the test
+    }
     double end = x;
     canvas.line("stem " + look.colour(), frame.left(), y, x, y);
     if (row.kind() == LossChart.Kind.UNBOUNDED) {

@@ -48,6 +48,12 @@ public record MeasuredSetting(
     return losses.stream().anyMatch(SettingLoss::isBeyondDocumented);
   }
 
+  /** Returns whether a figure is from before setups were recorded, with other drivers. */
+  public boolean hasOlderFigures() {
+    return costs.stream().anyMatch(each -> each.setup() == null)
+        || losses.stream().anyMatch(each -> each.setup() == null);
+  }
+
   /** Returns the cost and the losses in a sentence, without the names. */
   public String sentence() {
     List<String> parts = new ArrayList<>();
@@ -64,6 +70,9 @@ public record MeasuredSetting(
               + losses.stream()
                   .map(each -> each.shortly() + " on " + each.fileSystem())
                   .collect(Collectors.joining(", ")));
+    }
+    if (hasOlderFigures()) {
+      parts.add("measured with older drivers and adapters");
     }
     return String.join("; ", parts);
   }

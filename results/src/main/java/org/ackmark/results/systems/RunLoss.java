@@ -18,6 +18,7 @@ import org.ackmark.results.crash.CrashRow;
  *     absent
  * @param lostCommits the most commits that a state lost
  * @param lostNs the longest time from the oldest lost commit to the newest
+ * @param lostWhole whether a state lost about all of the run; absent in older results
  */
 public record RunLoss(
     Instant endedAt,
@@ -28,7 +29,8 @@ public record RunLoss(
     Long late,
     Long torn,
     long lostCommits,
-    long lostNs) {
+    long lostNs,
+    Boolean lostWhole) {
   public RunLoss {
     Checks.present("endedAt", endedAt);
     Checks.atLeast(1, "states", states);
@@ -69,7 +71,8 @@ public record RunLoss(
         outcome.lateStarts(),
         outcome.tornTails(),
         outcome.lostRecords().max(),
-        outcome.lossWindowNs() == null ? 0 : outcome.lossWindowNs().max());
+        outcome.lossWindowNs() == null ? 0 : outcome.lossWindowNs().max(),
+        outcome.lostAWholeRun());
   }
 
   private RunLoss and(RunLoss other) {
@@ -82,7 +85,8 @@ public record RunLoss(
         late + other.late,
         torn + other.torn,
         Math.max(lostCommits, other.lostCommits),
-        Math.max(lostNs, other.lostNs));
+        Math.max(lostNs, other.lostNs),
+        lostWhole || other.lostWhole);
   }
 
   boolean lostNothing() {

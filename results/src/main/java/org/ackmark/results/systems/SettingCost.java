@@ -11,6 +11,8 @@ import org.ackmark.results.Latency;
  * @param writers commits that were under way at a time
  * @param latency time from the begin of a commit to its acknowledgement
  * @param repeat the command that measures it again
+ * @param setup how the system was run; absent in older results
+ * @param workload what a commit held, and how it reached the system; absent if it is not stated
  */
 public record SettingCost(
     String system,
@@ -21,7 +23,9 @@ public record SettingCost(
     Instant endedAt,
     int writers,
     double commitsPerSecond,
-    Latency latency) {
+    Latency latency,
+    Setup setup,
+    String workload) {
   public SettingCost {
     Checks.text("system", system);
     Checks.text("setting", setting);

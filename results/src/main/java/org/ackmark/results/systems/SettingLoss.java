@@ -7,6 +7,7 @@ import java.util.function.ToLongFunction;
 import org.ackmark.results.Checks;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.crash.CrashControl;
+import org.ackmark.results.crash.CrashOutcome;
 import org.ackmark.results.crash.FailingState;
 
 /**
@@ -20,6 +21,7 @@ import org.ackmark.results.crash.FailingState;
  * @param repeat the command that measures it again
  * @param controls crashes with a known result, from the last measurement
  * @param failures the first states that lost more than documented, each as small as possible
+ * @param setup how the system was run; absent in older results
  */
 public record SettingLoss(
     String system,
@@ -32,12 +34,20 @@ public record SettingLoss(
     String repeat,
     List<CrashControl> controls,
     List<RunLoss> runs,
-    List<FailingState> failures) {
+    List<FailingState> failures,
+    Setup setup) {
   /** With no loss in so many runs, fewer than 1 in 10 lose anything, with 95 % confidence. */
   public static final int RUNS = 30;
 
   /** A run with fewer states says too little. */
   public static final int STATES = 10;
+
+  public static final String NONE = "none";
+
+  public static final String ALL_OF_THE_RUN = "all of the run";
+
+  /** No limit is documented, and an older result does not tell how long its runs were. */
+  public static final String UNBOUNDED = "unbounded";
 
   public static final String TOO_FEW = "too few";
 
@@ -87,7 +97,8 @@ public record SettingLoss(
         repeat,
         controls,
         runs,
-        kept.subList(0, Math.min(MOST_FAILURES, kept.size())));
+        kept.subList(0, Math.min(MOST_FAILURES, kept.size())),
+        setup);
   }
 
   /** Returns the number of runs with enough states. */
@@ -118,7 +129,8 @@ public record SettingLoss(
   /** Returns the worst loss in a word or two. */
   public String words() {
     if (lostNothing()) {
-      return isFull() ? "none" : TOO_FEW;
+      long states = runs.stream().mapToLong(RunLoss::states).sum();
+      return CrashOutcome.isTelling(runs.size(), states) ? NONE : TOO_FEW;
     }
     if (most(RunLoss::wrong) > 0) {
       return DAMAGED;
@@ -129,9 +141,18 @@ public record SettingLoss(
     return keptAcknowledged() ? TORN : amount();
   }
 
+  /** A time is shown only beside a documented time; otherwise it depends on the client's pace. */
   private String amount() {
+    if (runs.stream().anyMatch(run -> Boolean.TRUE.equals(run.lostWhole()))) {
+      return ALL_OF_THE_RUN;
+    }
+    if (!documented.limits() && runs.stream().anyMatch(run -> run.lostWhole() == null)) {
+      return UNBOUNDED;
+    }
     long ns = most(RunLoss::lostNs);
-    return ns > 0 ? Quantities.time(ns) : Quantities.count(most(RunLoss::lostCommits), "commit");
+    return ns > 0 && documented.mostNs() != null
+        ? Quantities.time(ns)
+        : Quantities.count(most(RunLoss::lostCommits), "commit");
   }
 
   /** Returns the worst loss with the number of runs: {@code none (30 runs)}. */

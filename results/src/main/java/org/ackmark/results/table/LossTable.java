@@ -27,7 +27,7 @@ import org.ackmark.results.crash.FailingState;
  * controls without which it would prove nothing. Immutable.
  */
 public final class LossTable {
-  private static final int TERM_WIDTH = 9;
+  private static final int TERM_WIDTH = 10;
   private static final int INDENT = 4;
 
   private final CrashResult result;
@@ -126,13 +126,20 @@ public final class LossTable {
   private List<String> legend() {
     List<String> lines = new ArrayList<>();
     lines.add("Each cell is the worst of its crash states:");
-    define(lines, LossWords.NONE, "Every acknowledged record was there.");
+    define(
+        lines,
+        LossWords.NONE,
+        "Every acknowledged record was there, in at least %s states of %s runs."
+            .formatted(CrashOutcome.MIN_STATES, CrashOutcome.MIN_RUNS));
     define(
         lines,
         "a time",
         "From the oldest lost record's acknowledgement to the newest's: so much is gone.");
-    if (has(CrashVerdict.NO_PROMISE)) {
-      define(lines, ">", "Nothing limits it: a longer run would have lost more.");
+    if (outcomes().anyMatch(CrashOutcome::lostAWholeRun)) {
+      define(lines, LossWords.ALL_OF_RUN, LossWords.ALL_OF_RUN_MEANING);
+    }
+    if (result.rows().stream().anyMatch(LossWords::isUnbounded)) {
+      define(lines, LossWords.UNBOUNDED, "Nothing limits it: a longer run would have lost more.");
     }
     if (result.rows().stream().anyMatch(LossWords::isScaledDown)) {
       define(

@@ -9,12 +9,15 @@ import org.ackmark.results.crash.CrashOutcome;
 import org.ackmark.results.crash.CrashRow;
 import org.ackmark.results.crash.CrashVerdict;
 import org.ackmark.results.crash.CrashedLog;
+import org.ackmark.results.systems.SettingLoss;
 
 /** What a log lost and what it may lose, in a word or two. Pure. */
 public final class LossWords {
   public static final String MEANING =
       "What a loss of power took in the worst case tried, from the oldest lost commit to the"
-          + " newest. >: nothing limits it. all: it has no files, so it was not tested.";
+          + " newest. unbounded: it never syncs by itself, so an amount would only tell how long"
+          + " the test was. all of run: it lost as much as the test gave it to lose. all: it has no"
+          + " files, so it was not tested.";
 
   public static final String SIMULATED_MEANING =
       "Power cuts on a model of a disk that may drop, tear and reorder whatever was not synced. The"
@@ -28,16 +31,27 @@ public final class LossWords {
   /** Where more was lost than was promised: it stands out without colour too. */
   public static final String BROKEN = "BROKEN";
 
-  public static final String NONE = "none";
+  /** Where nothing was lost in as many crashes as {@link CrashOutcome#isTelling} asks for. */
+  public static final String NONE = SettingLoss.NONE;
+
+  /** Where nothing limits the loss, and the test did not record how much of a run it was. */
+  public static final String UNBOUNDED = SettingLoss.UNBOUNDED;
+
+  /** Where the amount would only tell how long the run was. */
+  public static final String ALL_OF_RUN = "all of run";
+
+  static final String ALL_OF_RUN_MEANING =
+      "About all since the run began, or since it last made the log sync. No limit showed: a longer"
+          + " run may lose more.";
 
   /** Where nothing was lost in too few crashes to say so. */
-  public static final String TOO_FEW = "too few";
+  public static final String TOO_FEW = SettingLoss.TOO_FEW;
 
   private LossWords() {}
 
   /**
-   * What the worst state lost: a time, or bytes where there is none; where nothing limits it, more
-   * than that.
+   * What the worst state lost: a time, or bytes where there is none. An amount that depends on the
+   * length of the test is not shown, because it would rank logs by chance.
    *
    * @throws IllegalArgumentException if the row does not tell it
    */
@@ -45,7 +59,7 @@ public final class LossWords {
     return switch (row.verdict()) {
       case BROKEN -> BROKEN;
       case KEPT -> isScaledDown(row) ? BOUNDED : amount(row.outcome());
-      case NO_PROMISE -> (row.outcome().lostNothing() ? "" : ">") + amount(row.outcome());
+      case NO_PROMISE -> isUnbounded(row) ? UNBOUNDED : amount(row.outcome());
       case NOT_JUDGED, SKIPPED ->
           throw new IllegalArgumentException("verdict=" + row.verdict() + ": " + row.reason());
     };
@@ -66,6 +80,12 @@ public final class LossWords {
     if (row.outcome().lostNothing()) {
       return "nothing";
     }
+    if (isUnbounded(row)) {
+      return "an unbounded amount";
+    }
+    if (!row.broken() && row.outcome().lostAWholeRun()) {
+      return SettingLoss.ALL_OF_THE_RUN;
+    }
     return isScaledDown(row)
         ? "up to " + amount(row.outcome()) + " (scaled down)"
         : "up to " + lost(row);
@@ -78,10 +98,25 @@ public final class LossWords {
         && !row.outcome().lostNothing();
   }
 
+  /** Returns whether it lost commits without a limit, in a test that tells no more than that. */
+  static boolean isUnbounded(CrashRow row) {
+    return row.verdict() == CrashVerdict.NO_PROMISE
+        && !row.outcome().lostNothing()
+        && row.outcome().runsLostWhole() == null;
+  }
+
+  /** Returns whether the size of the loss says something about the log, and not about the test. */
+  public static boolean hasAmount(CrashRow row) {
+    return !isUnbounded(row) && !row.outcome().lostAWholeRun();
+  }
+
   /** One lost record has no beginning and end that lie apart. */
   private static String amount(CrashOutcome outcome) {
     if (outcome.lostNothing()) {
       return outcome.isTelling() ? NONE : TOO_FEW;
+    }
+    if (outcome.lostAWholeRun()) {
+      return ALL_OF_RUN;
     }
     boolean timed = outcome.lossWindowNs() != null && outcome.lossWindowNs().max() > 0;
     return timed

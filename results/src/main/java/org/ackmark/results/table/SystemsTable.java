@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ackmark.results.Quantities;
+import org.ackmark.results.crash.CrashOutcome;
 import org.ackmark.results.export.Markdown;
 import org.ackmark.results.systems.MeasuredSetting;
 import org.ackmark.results.systems.SettingCost;
@@ -21,9 +22,10 @@ public final class SystemsTable {
   private static final int MARK_WIDTH = 2;
   private static final int INDENT = 4;
   private static final int LABEL_WIDTH = 14; // a longer setting gets lines of its own
-  private static final int TERM_WIDTH = 9;
+  private static final int TERM_WIDTH = 10;
   private static final String MISSING = "-";
   private static final String UNFINISHED = "*";
+  private static final String OLDER = "?";
 
   private final List<MeasuredSetting> settings;
   private final TableStyle style;
@@ -78,13 +80,42 @@ public final class SystemsTable {
             .wrapped(label(setting, all), MARK_WIDTH)
             .forEach(line -> lines.add("  " + line));
       }
-      lines.add(
-          setting.isBeyondDocumented() ? style.warning("x " + body.get(i)) : "  " + body.get(i));
+      String line = mark(setting) + " " + body.get(i);
+      lines.add(setting.isBeyondDocumented() ? style.warning(line) : line);
     }
     lines.add("");
     addBeyondDocumented(lines);
     legend(lines);
+    lines.add("");
+    lines.add("How each was run, with the settings that are not its defaults:");
+    systems.values().forEach(all -> addSetups(lines, all));
     return String.join("\n", lines) + "\n";
+  }
+
+  private static String mark(MeasuredSetting setting) {
+    if (setting.hasOlderFigures()) {
+      return OLDER;
+    }
+    return setting.isBeyondDocumented() ? "x" : " ";
+  }
+
+  /** Adds one paragraph for the rows of a system that were run alike. */
+  private void addSetups(List<String> lines, List<MeasuredSetting> all) {
+    Map<String, List<MeasuredSetting>> alike =
+        all.stream()
+            .collect(Collectors.groupingBy(SetupText::of, LinkedHashMap::new, Collectors.toList()));
+    alike.forEach((text, rows) -> {
+      String which =
+          alike.size() == 1
+              ? ""
+              : rows.stream()
+                  .map(row -> label(row, all))
+                  .collect(Collectors.joining("; ", " (", ")"));
+      String what = text.isEmpty() ? "Nothing is stated." : text;
+      style
+          .wrapped(all.getFirst().system() + which + ". " + what, INDENT)
+          .forEach(line -> lines.add(style.faint(line)));
+    });
   }
 
   private Columns<MeasuredSetting> columns(
@@ -150,7 +181,12 @@ public final class SystemsTable {
   }
 
   private static String lost(SettingLoss loss) {
-    return loss.words() + (loss.isFull() || loss.lostNothing() ? "" : UNFINISHED);
+    String words = loss.words();
+    return switch (words) {
+      case SettingLoss.ALL_OF_THE_RUN -> LossWords.ALL_OF_RUN; // three must fit beside each other
+      case SettingLoss.TOO_FEW, SettingLoss.UNBOUNDED -> words;
+      default -> words + (loss.isFull() ? "" : UNFINISHED);
+    };
   }
 
   /** Adds each loss that the documentation rules out, with the smallest example of it. */
@@ -194,19 +230,20 @@ public final class SystemsTable {
 
   private void legend(List<String> lines) {
     List<String> legend = new ArrayList<>();
-    define(legend, "commits/s", "Of one client" + disks() + "; p99 is the time of a commit.");
+    define(
+        legend,
+        "commits/s",
+        "Of one client" + disks() + ", as stated below; p99 is the time of a commit.");
     define(legend, "may lose", "What a loss of power may take, according to the documentation.");
+    define(legend, "lost on", "The most that a loss of power took in any state of any run.");
     define(
         legend,
-        "lost on",
-        "The most that a loss of power took in any state of any run. Runs are short: where nothing"
-            + " limits the loss, a longer one may lose more.");
-    define(
-        legend,
-        "none",
-        "Nothing in at least %s runs of %s states: with 95 %% confidence, fewer than 3 in %s runs lose anything."
-            .formatted(SettingLoss.RUNS, SettingLoss.STATES, SettingLoss.RUNS));
-    defineIfShown(legend, SettingLoss.TOO_FEW, "Nothing yet, in fewer runs than that.");
+        SettingLoss.NONE,
+        "Nothing, in at least %s states of %s runs. After n runs fewer than 3 in n lose anything, with 95 %% confidence."
+            .formatted(CrashOutcome.MIN_STATES, CrashOutcome.MIN_RUNS));
+    defineIfShown(legend, SettingLoss.TOO_FEW, "Nothing yet, in fewer than that.");
+    defineIfShown(legend, LossWords.ALL_OF_RUN, LossWords.ALL_OF_RUN_MEANING);
+    defineIfShown(legend, SettingLoss.UNBOUNDED, "It lost commits, and no limit is documented.");
     defineIfShown(
         legend,
         SettingLoss.TORN,
@@ -218,6 +255,13 @@ public final class SystemsTable {
         legend,
         UNFINISHED,
         "Fewer than %s runs: more may show a larger loss.".formatted(SettingLoss.RUNS));
+    if (settings.stream().anyMatch(MeasuredSetting::hasOlderFigures)) {
+      define(
+          legend,
+          OLDER,
+          "Measured with older drivers and adapters, whose commits had other sizes: don't compare"
+              + " it with other rows.");
+    }
     legend.forEach(line -> lines.add(style.faint(line)));
   }
 
@@ -256,13 +300,15 @@ public final class SystemsTable {
         "may lose",
         "ext4",
         "xfs",
-        "btrfs");
-    row(text, "---", "---", "---", "--:", "--:", "---", "---", "---", "---");
+        "btrfs",
+        "how it was run");
+    row(text, "---", "---", "---", "--:", "--:", "---", "---", "---", "---", "---");
     for (MeasuredSetting each : settings) {
       List<String> cells = new ArrayList<>();
       cells.addAll(List.of(each.system(), each.setting(), version(each), rate(each), p99(each)));
       cells.add(documented(each));
       FILE_SYSTEMS.forEach(name -> cells.add(withRuns(each, name)));
+      cells.add(SetupText.of(each));
       row(text, cells.stream().map(Markdown::escaped).toArray(String[]::new));
     }
     List<List<SettingLoss>> beyond = beyondDocumented(settings);

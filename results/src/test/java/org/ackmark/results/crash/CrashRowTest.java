@@ -66,7 +66,8 @@ class CrashRowTest {
             2,
             0L,
             0L,
-            good.recoveryNs());
+            good.recoveryNs(),
+            null);
     assertEquals(CrashVerdict.NO_PROMISE, power(BUFFERED, good).verdict());
     assertEquals(
         "a record that should not be there in 1 state; a refused start in 2 states",

@@ -48,7 +48,8 @@ public final class CrashSamples {
         0,
         0L,
         0L,
-        new Spread(9 * MS, 14 * MS, 31 * MS));
+        new Spread(9 * MS, 14 * MS, 31 * MS),
+        null);
   }
 
   /** Some states lost records, at most over that time. */
@@ -89,7 +90,8 @@ public final class CrashSamples {
         0,
         0L,
         0L,
-        new Spread(9 * MS, 14 * MS, 31 * MS));
+        new Spread(9 * MS, 14 * MS, 31 * MS),
+        null);
   }
 
   /** The lying flush, seen through or not. */

@@ -37,7 +37,8 @@ class MeasuredSystemsTest {
             "ackmark crash --replay " + folder.resolve("failed/power-1.gz"),
             List.of(),
             List.of(),
-            List.of());
+            List.of(),
+            Setup.UNSTATED);
     MeasuredSystems.write(folder, loss);
     String text = Files.readString(MeasuredSystems.lossFile(folder, "Ledger", "a = b", "ext4"));
     assertTrue(text.contains("--replay <out>/failed/power-1.gz"), text);

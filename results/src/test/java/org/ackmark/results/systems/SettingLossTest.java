@@ -11,17 +11,42 @@ import org.junit.jupiter.api.Test;
 
 class SettingLossTest {
   @Test
-  void shouldSayNoneOnlyAfterThirtyRuns() {
-    assertEquals("too few", SystemsSamples.without("flush = always", 29).words());
-    assertEquals("none", SystemsSamples.without("flush = always", 30).words());
+  void shouldSayNoneExactlyWhereCrashDoes() {
+    assertEquals("too few", words(clean(99)));
+    assertEquals("too few", words(clean(14), clean(15)));
+    assertEquals("none", words(clean(15), clean(15)));
+  }
+
+  private static RunLoss clean(int states) {
+    return new RunLoss(Instant.EPOCH, states, 0, 0, 0L, 0L, 0L, 0, 0, false);
+  }
+
+  @Test
+  void shouldBeFullOnlyAfterThirtyRuns() {
+    assertFalse(SystemsSamples.without("flush = always", 29).isFull());
+    assertTrue(SystemsSamples.without("flush = always", 30).isFull());
+  }
+
+  @Test
+  void shouldNotShowTheLengthOfARunAsItsLoss() {
+    assertEquals("all of the run", unlimited(true));
+    assertEquals("339 commits", unlimited(false));
+    assertEquals("unbounded", unlimited(null));
+  }
+
+  private static String unlimited(Boolean lostWhole) {
+    DocumentedLoss late = new DocumentedLoss("writeback", null, null, false, "manual");
+    RunLoss run = new RunLoss(Instant.EPOCH, 3, 2, 0, 0L, 0L, 0L, 339, 32_000_000, lostWhole);
+    return SystemsSamples.loss("a = b", late, List.of(run)).words();
   }
 
   @Test
   void shouldNotCountRunsWithFewStates() {
-    RunLoss small = new RunLoss(Instant.EPOCH, SettingLoss.STATES - 1, 0, 0, 0L, 0L, 0L, 0, 0);
+    RunLoss small =
+        new RunLoss(Instant.EPOCH, SettingLoss.STATES - 1, 0, 0, 0L, 0L, 0L, 0, 0, false);
     SettingLoss loss =
         SystemsSamples.loss("a = b", SystemsSamples.NOTHING, Collections.nCopies(99, small));
-    assertEquals("too few", loss.words());
+    assertFalse(loss.isFull());
   }
 
   @Test
@@ -46,8 +71,8 @@ class SettingLossTest {
 
   @Test
   void shouldNotCallARefusedOrSlowStartDamageNorLetItHideALoss() {
-    RunLoss late = new RunLoss(Instant.EPOCH, 11, 0, 1, 1L, 1L, 0L, 0, 0);
-    RunLoss refused = new RunLoss(Instant.EPOCH, 11, 0, 1, 1L, 0L, 0L, 0, 0);
+    RunLoss late = new RunLoss(Instant.EPOCH, 11, 0, 1, 1L, 1L, 0L, 0, 0, false);
+    RunLoss refused = new RunLoss(Instant.EPOCH, 11, 0, 1, 1L, 0L, 0L, 0, 0, false);
     assertEquals(
         "too slow", SystemsSamples.loss("a = b", SystemsSamples.NOTHING, List.of(late)).words());
     SettingLoss loss =
@@ -59,7 +84,7 @@ class SettingLossTest {
 
   @Test
   void shouldSayTornOnlyIfAllThatWasAcknowledgedIsRight() {
-    RunLoss torn = new RunLoss(Instant.EPOCH, 11, 0, 1, 0L, 0L, 1L, 0, 0);
+    RunLoss torn = new RunLoss(Instant.EPOCH, 11, 0, 1, 0L, 0L, 1L, 0, 0, false);
     assertEquals("torn", words(torn));
     assertEquals("1 commit", words(torn, SystemsSamples.run(1, 0)));
     assertEquals("damaged", words(torn, SystemsSamples.damaged()));

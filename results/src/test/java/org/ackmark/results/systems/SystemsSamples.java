@@ -9,6 +9,8 @@ public final class SystemsSamples {
   public static final DocumentedLoss NOTHING =
       new DocumentedLoss("none", 0L, null, false, "https://ledger.example/durability");
 
+  public static final Setup SETUP = new Setup("pages = 20", "groups");
+
   private static final Instant AT = Instant.parse("2026-12-21T20:00:00Z");
 
   private SystemsSamples() {}
@@ -16,11 +18,11 @@ public final class SystemsSamples {
   /** Returns a run in whose states so many commits were lost, over so many milliseconds. */
   public static RunLoss run(long lostCommits, long lostMs) {
     return new RunLoss(
-        AT, 11, Math.min(lostCommits, 1), 0, 0L, 0L, 0L, lostCommits, lostMs * 1_000_000);
+        AT, 11, Math.min(lostCommits, 1), 0, 0L, 0L, 0L, lostCommits, lostMs * 1_000_000, false);
   }
 
   public static RunLoss damaged() {
-    return new RunLoss(AT, 11, 0, 1, 0L, 0L, 0L, 0, 0);
+    return new RunLoss(AT, 11, 0, 1, 0L, 0L, 0L, 0, 0, false);
   }
 
   public static SettingLoss loss(String setting, DocumentedLoss documented, List<RunLoss> runs) {
@@ -35,7 +37,8 @@ public final class SystemsSamples {
         "ackmark crash --exec './ledger'",
         List.of(),
         runs,
-        List.of());
+        List.of(),
+        SETUP);
   }
 
   /** Returns a setting after so many runs that lost nothing. */

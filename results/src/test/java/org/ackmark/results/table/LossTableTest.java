@@ -30,7 +30,7 @@ class LossTableTest {
     Spread recoveryNs = new Spread(1, 1, 30_000_000_000L);
     CrashOutcome slow =
         new CrashOutcome(
-            4, 40, 40, none, 0, none, none, none, none, 0, 0, 0, 3, 3L, 0L, recoveryNs);
+            4, 40, 40, none, 0, none, none, none, none, 0, 0, 0, 3, 3L, 0L, recoveryNs, null);
     CrashRow row = CrashRow.of(GROUP, CrashClass.POWER, "ext4", slow);
     String text = LossTable.render(CrashSamples.result(row), TableStyle.plain());
     assertTrue(text.matches("(?s).*not recovered\\n.* in 30.0 s\\n.*BROKEN +3 states\\n.*"), text);
@@ -38,21 +38,38 @@ class LossTableTest {
   }
 
   @Test
+  void shouldNotShowTheLengthOfARunAsItsLoss() {
+    String text = afterRunsLostWhole(4);
+    assertTrue(text.matches("(?s).*anything +all of run\\n.*  all of run  About all.*"), text);
+    assertFalse(text.contains("150 ms"), text);
+    assertTrue(afterRunsLostWhole(0).matches("(?s).*anything +150 ms\\n.*"));
+  }
+
+  private static String afterRunsLostWhole(int runs) {
+    Spread some = new Spread(0, 1, 600);
+    Spread ns = new Spread(0, 1, 150_000_000);
+    CrashOutcome lost =
+        new CrashOutcome(4, 40, 40, some, 30, some, some, ns, ns, 0, 0, 0, 0, 0L, 0L, ns, runs);
+    CrashRow row = CrashRow.of(BUFFERED, CrashClass.POWER, "ext4", lost);
+    return LossTable.render(CrashSamples.result(row), TableStyle.plain());
+  }
+
+  @Test
   void shouldReadLikeThis() {
     String text =
         """
         what a crash takes of what was acknowledged · 106,830 crash states
-                                    kill    power   power
-          variant   may lose        ext4     ext4     xfs
-          ── survives power loss ────────────────────────
-          sync      nothing         none     none  n/a[1]
-        x group     nothing         none   BROKEN       -
-          ── survives process crash ─────────────────────
-          async     20 ms, 4 MiB    none  18.0 ms       -
-          buffered  anything        none  >1.21 s       -
-          ───────────────────────────────────────────────
-          runs      each              60       24      24
-          states    each          11,870   11,870  11,870
+                                    kill      power   power
+          variant   may lose        ext4       ext4     xfs
+          ── survives power loss ──────────────────────────
+          sync      nothing         none       none  n/a[1]
+        x group     nothing         none     BROKEN       -
+          ── survives process crash ───────────────────────
+          async     20 ms, 4 MiB    none    18.0 ms       -
+          buffered  anything        none  unbounded       -
+          ─────────────────────────────────────────────────
+          runs      each              60         24      24
+          states    each          11,870     11,870  11,870
 
         x group, power lost on ext4: lost up to 3 acknowledged records, and promises to lose none
             ackmark crash --replay crash/group-ext4-4711.replay
@@ -63,12 +80,12 @@ class LossTableTest {
         ✓ lying flush on ext4: lost 412 records
 
         Each cell is the worst of its crash states:
-          none       Every acknowledged record was there.
-          a time     From the oldest lost record's acknowledgement to the newest's: so much is gone.
-          >          Nothing limits it: a longer run would have lost more.
-          BROKEN     It lost more than it may, or did not come back as it was.
-          runs       Recorded ones, that the states are made from. After n without a loss fewer than 3 in n
-                     lose anything, with 95 % confidence.
+          none        Every acknowledged record was there, in at least 30 states of 2 runs.
+          a time      From the oldest lost record's acknowledgement to the newest's: so much is gone.
+          unbounded   Nothing limits it: a longer run would have lost more.
+          BROKEN      It lost more than it may, or did not come back as it was.
+          runs        Recorded ones, that the states are made from. After n without a loss fewer than 3 in n
+                      lose anything, with 95 % confidence.
         """;
     assertEquals(text, LossTable.render(result(), TableStyle.plain()));
   }
@@ -91,7 +108,7 @@ class LossTableTest {
         """;
     String shown = LossTable.render(costing, TableStyle.plain());
     assertTrue(shown.contains(text), shown);
-    assertTrue(shown.contains("  p99        Of the commits"), shown);
+    assertTrue(shown.contains("  p99         Of the commits"), shown);
   }
 
   @Test
@@ -121,17 +138,17 @@ class LossTableTest {
     String text =
         """
         commit · records of 256 B · one block
-                                                                                           syncs/
-          variant   guarantee         loss  writers  commits/s      p50      p99    p99.9  commit
-          ───────────────────────────────────────────────────────────────────────────────────────
-          sync      power loss        none  1            2,710   360 µs   720 µs  1.08 ms    1.00
-        x group     power loss      BROKEN  1        ─────── loses more than it promises ────────
-          ───────────────────────────────────────────────────────────────────────────────────────
-          mmap      process crash   n/a[1]  1          610,000   900 ns  1.80 µs  2.70 µs    1.00
-          buffered  process crash  >1.21 s  1          410,000  2.10 µs  4.20 µs  6.30 µs    1.00
-          async     process crash  18.0 ms  1          398,000  2.25 µs  4.50 µs  6.75 µs    1.00
-          ───────────────────────────────────────────────────────────────────────────────────────
-          memory    nothing            all  1        9,100,000    95 ns   190 ns   285 ns    1.00
+                                                                                             syncs/
+          variant   guarantee           loss  writers  commits/s      p50      p99    p99.9  commit
+          ─────────────────────────────────────────────────────────────────────────────────────────
+          sync      power loss          none  1            2,710   360 µs   720 µs  1.08 ms    1.00
+        x group     power loss        BROKEN  1        ─────── loses more than it promises ────────
+          ─────────────────────────────────────────────────────────────────────────────────────────
+          mmap      process crash     n/a[1]  1          610,000   900 ns  1.80 µs  2.70 µs    1.00
+          buffered  process crash  unbounded  1          410,000  2.10 µs  4.20 µs  6.30 µs    1.00
+          async     process crash    18.0 ms  1          398,000  2.25 µs  4.50 µs  6.75 µs    1.00
+          ─────────────────────────────────────────────────────────────────────────────────────────
+          memory    nothing              all  1        9,100,000    95 ns   190 ns   285 ns    1.00
 
         x group (power loss) struck out: power lost on ext4: lost up to 3 acknowledged records, and promises
             to lose none

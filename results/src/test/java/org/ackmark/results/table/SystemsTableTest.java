@@ -1,13 +1,18 @@
 package org.ackmark.results.table;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import org.ackmark.results.Latency;
 import org.ackmark.results.systems.MeasuredSetting;
 import org.ackmark.results.systems.MeasuredSystems;
+import org.ackmark.results.systems.SettingCost;
 import org.ackmark.results.systems.SettingLoss;
+import org.ackmark.results.systems.Setup;
 import org.ackmark.results.systems.SystemsSamples;
 import org.junit.jupiter.api.Test;
 
@@ -32,7 +37,7 @@ class SystemsTableTest {
             NARROW);
     assertTrue(text.contains("Ledger 2.1 (journal_mode, synchronous)"), text);
     assertTrue(line(text, "  DELETE, FULL").matches(".* nothing +none +- +-"), text);
-    assertTrue(line(text, "  WAL, FULL").matches(".* nothing +too few +- +-"), text);
+    assertTrue(line(text, "  WAL, FULL").matches(".* nothing +none\\* +- +-"), text);
     assertEquals(List.of(), text.lines().filter(line -> line.length() > 80).toList());
   }
 
@@ -49,7 +54,45 @@ class SystemsTableTest {
   @Test
   void shouldWriteMarkdownWithTheNumberOfRuns() {
     String text = SystemsTable.markdown(measured(SystemsSamples.without("flush = always", 3)));
-    assertTrue(text.contains("| too few (3 runs) |"), text);
+    assertTrue(text.contains("| none (3 runs) |"), text);
+  }
+
+  private static List<MeasuredSetting> withCost(Setup ofCost) {
+    SettingCost cost =
+        new SettingCost(
+            "Ledger",
+            "a = b",
+            "ext4",
+            "2.1",
+            "ackmark run",
+            Instant.EPOCH,
+            1,
+            5_000,
+            new Latency(1L, 2L, 3L, 4L, null),
+            ofCost,
+            "1 KiB over a socket");
+    return new MeasuredSystems(
+            List.of(SystemsSamples.without("a = b", 30)), List.of(cost), Map.of())
+        .settings(List.of());
+  }
+
+  @Test
+  void shouldSayHowARowWasRun() {
+    List<MeasuredSetting> rows = withCost(SystemsSamples.SETUP);
+    String how = "A commit: 1 KiB over a socket. Other settings: pages = 20. We add: groups.";
+    String text = SystemsTable.render(rows, NARROW);
+    assertTrue(text.replaceAll("\\s+", " ").contains("Ledger. " + how), text);
+    assertTrue(SystemsTable.markdown(rows).contains("| " + how + " |"));
+    assertFalse(text.contains("?"), text);
+  }
+
+  @Test
+  void shouldNotMixOlderFiguresIntoARowSilently() {
+    String text = SystemsTable.render(withCost(null), NARROW);
+    assertTrue(line(text, "? b").contains("5,000"), text);
+    String how =
+        "For commits/s: version 2.1. Its setup was not recorded. For ext4: version 2.1. Other";
+    assertTrue(text.replaceAll("\\s+", " ").contains(how), text);
   }
 
   @Test

@@ -26,12 +26,25 @@ import org.ackmark.results.crash.CrashedLog;
  * @param user name of the user who owns the directory and runs the program; empty for this one
  * @param promise what acknowledged operations survive
  * @param recoveryNs longest time that {@code check} may take
+ * @param operations number of acknowledged operations after which the power is cut; {@link
+ *     #OPERATIONS} if absent
  */
 public record Driver(
-    String command, String user, DriverPromise promise, long recoveryNs, Isolation isolation)
+    String command,
+    String user,
+    DriverPromise promise,
+    long recoveryNs,
+    Isolation isolation,
+    Integer operations)
     implements CrashSubject {
   /** Default for the longest time of a recovery. */
   public static final long RECOVERY_NS = 60_000_000_000L;
+
+  /** Default for the length of a run whose power is cut. */
+  public static final int OPERATIONS = 300;
+
+  /** The most operations of a run that fit into memory. */
+  public static final int MAX_OPERATIONS = 500_000;
 
   private static final long PREPARE_NS = 600_000_000_000L;
   private static final long SILENT_NS = 60_000_000_000L;
@@ -42,9 +55,17 @@ public record Driver(
   private static final String AS_USER =
       "exec setpriv --reuid=\"$0\" --regid=\"$(id -g \"$0\")\" --init-groups -- \"$@\"";
 
+  public Driver {
+    operations = operations == null ? OPERATIONS : operations;
+  }
+
   /** Creates a driver whose processes are isolated as well as is possible here. */
   public static Driver of(String command, String user, DriverPromise promise, long recoveryNs) {
-    return new Driver(command, user, promise, recoveryNs, Isolation.available());
+    return new Driver(command, user, promise, recoveryNs, Isolation.available(), OPERATIONS);
+  }
+
+  public Driver withOperations(int operations) {
+    return new Driver(command, user, promise, recoveryNs, isolation, operations);
   }
 
   /** Returns the command without the folder of its program. */
@@ -67,13 +88,14 @@ public record Driver(
 
   /** Returns the command that crashes the driver again, though never at the same moment. */
   public String again(CrashClass crashClass) {
-    return "ackmark crash --class %s --exec '%s'%s%s%s"
+    return "ackmark crash --class %s --exec '%s'%s%s%s%s"
         .formatted(
             crashClass.label(),
             command.replace("'", "'\\''"),
             promise.equals(DriverPromise.POWER) ? "" : " --promise " + promise.text(),
             user.isEmpty() ? "" : " --user " + user,
-            recoveryNs == RECOVERY_NS ? "" : " --recover-within " + Quantity.ofNs(recoveryNs));
+            recoveryNs == RECOVERY_NS ? "" : " --recover-within " + Quantity.ofNs(recoveryNs),
+            operations == OPERATIONS ? "" : " --operations " + operations);
   }
 
   /**

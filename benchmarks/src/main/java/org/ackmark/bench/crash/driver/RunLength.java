@@ -8,11 +8,9 @@ package org.ackmark.bench.crash.driver;
  * @param mostNs longest time, even with fewer operations
  */
 public record RunLength(int operations, long leastNs, long mostNs) {
-  private static final int MOST_OPERATIONS = 500_000; // that fit into memory
-
   /** Returns false without any acknowledgement, however long a busy machine has slept. */
   boolean isReached(int acknowledged, long workedNs) {
-    return acknowledged >= MOST_OPERATIONS
+    return acknowledged >= Driver.MAX_OPERATIONS
         || acknowledged > 0
             && workedNs >= leastNs
             && (acknowledged >= operations || workedNs >= mostNs);

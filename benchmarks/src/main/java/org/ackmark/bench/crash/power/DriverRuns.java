@@ -15,8 +15,7 @@ import org.ackmark.results.crash.CrashedLog;
 record DriverRuns(
     Driver driver, Recorder recorder, TestedFileSystem prepared, Map<String, String> held)
     implements PowerTrial.Runs {
-  private static final int OPERATIONS = 300;
-  private static final long MOST_NS = 3_000_000_000L;
+  private static final long MAX_OPERATION_NS = 10_000_000; // on average; a slower run ends early
   private static final long LEAST_FREE_BYTES = 1 << 20;
   private static final String DISK_FULL = "No space left on device"; // as strerror(3) says it
   private static final int WINDOWS = 3; // a run lasts longer than the time that may be lost
@@ -63,7 +62,8 @@ record DriverRuns(
   public CrashableRun next() throws IOException, InterruptedException {
     OperationHistory history = new OperationHistory(held);
     long leastNs = WINDOWS * driver.promise().windowNs();
-    RunLength length = new RunLength(OPERATIONS, leastNs, MOST_NS);
+    RunLength length =
+        new RunLength(driver.operations(), leastNs, driver.operations() * MAX_OPERATION_NS);
     try (WakeUpDelay late = new WakeUpDelay()) {
       DeviceTape tape =
           recorder.record(

@@ -40,6 +40,12 @@ final class LogRuns implements PowerTrial.Runs {
     return subject.log();
   }
 
+  /** Only our logs get snapshots, and each is preceded by a sync. */
+  @Override
+  public long unsyncedRecords() {
+    return subject.isOurs() && !subject.statesWindow() ? SNAPSHOT_EVERY : Long.MAX_VALUE;
+  }
+
   @Override
   public CrashableRun next() throws IOException, InterruptedException {
     last = runs % 2 == 0 ? fresh() : resumed(last);

@@ -37,6 +37,11 @@ final class PowerTrial {
      * @throws LogFailedException if a log failed on a working device
      */
     CrashableRun next() throws IOException, InterruptedException;
+
+    /** Returns after how many records a run makes a subject sync that would not by itself. */
+    default long unsyncedRecords() {
+      return Long.MAX_VALUE;
+    }
   }
 
   PowerTrial(PowerRig rig, SmallestFailures culprits, SplittableRandom random) {
@@ -61,7 +66,7 @@ final class PowerTrial {
         () -> {
           do {
             notebook.progress(where + ": " + power.distinct() + " states");
-            judge(runs.next(), states, () -> effort.spent(power, startNs));
+            judge(runs, runs.next(), states, () -> effort.spent(power, startNs));
           } while (!effort.spent(power, startNs));
         });
   }
@@ -78,7 +83,7 @@ final class PowerTrial {
         () -> {
           CrashableRun run = runs.next();
           int spread = Math.max(states / 2, states - run.suspicious().size());
-          judge(run, spread + 1, () -> false); // one state may be a suspicious one again
+          judge(runs, run, spread + 1, () -> false); // one state may be a suspicious one again
         });
   }
 
@@ -97,10 +102,10 @@ final class PowerTrial {
     }
   }
 
-  private void judge(CrashableRun run, int states, BooleanSupplier enough)
+  private void judge(Runs runs, CrashableRun run, int states, BooleanSupplier enough)
       throws IOException, InterruptedException {
-    kernel.addRun();
-    power.addRun();
+    kernel.addRun(runs.unsyncedRecords());
+    power.addRun(runs.unsyncedRecords());
     long salt = random.nextLong(); // equal hashes of different runs are different states
     judge(run, StateSelection.these(run.tape(), run.suspicious()), () -> false, salt);
     judge(run, StateSelection.of(run.tape(), states, random.nextLong()), enough, salt);

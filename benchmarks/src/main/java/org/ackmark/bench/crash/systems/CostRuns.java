@@ -3,6 +3,7 @@ package org.ackmark.bench.crash.systems;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.ackmark.bench.crash.CrashNotes;
@@ -10,11 +11,14 @@ import org.ackmark.bench.crash.driver.Driver;
 import org.ackmark.bench.crash.driver.DriverCosts;
 import org.ackmark.bench.doctor.WorkDirectory;
 import org.ackmark.bench.explain.LocalCosts;
-import org.ackmark.bench.explain.MeasuredVariant.Load;
 import org.ackmark.bench.session.Checkout;
 import org.ackmark.bench.session.UsageException;
 import org.ackmark.results.Latency;
 import org.ackmark.results.Observation;
+import org.ackmark.results.Parameters;
+import org.ackmark.results.Run;
+import org.ackmark.results.ThreadKind;
+import org.ackmark.results.answer.Contender;
 import org.ackmark.results.systems.SettingCost;
 
 /**
@@ -27,6 +31,8 @@ import org.ackmark.results.systems.SettingCost;
  * @param timeNs time for each driver
  */
 public record CostRuns(WorkDirectory work, Path folder, String fileSystem, long timeNs) {
+  private static final int RECORD_BYTES = 1 << 10; // as the values of the drivers
+
   /**
    * Returns the cost of a setting. Blocks while its driver runs.
    *
@@ -54,7 +60,8 @@ public record CostRuns(WorkDirectory work, Path folder, String fileSystem, long 
         setting.repeat(fileSystem) + " --cost",
         cost.point().writers(),
         cost.cost().commitsPerSecond(),
-        cost.latency());
+        cost.latency(),
+        setting.workload());
   }
 
   private SettingCost ofLog(ListedSetting setting, String version) {
@@ -63,12 +70,47 @@ public record CostRuns(WorkDirectory work, Path folder, String fileSystem, long 
         setting.kind() == ListedSetting.Kind.LOG
             ? "ackmark run --variant group --log " + log
             : "ackmark run -p variants=" + log;
-    Load one =
-        Optional.ofNullable(new LocalCosts(Checkout.runs(), work.path()).of(List.of(log)).get(log))
-            .map(measured -> measured.loads().getFirst())
-            .filter(load -> load.writers() == 1)
-            .orElseThrow(() -> new UsageException("no run has measured it; do so with " + command));
-    return cost(setting, version, command, 1, one.commitsPerSecond(), one.latency());
+    String commit = commit(Checkout.git());
+    Contender one =
+        new LocalCosts(Checkout.runs(), work.path())
+            .stored()
+            .filter(run -> commit(run.run().git()).equals(commit)) // else of another adapter
+            .flatMap(run -> oneClient(run.observations(), log).stream())
+            .findFirst()
+            .orElseThrow(() ->
+                new UsageException(
+                    "no run of this version has measured it with one writer and records of 1 KiB;"
+                        + " do so with "
+                        + command));
+    String workload = "a record of 1 KiB, " + caller(one.summary().point().threadKind());
+    return cost(setting, version, command, 1, one.perSecond(), one.summary().latency(), workload);
+  }
+
+  private static String commit(Run.Git git) {
+    return git == null ? "" : git.commit();
+  }
+
+  /** Returns the point that is most like the client of a driver; empty if there is none. */
+  static Optional<Contender> oneClient(List<Observation> observations, String log) {
+    List<Observation> alike =
+        observations.stream()
+            .filter(each -> each.point().variant().equals(log))
+            .filter(each -> each.point().writers() == 1)
+            .filter(each -> each.point().recordBytes() == RECORD_BYTES)
+            .filter(each -> each.point().params().equals(Parameters.none()))
+            .toList();
+    return Contender.of(alike).stream()
+        .filter(Contender::sound)
+        .min(Comparator.comparing(each -> each.summary().point().threadKind()));
+  }
+
+  private static String caller(ThreadKind kind) {
+    return switch (kind) {
+      case PLATFORM -> "from a thread of the same process, which blocks";
+      case VIRTUAL -> "from a virtual thread of the same process, which blocks";
+      case CALLBACKS -> "from the callback of the one before";
+      case EVENT_LOOP -> "from a thread of the same process that is handed the acknowledgement";
+    };
   }
 
   private SettingCost cost(
@@ -77,7 +119,8 @@ public record CostRuns(WorkDirectory work, Path folder, String fileSystem, long 
       String repeat,
       int writers,
       double commitsPerSecond,
-      Latency latency) {
+      Latency latency,
+      String workload) {
     return new SettingCost(
         setting.system(),
         setting.setting(),
@@ -87,6 +130,8 @@ public record CostRuns(WorkDirectory work, Path folder, String fileSystem, long 
         Instant.now(),
         writers,
         commitsPerSecond,
-        latency);
+        latency,
+        setting.setup(),
+        workload);
   }
 }

@@ -13,7 +13,9 @@ import org.ackmark.wal.spi.LogProvider;
 public final class ListedLosses {
   private ListedLosses() {}
 
-  /** Returns the losses by the names of the logs. Those of another release do not count. */
+  /**
+   * Returns the losses by the names of the logs. Those of another release or adapter do not count.
+   */
   public static Map<String, MeasuredSetting> of(
       Collection<LogProvider> logs, MeasuredSystems measured) {
     Map<String, MeasuredSetting> found = new LinkedHashMap<>();
@@ -35,6 +37,7 @@ public final class ListedLosses {
     return listed.command().equals(log.name())
         && loss.system().equals(listed.system())
         && loss.setting().equals(listed.setting())
-        && log.version().filter(loss.version()::equals).isPresent();
+        && log.version().filter(loss.version()::equals).isPresent()
+        && listed.setup(log).isThatOf(loss.setup());
   }
 }

@@ -16,8 +16,10 @@ import org.ackmark.bench.jmh.Logs;
 import org.ackmark.bench.session.Checkout;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.systems.DocumentedLoss;
+import org.ackmark.results.systems.Setup;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
+import org.ackmark.wal.spi.LogProvider;
 
 /**
  * A system with one setting, and how to crash it. Immutable.
@@ -27,6 +29,10 @@ import org.ackmark.wal.WalOptions;
  * @param command command of a driver, or the name of a variant or of a foreign log
  * @param user the user who runs the driver; empty for this one
  * @param versionCommand prints the version of the system, if that has a driver
+ * @param stated how it is run, according to the list; a foreign log may say so itself
+ * @param workload what a commit of the driver holds, and how it reaches the system; null if the
+ *     list does not say
+ * @param operations length of a driver's run
  */
 public record ListedSetting(
     String system,
@@ -35,7 +41,10 @@ public record ListedSetting(
     Kind kind,
     String command,
     String user,
-    String versionCommand) {
+    String versionCommand,
+    Setup stated,
+    String workload,
+    int operations) {
   /** Size of the disks; PostgreSQL needs more than the smallest. */
   static final String DISK_SIZE = "256MiB";
 
@@ -58,7 +67,7 @@ public record ListedSetting(
   /** Returns what the crash lab tests. Starts a process or two for a driver. */
   CrashSubject subject() {
     return switch (kind) {
-      case EXEC -> Driver.of(located(), user, promise(), RECOVERY_NS);
+      case EXEC -> Driver.of(located(), user, promise(), RECOVERY_NS).withOperations(operations);
       case VARIANT -> TestedLog.of(WalOptions.of(Variant.labelled(command).orElseThrow()));
       case LOG -> TestedLog.foreign(command);
     };
@@ -88,7 +97,7 @@ public record ListedSetting(
           case VARIANT -> "--variant " + command;
           case LOG -> "--log " + command;
         };
-    return "ackmark crash --class power --fs %s --size %s %s%s%s"
+    return "ackmark crash --class power --fs %s --size %s %s%s%s%s"
         .formatted(
             fileSystem,
             DISK_SIZE,
@@ -96,7 +105,19 @@ public record ListedSetting(
             user.isEmpty() ? "" : " --user " + user,
             kind != Kind.EXEC || promise().equals(DriverPromise.POWER)
                 ? ""
-                : " --promise " + promise().text());
+                : " --promise " + promise().text(),
+            operations == Driver.OPERATIONS ? "" : " --operations " + operations);
+  }
+
+  /** Returns how it is run here. */
+  Setup setup() {
+    return kind == Kind.LOG ? Logs.foreign(command).map(this::setup).orElse(stated) : stated;
+  }
+
+  /** Returns how it is run as this log, which knows that better than the list. */
+  Setup setup(LogProvider log) {
+    return new Setup(
+        log.settings().orElse(stated.settings()), log.adapterWork().orElse(stated.adds()));
   }
 
   /** Returns the version of the system here; empty if it is not installed. */

@@ -30,6 +30,9 @@ import org.ackmark.results.systems.SettingLoss;
  * each recorded run. For one thread, once.
  */
 final class LossRuns implements PowerLab.Schedule {
+  static final String OTHER_SETUP =
+      "it was measured with other settings, or another driver or adapter; use another --out";
+
   private static final StateBudget NO_BUDGET = StateBudget.ofStates(1); // each run has its own
 
   private final FileSystemType fileSystem;
@@ -75,7 +78,7 @@ final class LossRuns implements PowerLab.Schedule {
    * Adds a setting, if its losses are not complete.
    *
    * @param version version of the installed system
-   * @throws UsageException if another version was measured, or with another kernel
+   * @throws UsageException if another version was measured, or with another kernel or setup
    */
   void add(ListedSetting setting, String version, MeasuredSystems measured) {
     Path file =
@@ -84,6 +87,9 @@ final class LossRuns implements PowerLab.Schedule {
         measured
             .loss(setting.system(), setting.setting(), fileSystem.text())
             .orElseGet(() -> empty(setting, version));
+    if (!setting.setup().isThatOf(loss.setup())) {
+      throw new UsageException(OTHER_SETUP);
+    }
     if (!isDue(loss) || measured.unreadable().containsKey(file)) {
       return;
     }
@@ -117,7 +123,8 @@ final class LossRuns implements PowerLab.Schedule {
         setting.repeat(fileSystem.text()),
         List.of(),
         List.of(),
-        List.of());
+        List.of(),
+        setting.setup());
   }
 
   boolean isEmpty() {

@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -15,6 +16,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ackmark.bench.crash.TestedLog;
+import org.ackmark.bench.crash.driver.Driver;
 import org.ackmark.bench.crash.systems.ListedSetting.Kind;
 import org.ackmark.bench.explain.Loss;
 import org.ackmark.bench.explain.Setting;
@@ -31,6 +33,7 @@ import org.ackmark.bench.tune.LossBound;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.crash.CrashedLog;
 import org.ackmark.results.systems.DocumentedLoss;
+import org.ackmark.results.systems.Setup;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
 
@@ -44,9 +47,12 @@ public final class SettingList {
   private static final String LAST_COMMIT = "the last commit";
 
   private static final List<String> KEYS =
-      List.of("system set exec variant log user version loses damages source".split(" "));
+      List.of(
+          "system set exec variant log user version loses damages source others adds workload operations"
+              .split(" "));
 
   private final Systems systems = Systems.embedded();
+  private final Map<List<String>, String> shared = new HashMap<>(); // by system and key
 
   private SettingList() {}
 
@@ -103,7 +109,19 @@ public final class SettingList {
         fields.one("user", Rule.text(), ""),
         kind == Kind.EXEC
             ? fields.required("version", Rule.text())
-            : fields.one("version", Rule.text(), ""));
+            : fields.one("version", Rule.text(), ""),
+        new Setup(shared(fields, "others"), shared(fields, "adds")),
+        shared(fields, "workload"),
+        fields.one("operations", Rule.count(1, Driver.MAX_OPERATIONS), Driver.OPERATIONS));
+  }
+
+  /** Returns the text of a key, else that of the system's last setting that had it, else null. */
+  private String shared(Fields fields, String key) {
+    List<String> name = List.of(fields.required("system", Rule.text()), key);
+    if (fields.node(key).isPresent()) {
+      shared.put(name, fields.required(key, Rule.text()));
+    }
+    return shared.get(name);
   }
 
   private static Map<String, String> set(Fields fields) {

@@ -90,7 +90,9 @@ public final class SystemsMeasurement {
         new CostRuns(work, scratch.resolve("cost"), here.targets().getFirst().fileSystem(), timeNs);
     for (ListedSetting setting : List.copyOf(left)) {
       Path file = MeasuredSystems.costFile(folder, setting.system(), setting.setting());
-      if (!Files.exists(file)) {
+      if (hasCostOfAnotherSetup(setting)) {
+        skip(setting, LossRuns.OTHER_SETUP);
+      } else if (!Files.exists(file)) {
         console.overwrite("cost of " + setting.title());
         try {
           MeasuredSystems.write(folder, runs.measure(setting, versions.get(setting)));
@@ -99,6 +101,13 @@ public final class SystemsMeasurement {
         }
       }
     }
+  }
+
+  private boolean hasCostOfAnotherSetup(ListedSetting setting) {
+    return measured().costs().stream()
+        .filter(cost -> cost.system().equals(setting.system()))
+        .filter(cost -> cost.setting().equals(setting.setting()))
+        .anyMatch(cost -> !setting.setup().isThatOf(cost.setup()));
   }
 
   /**

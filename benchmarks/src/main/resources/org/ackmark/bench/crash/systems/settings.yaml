@@ -1,10 +1,13 @@
 # What `ackmark systems` measures, in this order. What a setting may lose is stated in the systems of `ackmark explain`,
 # or here by 'loses' and 'source'. 'damages' means that the documentation warns of files that can't be repaired.
+# 'others', 'adds' and 'workload' hold for the following settings of the system, too. Java logs state theirs themselves.
 settings:
 
 - system: Ackmark
   set: {variant: group}
   variant: group
+  others: for losses, segments of 16 KiB, a buffer of 64 KiB and groups of 16 KiB
+  adds: for costs, old records are released, so that segments are recycled; for losses, a sync and a snapshot every 250 commits
 - system: Ackmark
   set: {variant: async}
   variant: async
@@ -15,6 +18,8 @@ settings:
 - system: Files
   set: {synced: file and directory}
   exec: benchmarks/drivers/renamed-files file directory
+  workload: a new file of 1 KiB that is renamed over an old one, by Python
+  others: none
   version: python3 --version
   loses: none
   source: https://man7.org/linux/man-pages/man2/fsync.2.html
@@ -35,14 +40,19 @@ settings:
 - system: SQLite
   set: {journal_mode: WAL, synchronous: FULL}
   exec: benchmarks/drivers/sqlite wal full
+  workload: an upsert of 1 KiB, by Python's sqlite3 in the same process
+  others: none
+  operations: 1500 # beyond the first checkpoint, at 1,000 pages
   version: python3 -c 'import sqlite3; print(sqlite3.sqlite_version)'
 - system: SQLite
   set: {journal_mode: WAL, synchronous: NORMAL}
   exec: benchmarks/drivers/sqlite wal normal
+  operations: 3500 # some checkpoints
   version: python3 -c 'import sqlite3; print(sqlite3.sqlite_version)'
 - system: SQLite
   set: {journal_mode: WAL, synchronous: 'OFF'}
   exec: benchmarks/drivers/sqlite wal off
+  operations: 3500
   version: python3 -c 'import sqlite3; print(sqlite3.sqlite_version)'
   damages: true
 - system: SQLite
@@ -68,6 +78,8 @@ settings:
 - system: PostgreSQL
   set: {synchronous_commit: 'on'}
   exec: benchmarks/drivers/postgresql synchronous_commit=on
+  workload: a prepared upsert of 1 KiB, from Python over a Unix socket
+  others: listen_addresses = '', unix_socket_directories = ., dynamic_shared_memory_type = sysv; fsync = off while a crash state is read
   user: postgres
   version: initdb --version || $(ls /usr/lib/postgresql/*/bin/initdb | tail -n 1) --version
 - system: PostgreSQL
@@ -85,6 +97,8 @@ settings:
 - system: Redis
   set: {appendonly: 'yes', appendfsync: always}
   exec: benchmarks/drivers/redis always
+  workload: a SET of 1 KiB, from Python over a Unix socket
+  others: port = 0, unixsocket = redis.sock
   version: redis-server --version
 - system: Redis
   set: {appendonly: 'yes', appendfsync: everysec}

@@ -94,7 +94,7 @@ class DriverIT {
   void shouldCallARecoveryThatNeverEndsAFailure() throws Exception {
     Driver patient = driver("echo have k v; sleep 86400");
     Driver hasty =
-        new Driver(patient.command(), "", patient.promise(), 1_000_000, patient.isolation());
+        new Driver(patient.command(), "", patient.promise(), 1_000_000, patient.isolation(), null);
     assertTrue(hasty.check(folder).failure().orElse("").contains("longer than"));
     assertEquals(1, outcome(hasty).lateStarts());
     CrashOutcome failed = outcome(driver("exit 1"));

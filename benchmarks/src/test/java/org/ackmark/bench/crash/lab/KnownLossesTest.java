@@ -160,7 +160,8 @@ class KnownLossesTest {
         0,
         0L,
         0L,
-        lost);
+        lost,
+        null);
   }
 
   private static Run run(String id) {

@@ -12,6 +12,7 @@ import org.ackmark.results.systems.DocumentedLoss;
 import org.ackmark.results.systems.MeasuredSystems;
 import org.ackmark.results.systems.RunLoss;
 import org.ackmark.results.systems.SettingLoss;
+import org.ackmark.results.systems.Setup;
 import org.ackmark.results.table.SystemsTable;
 import org.ackmark.results.table.TableStyle;
 import org.ackmark.wal.Guarantee;
@@ -31,10 +32,12 @@ class ListedLossesTest {
           "0.1.0",
           "ackmark crash",
           List.of(),
-          List.of(new RunLoss(Instant.EPOCH, 11, 1, 0, 0L, 0L, 0L, 2, 0)),
-          List.of());
+          List.of(new RunLoss(Instant.EPOCH, 11, 1, 0, 0L, 0L, 0L, 2, 0, false)),
+          List.of(),
+          Setup.UNSTATED);
 
-  private record Log(String name, Optional<String> version, Guarantee guarantee)
+  private record Log(
+      String name, Optional<String> version, Guarantee guarantee, Optional<String> adapterWork)
       implements LogProvider {
     @Override
     public ForeignLog open(Path directory) {
@@ -43,7 +46,10 @@ class ListedLossesTest {
   }
 
   private static String shown(String name, String version) {
-    LogProvider log = new Log(name, Optional.of(version), Guarantee.PROCESS_CRASH);
+    return shown(new Log(name, Optional.of(version), Guarantee.PROCESS_CRASH, Optional.empty()));
+  }
+
+  private static String shown(LogProvider log) {
     MeasuredSystems measured = new MeasuredSystems(List.of(LOSS), List.of(), Map.of());
     return SystemsTable.losses(ListedLosses.of(List.of(log), measured), TableStyle.plain());
   }
@@ -54,5 +60,12 @@ class ListedLossesTest {
     assertTrue(text.matches("(?s).*rocksdb-unsynced +2 commits \\(1 run\\) +- +-\\n"), text);
     assertEquals("", shown("rocksdb-unsynced", "1.1"));
     assertEquals("", shown("rocksdb", "1.0"));
+  }
+
+  @Test
+  void shouldNotShowTheLossOfAnotherAdapter() {
+    Optional<String> work = Optional.of("a checksum");
+    assertEquals(
+        "", shown(new Log("rocksdb-unsynced", Optional.of("1.0"), Guarantee.PROCESS_CRASH, work)));
   }
 }

@@ -1,8 +1,12 @@
 package org.ackmark.bench.crash.systems;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.ackmark.bench.crash.ContentFault;
@@ -12,6 +16,7 @@ import org.ackmark.bench.crash.CrashTally;
 import org.ackmark.bench.crash.Loss;
 import org.ackmark.bench.crash.RecoveryFinding;
 import org.ackmark.bench.crash.device.FileSystemType;
+import org.ackmark.bench.session.UsageException;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashControl;
 import org.ackmark.results.crash.CrashRow;
@@ -96,6 +101,21 @@ class LossRunsTest {
     runs.next();
     assertEquals(
         "can't open <target>/log", measured().losses().getFirst().failures().getFirst().found());
+  }
+
+  @Test
+  void shouldNotAddRunsToThoseOfAnOlderSetup() throws IOException {
+    LossRuns runs = begin(Long.MAX_VALUE / 2);
+    crash(runs.next().orElseThrow());
+    runs.next();
+    Path file = MeasuredSystems.lossFile(folder, GROUP.system(), GROUP.setting(), "ext4");
+    String older =
+        Files.readString(file).replaceAll(",\\s*\"(setup\": \\{[^}]*}|lostWhole\": false)", "");
+    Files.writeString(file, older);
+    assertNull(measured().losses().getFirst().setup());
+    assertNull(measured().losses().getFirst().runs().getFirst().lostWhole());
+    assertEquals(
+        LossRuns.OTHER_SETUP, assertThrows(UsageException.class, () -> begin(1)).getMessage());
   }
 
   @Test
