@@ -25,33 +25,29 @@ public final class CrashTally {
   private long tried;
   private int runsLostWhole; // of those before the newest
   private int firstOfRun; // index of the newest run's first state
-  private long unsyncedRecords;
+  private boolean forcedSyncs;
 
   private record State(long acknowledgedLsn, Loss loss, long recoveryNs) {}
 
-  /** Begins a run in which nothing but the subject itself decides when to sync. */
-  public void addRun() {
-    addRun(Long.MAX_VALUE);
+  /** Begins a run, to which the following states belong. */
+  public synchronized void addRun() {
+    runsLostWhole = runsLostWhole();
+    firstOfRun = states.size();
+    runs++;
   }
 
   /**
-   * Begins a run, to which the following states belong.
-   *
-   * @param unsyncedRecords the number of records after which the run makes its subject sync
+   * Notes that the runs make a log sync that never would, so that they show no limit of its own.
    */
-  public synchronized void addRun(long unsyncedRecords) {
-    runsLostWhole = runsLostWhole();
-    firstOfRun = states.size();
-    this.unsyncedRecords = unsyncedRecords;
-    runs++;
+  public synchronized void noteForcedSyncs() {
+    forcedSyncs = true;
   }
 
   private int runsLostWhole() {
     List<State> run = states.subList(firstOfRun, states.size());
     long acknowledged = run.stream().mapToLong(State::acknowledgedLsn).max().orElse(0);
     long lost = run.stream().mapToLong(state -> state.loss.records()).max().orElse(0);
-    boolean whole =
-        lost >= MIN_WHOLE_RECORDS && lost >= WHOLE * Math.min(acknowledged, unsyncedRecords);
+    boolean whole = lost >= MIN_WHOLE_RECORDS && lost >= WHOLE * acknowledged;
     return runsLostWhole + (whole ? 1 : 0);
   }
 
@@ -112,7 +108,7 @@ public final class CrashTally {
         late,
         torn,
         spread(State::recoveryNs),
-        timed ? runsLostWhole() : null);
+        timed && !forcedSyncs ? runsLostWhole() : null);
   }
 
   private Spread spread(ToLongFunction<State> value) {

@@ -1,6 +1,7 @@
 package org.ackmark.bench.crash;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 
 import org.junit.jupiter.api.Test;
 
@@ -35,9 +36,11 @@ class WholeRunTest {
 
   @Test
   void shouldNotCreditALogWithTheSyncsThatItsRunForced() {
-    tally.addRun(250);
+    tally.addRun();
     crash(600, 220);
-    assertEquals(1, whole());
+    assertEquals(0, whole());
+    tally.noteForcedSyncs();
+    assertNull(tally.outcome(true).runsLostWhole());
   }
 
   @Test

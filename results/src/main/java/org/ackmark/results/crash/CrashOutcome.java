@@ -26,9 +26,8 @@ import org.ackmark.results.Checks;
  * @param tornTails those of the states with wrong bytes in which all acknowledged records were
  *     right; 0 if absent
  * @param recoveryNs time until the log served again
- * @param runsLostWhole runs in which a state lost about all that the run gave it to lose, so that
- *     the amount tells only how long the run was; absent in older results, and where time means
- *     nothing
+ * @param runsLostWhole runs of which a state lost about all, so that the amount tells only how long
+ *     the run was; absent in older results, and where the test itself decided when the log synced
  */
 public record CrashOutcome(
     int independentRuns,

@@ -18,7 +18,8 @@ import org.ackmark.results.crash.CrashRow;
  *     absent
  * @param lostCommits the most commits that a state lost
  * @param lostNs the longest time from the oldest lost commit to the newest
- * @param lostWhole whether a state lost about all of the run; absent in older results
+ * @param lostWhole whether a state lost about all of the run; absent in older results, and where
+ *     the test itself decided when the log synced
  */
 public record RunLoss(
     Instant endedAt,
@@ -72,7 +73,7 @@ public record RunLoss(
         outcome.tornTails(),
         outcome.lostRecords().max(),
         outcome.lossWindowNs() == null ? 0 : outcome.lossWindowNs().max(),
-        outcome.lostAWholeRun());
+        outcome.runsLostWhole() == null ? null : outcome.lostAWholeRun());
   }
 
   private RunLoss and(RunLoss other) {
@@ -86,7 +87,7 @@ public record RunLoss(
         torn + other.torn,
         Math.max(lostCommits, other.lostCommits),
         Math.max(lostNs, other.lostNs),
-        lostWhole || other.lostWhole);
+        Boolean.TRUE.equals(other.lostWhole) ? other.lostWhole : lostWhole);
   }
 
   boolean lostNothing() {

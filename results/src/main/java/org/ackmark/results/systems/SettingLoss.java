@@ -46,7 +46,7 @@ public record SettingLoss(
 
   public static final String ALL_OF_THE_RUN = "all of the run";
 
-  /** No limit is documented, and an older result does not tell how long its runs were. */
+  /** No limit is documented, and the runs could not show one. */
   public static final String UNBOUNDED = "unbounded";
 
   public static final String TOO_FEW = "too few";

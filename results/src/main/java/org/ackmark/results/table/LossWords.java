@@ -34,15 +34,17 @@ public final class LossWords {
   /** Where nothing was lost in as many crashes as {@link CrashOutcome#isTelling} asks for. */
   public static final String NONE = SettingLoss.NONE;
 
-  /** Where nothing limits the loss, and the test did not record how much of a run it was. */
+  /**
+   * Where nothing limits the loss, and its amount would only tell how often the test made the log
+   * sync.
+   */
   public static final String UNBOUNDED = SettingLoss.UNBOUNDED;
 
   /** Where the amount would only tell how long the run was. */
   public static final String ALL_OF_RUN = "all of run";
 
   static final String ALL_OF_RUN_MEANING =
-      "About all since the run began, or since it last made the log sync. No limit showed: a longer"
-          + " run may lose more.";
+      "At least 3/4 of what a run had committed. No limit showed: a longer run may lose more.";
 
   /** Where nothing was lost in too few crashes to say so. */
   public static final String TOO_FEW = SettingLoss.TOO_FEW;

@@ -40,10 +40,12 @@ final class LogRuns implements PowerTrial.Runs {
     return subject.log();
   }
 
-  /** Only our logs get snapshots, and each is preceded by a sync. */
+  /** Our logs get snapshots and tiny segments here, and both bring syncs with them. */
   @Override
-  public long unsyncedRecords() {
-    return subject.isOurs() && !subject.statesWindow() ? SNAPSHOT_EVERY : Long.MAX_VALUE;
+  public boolean forcesSyncs() {
+    return subject.isOurs()
+        && !subject.statesWindow()
+        && subject.guarantee() != Guarantee.POWER_LOSS;
   }
 
   @Override

@@ -38,9 +38,9 @@ final class PowerTrial {
      */
     CrashableRun next() throws IOException, InterruptedException;
 
-    /** Returns after how many records a run makes a subject sync that would not by itself. */
-    default long unsyncedRecords() {
-      return Long.MAX_VALUE;
+    /** Returns whether a run makes a subject sync that would never do so by itself. */
+    default boolean forcesSyncs() {
+      return false;
     }
   }
 
@@ -66,7 +66,7 @@ final class PowerTrial {
         () -> {
           do {
             notebook.progress(where + ": " + power.distinct() + " states");
-            judge(runs, runs.next(), states, () -> effort.spent(power, startNs));
+            judge(runs.next(), states, () -> effort.spent(power, startNs));
           } while (!effort.spent(power, startNs));
         });
   }
@@ -83,12 +83,16 @@ final class PowerTrial {
         () -> {
           CrashableRun run = runs.next();
           int spread = Math.max(states / 2, states - run.suspicious().size());
-          judge(runs, run, spread + 1, () -> false); // one state may be a suspicious one again
+          judge(run, spread + 1, () -> false); // one state may be a suspicious one again
         });
   }
 
   private void run(Runs runs, CrashNotes notebook, Work work)
       throws IOException, InterruptedException {
+    if (runs.forcesSyncs()) {
+      kernel.noteForcedSyncs();
+      power.noteForcedSyncs();
+    }
     try {
       work.run();
     } catch (LogFailedException e) {
@@ -102,10 +106,10 @@ final class PowerTrial {
     }
   }
 
-  private void judge(Runs runs, CrashableRun run, int states, BooleanSupplier enough)
+  private void judge(CrashableRun run, int states, BooleanSupplier enough)
       throws IOException, InterruptedException {
-    kernel.addRun(runs.unsyncedRecords());
-    power.addRun(runs.unsyncedRecords());
+    kernel.addRun();
+    power.addRun();
     long salt = random.nextLong(); // equal hashes of different runs are different states
     judge(run, StateSelection.these(run.tape(), run.suspicious()), () -> false, salt);
     judge(run, StateSelection.of(run.tape(), states, random.nextLong()), enough, salt);
