@@ -40,7 +40,7 @@ class LossTableTest {
   @Test
   void shouldNotShowTheLengthOfARunAsItsLoss() {
     String text = afterRunsLostWhole(4);
-    assertTrue(text.matches("(?s).*anything +all of run\\n.*  all of run  About all.*"), text);
+    assertTrue(text.matches("(?s).*anything +all of run\\n.*  all of run  At least.*"), text);
     assertFalse(text.contains("150 ms"), text);
     assertTrue(afterRunsLostWhole(0).matches("(?s).*anything +150 ms\\n.*"));
   }
