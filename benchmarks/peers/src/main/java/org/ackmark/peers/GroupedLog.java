@@ -2,94 +2,192 @@ package org.ackmark.peers;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
-import java.util.List;
-import org.ackmark.peers.Receipts.Receipt;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
+import org.ackmark.wal.AckListener;
 import org.ackmark.wal.RecordVisitor;
 import org.ackmark.wal.spi.ForeignLog;
 
 /**
- * Group commit for a log that can only write and sync: one thread gives it all records that have
- * come in since its last sync, and acknowledges them after the next.
+ * Group commit for a log that can only write and sync. One thread at a time has the turn: it gives
+ * the log all records that have come in, and acknowledges them. A blocking caller that finds the
+ * log idle takes the turn itself, so a lone one never waits for another thread. For listeners, and
+ * while there are several writers, a thread of this class has it.
+ *
+ * <p>Like Ackmark's {@code group}, that thread lets the writers that it has just acknowledged join
+ * the next group. They would else form two halves that take turns.
  */
 public final class GroupedLog implements ReceiptedLog {
-  /** A log that can write several records with one sync. One thread writes. */
+  /** What this class does for a log, for {@code LogProvider.adapterWork}. */
+  public static final String WORK = "groups commits";
+
+  /** Writers that don't wait for their records are held up beyond this. */
+  private static final int MAX_GROUP_BYTES = 4 << 20;
+
+  /** The wait for returning writers takes at most the time of the last write divided by this. */
+  private static final int WAIT_DIVISOR = 3;
+
+  /** A log that can write several records with one sync. One thread at a time calls it. */
   public interface Store extends AutoCloseable {
     /** Returns how many records it held when it was opened. */
     long records();
 
     /** Appends records in this order. All are as safe as the log promises when it returns. */
-    void write(List<byte[]> records) throws Exception;
+    void write(RecordGroup group) throws Exception;
 
-    /** Visits every record, as {@link ForeignLog#replay} does; nothing is written meanwhile. */
+    /** Visits every record, as {@link ForeignLog#replay} does. */
     void replay(RecordVisitor visitor) throws Exception;
 
-    /** Returns how often the log has called sync since it was opened; -1 if it can't tell. */
+    /** Returns how often the log has called sync; -1 if it can't tell. Any thread may ask. */
     long syncs();
 
     @Override
     void close() throws IOException;
   }
 
+  private enum Turn {
+    NOBODY,
+    CALLER,
+    COMMITTER
+  }
+
   private final Store store;
   private final Receipts receipts;
-  private final Thread writer;
-  private List<byte[]> records = new ArrayList<>(); // these three guarded by this
-  private List<Receipt> pending = new ArrayList<>();
-  private boolean closing;
+  private final AtomicReference<Turn> turn = new AtomicReference<>(Turn.NOBODY);
+  private final Thread committer;
+  private RecordGroup filling = new RecordGroup(); // guarded by this
+  private volatile boolean closed;
+
+  // The thread that has the turn writes these.
+  private RecordGroup spare = new RecordGroup();
+  private volatile long takenToken; // the last one that is no longer in filling
+  private volatile long expectedToken; // the last one once the acknowledged writers have returned
+  private long deadlineNs; // for their return
+  private volatile Thread acknowledging; // null while no listeners are called
 
   /** Takes over a store, and closes it in the end. */
   public GroupedLog(Store store) {
     this.store = store;
     this.receipts = new Receipts(store.records());
-    this.writer = Thread.ofPlatform().daemon().name("group-commit").start(this::work);
+    this.takenToken = store.records();
+    this.committer = Thread.ofPlatform().daemon().name("group-commit").unstarted(this::work);
+    committer.start();
   }
 
   @Override
-  public synchronized long append(ByteBuffer record) throws IOException {
-    if (closing) {
-      throw new IOException("the log is closed");
+  public long append(ByteBuffer record) throws IOException {
+    long token;
+    boolean full;
+    synchronized (this) {
+      if (closed) {
+        throw new IOException("the log is closed");
+      }
+      token = receipts.next();
+      filling.add(record);
+      full = filling.byteCount() >= MAX_GROUP_BYTES || filling.size() >= Receipts.MAX_PENDING / 4;
     }
-    byte[] copy = new byte[record.remaining()];
-    record.get(copy);
-    Receipt receipt = receipts.next();
-    records.add(copy);
-    pending.add(receipt);
-    if (pending.size() == 1) {
-      notifyAll();
+    if (token == expectedToken && turn.get() == Turn.COMMITTER) {
+      LockSupport.unpark(committer);
     }
-    return receipt.token();
+    if (full) {
+      LibraryCall.attempt(() -> makeRoom(token));
+    }
+    return token;
+  }
+
+  /** A listener can't wait: it may run on the thread that has the turn. */
+  private void makeRoom(long token) throws IOException, InterruptedException {
+    if (Thread.currentThread() != acknowledging) {
+      await(token);
+    }
+  }
+
+  @Override
+  public void await(long token) throws IOException, InterruptedException {
+    if (token > takenToken && take(Turn.CALLER)) {
+      commit();
+    }
+    receipts.await(token);
+  }
+
+  @Override
+  public boolean await(long token, AckListener listener) {
+    receipts.await(token, listener);
+    callCommitter();
+    return true;
+  }
+
+  private boolean take(Turn taker) {
+    return turn.get() == Turn.NOBODY && turn.compareAndSet(Turn.NOBODY, taker);
+  }
+
+  private void callCommitter() {
+    if (receipts.lastToken() > takenToken && take(Turn.COMMITTER)) {
+      LockSupport.unpark(committer);
+    }
   }
 
   private void work() {
+    while (!closed || receipts.lastToken() > takenToken || turn.get() != Turn.NOBODY) {
+      if (turn.get() == Turn.COMMITTER) {
+        awaitWriters();
+        commit();
+      } else if (closed) {
+        Thread.yield(); // a caller is about to end its turn
+      } else {
+        LockSupport.park(this);
+      }
+    }
+  }
+
+  private void awaitWriters() {
+    while (receipts.lastToken() < expectedToken && deadlineNs - System.nanoTime() > 0) {
+      LockSupport.parkNanos(this, deadlineNs - System.nanoTime());
+    }
+  }
+
+  /** Writes and acknowledges one group, and passes the turn on. */
+  private void commit() {
+    RecordGroup group = takeGroup();
+    long startNs = System.nanoTime();
+    write(group);
+    long writeNs = System.nanoTime() - startNs;
+    long last = takenToken;
+    expectedToken = receipts.lastToken() + group.size();
+    acknowledging = Thread.currentThread();
+    for (long token = last - group.size() + 1; token <= last; token++) {
+      receipts.acknowledge(token); // no effect after a failure
+    }
+    acknowledging = null;
+    deadlineNs = System.nanoTime() + writeNs / WAIT_DIVISOR;
+    group.clear();
+    spare = group;
+    if (expectedToken - last > 1) {
+      turn.set(Turn.COMMITTER);
+      LockSupport.unpark(committer);
+    } else {
+      turn.set(Turn.NOBODY);
+      callCommitter(); // for a record whose writer saw that the turn was taken
+    }
+  }
+
+  private synchronized RecordGroup takeGroup() {
+    RecordGroup group = filling;
+    filling = spare;
+    takenToken = receipts.lastToken();
+    return group;
+  }
+
+  private void write(RecordGroup group) {
     try {
-      for (List<Receipt> group = writeNext(); !group.isEmpty(); group = writeNext()) {
-        group.forEach(receipt -> receipt.complete(null));
+      if (group.size() > 0 && receipts.isPending(takenToken)) { // nothing follows a failure
+        synchronized (store) {
+          store.write(group);
+        }
       }
     } catch (Exception | Error e) {
       receipts.fail(e instanceof IOException known ? known : new IOException(e.toString(), e));
     }
-  }
-
-  /** Returns the records that it has made durable; none once the log is closed. */
-  private List<Receipt> writeNext() throws Exception {
-    List<byte[]> batch;
-    List<Receipt> group;
-    synchronized (this) {
-      while (pending.isEmpty() && !closing) {
-        wait();
-      }
-      batch = records;
-      group = pending;
-      records = new ArrayList<>(batch.size());
-      pending = new ArrayList<>(batch.size());
-    }
-    if (!batch.isEmpty()) {
-      synchronized (store) {
-        store.write(batch);
-      }
-    }
-    return group;
   }
 
   @Override
@@ -100,6 +198,10 @@ public final class GroupedLog implements ReceiptedLog {
   @Override
   public void replay(RecordVisitor visitor) throws IOException {
     LibraryCall.attempt(() -> {
+      long last = receipts.lastToken();
+      if (receipts.isPending(last)) {
+        await(last);
+      }
       synchronized (store) {
         store.replay(visitor);
       }
@@ -114,10 +216,11 @@ public final class GroupedLog implements ReceiptedLog {
   @Override
   public void close() throws IOException {
     synchronized (this) {
-      closing = true;
-      notifyAll();
+      callCommitter();
+      closed = true;
     }
-    LibraryCall.attempt(writer::join);
+    LockSupport.unpark(committer);
+    LibraryCall.attempt(committer::join);
     store.close();
   }
 }

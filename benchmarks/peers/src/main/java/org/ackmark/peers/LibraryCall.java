@@ -13,6 +13,9 @@ public interface LibraryCall {
       call.run();
     } catch (IOException | RuntimeException e) {
       throw e;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IOException(e.toString(), e);
     } catch (Exception e) {
       throw new IOException(e.toString(), e);
     }

@@ -2,10 +2,10 @@ package org.ackmark.peers;
 
 import java.io.IOException;
 import org.ackmark.wal.AckListener;
-import org.ackmark.wal.spi.ForeignLog;
+import org.ackmark.wal.spi.CountingLog;
 
-/** A log that completes a receipt for each of its records. */
-public interface ReceiptedLog extends ForeignLog {
+/** A log that acknowledges each of its records in {@link Receipts}. */
+public interface ReceiptedLog extends CountingLog {
   /** Returns the receipts of this log's records. */
   Receipts receipts();
 
@@ -18,5 +18,15 @@ public interface ReceiptedLog extends ForeignLog {
   default boolean await(long token, AckListener listener) {
     receipts().await(token, listener);
     return true;
+  }
+
+  @Override
+  default long appendedToken() {
+    return receipts().lastToken();
+  }
+
+  @Override
+  default long acknowledgedToken() {
+    return receipts().acknowledgedToken();
   }
 }

@@ -1,61 +1,64 @@
 package org.ackmark.peers;
 
 import java.io.IOException;
-import java.util.concurrent.CancellationException;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.concurrent.locks.LockSupport;
 import org.ackmark.wal.AckListener;
 
 /**
- * The latest records of a log that reports each of them, in any order. Tokens count records by one.
- * Thread-safe, except that callers take turns in {@link #next}.
+ * Who waits for the latest records of a log that acknowledges them in any order. Tokens count
+ * records by one. A record costs no allocation, and one compare-and-set on its own slot each for
+ * the listener and for the log. Thread-safe, except that callers take turns in {@link #next}.
  */
 public final class Receipts {
   /** Twice as many as there can be writers. */
-  private static final int MOST_PENDING = 1 << 17;
+  public static final int MAX_PENDING = 1 << 17;
 
-  private final AtomicReferenceArray<Receipt> latest = new AtomicReferenceArray<>(MOST_PENDING);
+  private static final long FULL_SLEEP_NS = 100_000;
+
+  // A slot holds a token, and in its lowest bits one of these states.
+  private static final int STATE_BITS = 2;
+  private static final int ACKNOWLEDGED = 0;
+  private static final int PENDING = 1;
+  private static final int CLAIMED = 2; // pending, and one thread is using the slot's listener
+  private static final int FAILED = 3;
+
+  private final AtomicLongArray slots = new AtomicLongArray(MAX_PENDING);
+  private final AckListener[] listeners = new AckListener[MAX_PENDING];
   private volatile IOException failure; // the first one: a failed log acknowledges nothing more
   private volatile long lastToken; // written by next
-
-  /** The log completes it once the record is durable, or with the reason why it is not. */
-  public static final class Receipt extends CompletableFuture<Void> {
-    private final long token;
-
-    private Receipt(long token) {
-      this.token = token;
-    }
-
-    public long token() {
-      return token;
-    }
-  }
 
   /** Begins after the last record of a log that was opened; 0 for an empty one. */
   public Receipts(long lastToken) {
     this.lastToken = lastToken;
   }
 
+  /** Returns a token's place among {@link #MAX_PENDING}. */
+  public static int index(long token) {
+    return (int) (token & (MAX_PENDING - 1));
+  }
+
+  private static long slot(long token, int state) {
+    return token << STATE_BITS | state;
+  }
+
   /**
-   * Returns the receipt of the next record. Blocks while 131,072 records are under way.
+   * Returns the token of the next record. Blocks while {@link #MAX_PENDING} records are under way.
    *
    * @throws IOException if the log has failed
    */
-  public Receipt next() throws IOException {
-    requireWorking();
-    Receipt next = new Receipt(lastToken + 1);
-    Receipt old = latest.get(slot(next.token));
-    if (old != null && !old.isDone()) {
-      old.exceptionally(e -> null).join();
+  public long next() throws IOException {
+    long token = lastToken + 1;
+    while (isPending(token - MAX_PENDING)) {
+      LockSupport.parkNanos(FULL_SLEEP_NS);
     }
-    latest.set(slot(next.token), next);
-    lastToken = next.token;
-    return next;
-  }
-
-  private static int slot(long token) {
-    return (int) (token & (MOST_PENDING - 1));
+    requireWorking();
+    slots.setRelease(index(token), slot(token, PENDING));
+    lastToken = token;
+    if (failure != null) {
+      settle(token, failure); // fail may have missed it
+    }
+    return token;
   }
 
   private void requireWorking() throws IOException {
@@ -64,50 +67,127 @@ public final class Receipts {
     }
   }
 
+  public long lastToken() {
+    return lastToken;
+  }
+
+  /** Returns whether the log has neither acknowledged nor failed this record. */
+  public boolean isPending(long token) {
+    long slot = slots.get(index(token));
+    return slot == slot(token, PENDING) || slot == slot(token, CLAIMED);
+  }
+
+  /** Returns the highest acknowledged token. Takes a step for each later one. */
+  public long acknowledgedToken() {
+    long token = lastToken;
+    while (isPending(token) || failureOf(token) != null) {
+      token--;
+    }
+    return token;
+  }
+
+  private IOException failureOf(long token) {
+    return slots.get(index(token)) == slot(token, FAILED) ? failure : null;
+  }
+
+  /** Reports that a record is durable, and calls its listeners on this thread. */
+  public void acknowledge(long token) {
+    settle(token, null);
+  }
+
   /** Fails all records under way, and all later ones. */
   public void fail(IOException why) {
     synchronized (this) {
       failure = failure == null ? why : failure;
     }
-    for (int i = 0; i < MOST_PENDING; i++) {
-      Receipt receipt = latest.get(i);
-      if (receipt != null) {
-        receipt.completeExceptionally(why);
+    long last = lastToken;
+    for (long token = Math.max(1, last - MAX_PENDING + 1); token <= last; token++) {
+      settle(token, failure);
+    }
+  }
+
+  private void settle(long token, IOException cause) {
+    if (claim(token)) {
+      int index = index(token);
+      AckListener listener = listeners[index];
+      listeners[index] = null;
+      slots.setRelease(index, slot(token, cause == null ? ACKNOWLEDGED : FAILED));
+      if (listener != null) {
+        call(listener, token, cause);
       }
     }
   }
 
-  /** Blocks until the record of a token is durable. */
-  public void await(long token) throws IOException, InterruptedException {
+  /** Returns false if the record is not pending. */
+  private boolean claim(long token) {
+    while (!slots.compareAndSet(index(token), slot(token, PENDING), slot(token, CLAIMED))) {
+      if (!isPending(token)) {
+        return false;
+      }
+      Thread.yield(); // the other thread needs a few instructions, but may have lost its processor
+    }
+    return true;
+  }
+
+  private static void call(AckListener listener, long token, IOException cause) {
     try {
-      find(token).get();
-    } catch (ExecutionException | CancellationException e) {
-      throw asIo(e);
+      listener.completed(token, cause);
+    } catch (RuntimeException | Error e) { // as AckListener says: the next listener runs as usual
+      Thread thread = Thread.currentThread();
+      thread.getUncaughtExceptionHandler().uncaughtException(thread, e);
     }
   }
 
-  /** Calls a listener, on the thread that completes the receipt, or here if that has happened. */
+  /** Calls a listener, on the thread that acknowledges the record, or here if that has happened. */
   public void await(long token, AckListener listener) {
-    CompletableFuture<Void> _ =
-        find(token)
-            .whenComplete((nothing, e) -> listener.completed(token, e == null ? null : asIo(e)));
+    requireKnown(token);
+    if (!claim(token)) {
+      call(listener, token, failureOf(token));
+      return;
+    }
+    int index = index(token);
+    listeners[index] = listeners[index] == null ? listener : both(listeners[index], listener);
+    slots.setRelease(index, slot(token, PENDING));
   }
 
-  private CompletableFuture<Void> find(long token) {
+  private static AckListener both(AckListener first, AckListener second) {
+    return (token, cause) -> {
+      call(first, token, cause);
+      call(second, token, cause);
+    };
+  }
+
+  /** Blocks until the record of a token is durable. */
+  public void await(long token) throws IOException, InterruptedException {
+    requireKnown(token);
+    sleepWhilePending(token);
+    IOException cause = failureOf(token);
+    if (cause != null) {
+      throw cause;
+    }
+  }
+
+  /** Blocks until the last record is acknowledged or has failed; its waiters learn which. */
+  public void drain() throws InterruptedException {
+    sleepWhilePending(lastToken);
+  }
+
+  private void sleepWhilePending(long token) throws InterruptedException {
+    if (isPending(token)) {
+      Thread waiter = Thread.currentThread();
+      await(token, (_, _) -> LockSupport.unpark(waiter));
+    }
+    while (isPending(token)) {
+      if (Thread.interrupted()) {
+        throw new InterruptedException();
+      }
+      LockSupport.park(this);
+    }
+  }
+
+  private void requireKnown(long token) {
     if (token < 1 || token > lastToken) {
       throw new IllegalArgumentException("token=" + token + " lastToken=" + lastToken);
     }
-    Receipt found = latest.get(slot(token));
-    if (found != null && found.token == token) {
-      return found;
-    }
-    return failure == null // a later record has its place, or it was there when the log was opened
-        ? CompletableFuture.completedFuture(null)
-        : CompletableFuture.failedFuture(failure);
-  }
-
-  private static IOException asIo(Throwable e) {
-    Throwable cause = e.getCause() == null ? e : e.getCause();
-    return cause instanceof IOException known ? known : new IOException(e.toString(), e);
   }
 }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -24,33 +25,53 @@ import org.ackmark.wal.AckListener;
 import org.ackmark.wal.Guarantee;
 import org.ackmark.wal.spi.ForeignLog;
 import org.ackmark.wal.spi.LogProvider;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What every log in this module must do to be measured. */
 class PeerContractIT {
   private static final int THREADS = 8;
   private static final int EACH = 25;
   private static final int RECORD_BYTES = 1000;
+  private static final String EXPECTED_BYTES = "ackmark.expectedBytes";
 
   @TempDir private Path folder;
 
-  static List<LogProvider> peers() {
+  private static List<LogProvider> providers() {
     return ServiceLoader.load(LogProvider.class).stream().map(ServiceLoader.Provider::get).toList();
   }
 
+  /** Returns the durable settings. */
+  static List<LogProvider> peers() {
+    return providers().stream()
+        .flatMap(peer -> Stream.concat(Stream.of(peer), peer.tunings().stream()))
+        .toList();
+  }
+
   static List<LogProvider> settings() {
-    return peers().stream()
-        .flatMap(peer -> Stream.concat(Stream.of(peer), peer.otherSettings().stream()))
+    return Stream.concat(
+            peers().stream(), providers().stream().flatMap(peer -> peer.otherSettings().stream()))
         .toList();
   }
 
   @ParameterizedTest
   @MethodSource("peers")
-  void shouldBeDurableAndNameItsRelease(LogProvider peer) {
+  void shouldBeDurableAndNameItsReleaseAndSettings(LogProvider peer) {
     assertEquals(Guarantee.POWER_LOSS, peer.guarantee());
-    assertTrue(peer.version().orElseThrow().matches(".*\\d\\.\\d+"), peer.version().toString());
+    assertTrue(
+        peer.isControl() || peer.version().orElseThrow().matches(".*\\d\\.\\d+"),
+        peer.version().toString());
+    assertTrue(peer.settings().isPresent() && peer.adapterWork().isPresent(), peer.name());
+  }
+
+  @Test
+  void shouldGiveEachSettingANameAndADescriptionOfItsOwn() {
+    List<LogProvider> all = settings();
+    assertEquals(all.size(), all.stream().map(LogProvider::name).distinct().count());
+    assertEquals(all.size(), all.stream().map(LogProvider::settings).distinct().count());
   }
 
   private static ByteBuffer record(long number) {
@@ -114,6 +135,27 @@ class PeerContractIT {
       Collections.sort(tokens);
       assertEquals(tokens.stream().map(numbers::get).toList(), replayed(log));
       assertEquals(THREADS * EACH, tokens.size());
+    }
+  }
+
+  /** A benchmark has the files prepared; what fills them must not come back as records. */
+  @ParameterizedTest
+  @ValueSource(strings = {"artemis", "rocksdb"})
+  void shouldHoldOnlyItsRecordsInPreparedFiles(String name) throws Exception {
+    LogProvider peer =
+        providers().stream().filter(each -> each.name().startsWith(name)).findAny().orElseThrow();
+    int expectedBytes = 1 << 20;
+    System.setProperty(EXPECTED_BYTES, Integer.toString(expectedBytes));
+    try (ForeignLog log = peer.open(folder)) {
+      log.await(log.append(record(7)));
+      try (Stream<Path> files = Files.list(folder)) {
+        assertTrue(files.anyMatch(file -> file.toFile().length() >= expectedBytes));
+      }
+    } finally {
+      System.clearProperty(EXPECTED_BYTES);
+    }
+    try (ForeignLog log = peer.open(folder)) {
+      assertEquals(List.of(7L), replayed(log));
     }
   }
 

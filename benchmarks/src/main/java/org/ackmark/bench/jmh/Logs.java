@@ -34,10 +34,12 @@ public final class Logs {
 
   /**
    * Returns the foreign logs in the jars and folders that were added to the class path, without
-   * their other settings.
+   * their other settings and without controls.
    */
   public static List<LogProvider> added() {
-    return providers().filter(log -> ClassPath.isAdded(log.getClass())).toList();
+    return providers()
+        .filter(log -> ClassPath.isAdded(log.getClass()) && !log.isControl())
+        .toList();
   }
 
   public static Optional<LogProvider> foreign(String name) {

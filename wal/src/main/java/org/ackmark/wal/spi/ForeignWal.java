@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.atomic.AtomicLong;
 import org.ackmark.wal.AckListener;
 import org.ackmark.wal.Guarantee;
 import org.ackmark.wal.Level;
@@ -19,16 +18,17 @@ import org.ackmark.wal.WalCounters;
  */
 public final class ForeignWal implements Wal {
   private final LogProvider provider;
-  private final ForeignLog log;
-  private final AtomicLong appends = new AtomicLong();
-  private final AtomicLong appendedToken = new AtomicLong();
-  private final AtomicLong awaitedToken = new AtomicLong();
+  private final Level level;
+  private final CountingLog log;
+  private final long openedToken;
   private final ExecutorService waiters = Executors.newVirtualThreadPerTaskExecutor();
 
   /** Wraps a log that {@code provider} opened. */
   public ForeignWal(LogProvider provider, ForeignLog log) {
     this.provider = provider;
-    this.log = log;
+    this.level = provider.guarantee() == Guarantee.POWER_LOSS ? Level.SYNCED : Level.WRITTEN;
+    this.log = log instanceof CountingLog counting ? counting : new CountedLog(log);
+    this.openedToken = this.log.appendedToken();
   }
 
   @Override
@@ -36,8 +36,6 @@ public final class ForeignWal implements Wal {
     int position = record.position();
     long token = log.append(record);
     record.position(position);
-    appends.incrementAndGet();
-    appendedToken.accumulateAndGet(token, Math::max);
     return token;
   }
 
@@ -45,22 +43,14 @@ public final class ForeignWal implements Wal {
   public void await(long lsn, Level level) throws IOException, InterruptedException {
     requireOwn(level);
     log.await(lsn);
-    awaitedToken.accumulateAndGet(lsn, Math::max);
   }
 
   @Override
   public void await(long lsn, Level level, AckListener listener) {
     requireOwn(level);
-    if (!log.await(lsn, (token, failure) -> acknowledged(token, failure, listener))) {
+    if (!log.await(lsn, listener)) {
       waiters.execute(() -> listener.completed(lsn, outcome(lsn, level)));
     }
-  }
-
-  private void acknowledged(long token, IOException failure, AckListener listener) {
-    if (failure == null) {
-      awaitedToken.accumulateAndGet(token, Math::max);
-    }
-    listener.completed(token, failure);
   }
 
   private IOException outcome(long lsn, Level level) {
@@ -86,7 +76,7 @@ public final class ForeignWal implements Wal {
 
   @Override
   public Level level() {
-    return provider.guarantee() == Guarantee.POWER_LOSS ? Level.SYNCED : Level.WRITTEN;
+    return level;
   }
 
   @Override
@@ -101,17 +91,17 @@ public final class ForeignWal implements Wal {
 
   @Override
   public long appendedLsn() {
-    return appendedToken.get();
+    return log.appendedToken();
   }
 
   @Override
   public long writtenLsn() {
-    return awaitedToken.get();
+    return log.acknowledgedToken();
   }
 
   @Override
   public long durableLsn() {
-    return level() == Level.SYNCED ? awaitedToken.get() : 0;
+    return level() == Level.SYNCED ? log.acknowledgedToken() : 0;
   }
 
   @Override
@@ -150,7 +140,9 @@ public final class ForeignWal implements Wal {
   /** Counts only appends, and syncs if the foreign log counts them; the rest is 0. */
   @Override
   public WalCounters counters() {
-    return new WalCounters(appends.get(), 0, 0, Math.max(0, log.syncs()), 0);
+    long appends =
+        log instanceof CountedLog counted ? counted.appends() : log.appendedToken() - openedToken;
+    return new WalCounters(appends, 0, 0, Math.max(0, log.syncs()), 0);
   }
 
   @Override

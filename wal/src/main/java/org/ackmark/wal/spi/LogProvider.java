@@ -64,4 +64,12 @@ public interface LogProvider {
   default Optional<String> adapterWork() {
     return Optional.empty();
   }
+
+  /**
+   * Whether this log only checks the measurement. A control is measured only when {@code --log}
+   * names it, and is nobody's rival.
+   */
+  default boolean isControl() {
+    return false;
+  }
 }

@@ -1,6 +1,7 @@
 package org.ackmark.wal.spi;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -115,6 +116,18 @@ class ForeignWalTest {
       assertEquals(1, wal.durableLsn());
     }
     assertEquals(List.of("1 null", "2 java.io.IOException: closed"), told);
+  }
+
+  @Test
+  void shouldKeepABriefListenerBriefAndMakeNoOtherSo() throws Exception {
+    Calling log = new Calling();
+    try (ForeignWal wal = new ForeignWal(PROVIDER, log)) {
+      long lsn = wal.append(ByteBuffer.wrap(new byte[1]));
+      wal.commit(lsn, (AckListener.Brief) (_, _) -> {});
+      assertTrue(log.first instanceof AckListener.Brief);
+      wal.commit(lsn, (_, _) -> {});
+      assertFalse(log.first instanceof AckListener.Brief);
+    }
   }
 
   private static Optional<IOException> outcome(ForeignWal wal) throws Exception {

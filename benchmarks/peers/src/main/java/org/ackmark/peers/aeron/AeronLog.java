@@ -1,86 +1,134 @@
 package org.ackmark.peers.aeron;
 
 import io.aeron.Publication;
+import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.locks.LockSupport;
+import org.ackmark.peers.LibraryCall;
 import org.ackmark.peers.ReceiptedLog;
 import org.ackmark.peers.Receipts;
-import org.ackmark.peers.Receipts.Receipt;
+import org.ackmark.wal.AckListener;
 import org.ackmark.wal.RecordVisitor;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Publishes records to an archive. A thread watches how far it has recorded them. */
+/**
+ * Publishes records to an archive. The archive's recorder acknowledges them itself after each duty
+ * cycle, so that no further thread has to poll the recorded position.
+ */
 final class AeronLog implements ReceiptedLog {
   private final EmbeddedArchive archive;
   private final Receipts receipts;
-  private final Queue<Published> published = new ConcurrentLinkedQueue<>();
-  private final Thread watcher;
-  private final UnsafeBuffer buffer = new UnsafeBuffer(); // guarded by this
-  private volatile boolean closing;
+  private final long[] ends = new long[Receipts.MAX_PENDING]; // positions in the recording
+  private final UnsafeBuffer buffer = new UnsafeBuffer(); // these three guarded by this
+  private final IdleStrategy backPressure = new BackoffIdleStrategy();
+  private boolean closed;
+  private volatile long publishedToken; // the last one in ends; 0 before the first append
+  private long recordedToken; // used by the recorder once a record is published
+  private volatile Thread recorder;
 
-  /** A record that ends at a position of the recording. */
-  private record Published(long end, Receipt receipt) {}
+  /** Listeners that may append must not run on the recorder: back pressure would never end. */
+  private final ExecutorService completions =
+      Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().name("completion").factory());
 
-  AeronLog(EmbeddedArchive archive) throws IOException {
-    this.archive = archive;
-    long[] last = {0};
-    archive.replay((number, record) -> last[0] = number);
-    receipts = new Receipts(last[0]);
-    watcher = Thread.ofPlatform().daemon().name("recorded-position").start(this::watch);
+  AeronLog(File directory, IdleStrategy recorderIdle) throws IOException {
+    archive = new EmbeddedArchive(directory, new Acknowledging(recorderIdle));
+    archive.replay((number, _) -> recordedToken = number);
+    receipts = new Receipts(recordedToken);
   }
 
   @Override
-  public synchronized long append(ByteBuffer record) throws IOException {
-    buffer.wrap(EmbeddedArchive.message(record));
-    Receipt receipt = receipts.next();
-    published.add(new Published(publish(), receipt));
-    return receipt.token();
+  public long append(ByteBuffer record) throws IOException {
+    long token;
+    synchronized (this) {
+      if (closed) {
+        throw new IOException("the log is closed");
+      }
+      buffer.wrap(record, record.position(), record.remaining());
+      token = receipts.next();
+      ends[Receipts.index(token)] = publish();
+      publishedToken = token;
+    }
+    LockSupport.unpark(recorder);
+    return token;
   }
 
   /** Blocks while the archive is too far behind. */
   private long publish() throws IOException {
-    IdleStrategy idle = new BackoffIdleStrategy();
-    while (true) {
-      long end = archive.publication().offer(buffer);
-      if (end > 0) {
-        return end;
+    backPressure.reset();
+    try {
+      long end;
+      while ((end = archive.publication().offer(buffer)) < 0) {
+        if (end == Publication.CLOSED
+            || end == Publication.MAX_POSITION_EXCEEDED
+            || !archive.isRecording()) {
+          throw new IOException("Aeron takes no record: " + Publication.errorString(end));
+        }
+        backPressure.idle();
       }
-      if (end == Publication.CLOSED || end == Publication.MAX_POSITION_EXCEEDED || closing) {
-        IOException failure =
-            new IOException("Aeron takes no record: " + Publication.errorString(end));
-        receipts.fail(failure);
-        throw failure;
-      }
-      idle.idle();
+      return end;
+    } catch (IOException | RuntimeException e) {
+      IOException failure = e instanceof IOException known ? known : new IOException(e);
+      receipts.fail(failure); // the token has no record
+      throw failure;
     }
   }
 
-  private void watch() {
-    IdleStrategy idle = new BackoffIdleStrategy();
-    while (!closing || !published.isEmpty()) {
-      int acknowledged = acknowledge(archive.durablePosition());
-      if (acknowledged == 0 && !archive.isRecording()) {
+  @Override
+  public boolean await(long token, AckListener listener) {
+    if (listener instanceof AckListener.Brief || !receipts.isPending(token)) {
+      receipts.await(token, listener);
+    } else {
+      receipts.await(
+          token, (_, failure) -> completions.execute(() -> listener.completed(token, failure)));
+    }
+    return true;
+  }
+
+  /** What the recorder does between its duty cycles. */
+  private final class Acknowledging implements IdleStrategy {
+    private final IdleStrategy strategy;
+
+    Acknowledging(IdleStrategy strategy) {
+      this.strategy = strategy;
+    }
+
+    @Override
+    public void idle(int workCount) {
+      if (recorder == null) {
+        recorder = Thread.currentThread();
+      }
+      long published = publishedToken;
+      if (published > 0 && published > recordedToken) {
+        acknowledge(published);
+      }
+      strategy.idle(workCount);
+    }
+
+    private void acknowledge(long published) {
+      long position = archive.durablePosition();
+      if (!archive.isRecording()) { // asked second: the counter may since count something else
         receipts.fail(new IOException("the archive has stopped recording"));
-        return;
+        recordedToken = published;
       }
-      idle.idle(acknowledged);
+      while (recordedToken < published && ends[Receipts.index(recordedToken + 1)] <= position) {
+        receipts.acknowledge(++recordedToken);
+      }
     }
-  }
 
-  private int acknowledge(long durablePosition) {
-    int count = 0;
-    for (Published next = published.peek();
-        next != null && next.end <= durablePosition;
-        next = published.peek()) {
-      published.remove();
-      next.receipt.complete(null);
-      count++;
+    @Override
+    public void idle() {
+      idle(0);
     }
-    return count;
+
+    @Override
+    public void reset() {
+      strategy.reset();
+    }
   }
 
   @Override
@@ -95,12 +143,12 @@ final class AeronLog implements ReceiptedLog {
 
   @Override
   public void close() throws IOException {
-    closing = true;
-    try {
-      watcher.join();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+    synchronized (this) {
+      closed = true;
     }
-    archive.close();
+    try (completions;
+        archive) {
+      LibraryCall.attempt(receipts::drain);
+    }
   }
 }

@@ -3,20 +3,32 @@ package org.ackmark.peers.aeron;
 import io.aeron.archive.Archive;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.ackmark.peers.JarVersion;
+import org.ackmark.peers.OtherSetting;
 import org.ackmark.wal.Guarantee;
 import org.ackmark.wal.spi.ForeignLog;
 import org.ackmark.wal.spi.LogProvider;
+import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.SleepingIdleStrategy;
+import org.agrona.concurrent.YieldingIdleStrategy;
 
 /**
  * Aeron Archive with {@code fileSyncLevel} 1, which forces each written block to the device without
  * the file's metadata (Javadoc of {@code Archive.Configuration}); 0, the default, doesn't. A record
  * is durable once the counter of the recorded position has passed it. All channels are in shared
  * memory. The archive can't allocate its files beforehand.
+ *
+ * <p>The only checksum is the archive's own, which its repair after a crash needs. That checks the
+ * last fragment, but all that was written since the last sync can be torn.
  */
 public final class AeronProvider implements LogProvider {
   private static final String NEEDED = "jdk.internal.misc"; // a package of java.base
+  private static final String SETTINGS =
+      "file.sync.level=1, catalog.file.sync.level=1, record.checksum=CRC-32C, term-length=16m,"
+          + " sparse=false, threading.mode=SHARED, recorder.idle.strategy=";
+  private static final long SLEEP_NS = 1_000_000; // each append ends the sleep
 
   @Override
   public String name() {
@@ -34,11 +46,35 @@ public final class AeronProvider implements LogProvider {
   }
 
   @Override
+  public Optional<String> settings() {
+    return Optional.of(SETTINGS + "sleep-ns");
+  }
+
+  @Override
+  public Optional<String> adapterWork() {
+    return Optional.of("acknowledges on the recorder's thread, and wakes it for each record");
+  }
+
+  @Override
   public ForeignLog open(Path directory) throws IOException {
+    return open(directory, new SleepingIdleStrategy(SLEEP_NS));
+  }
+
+  @Override
+  public List<LogProvider> tunings() {
+    return List.of(
+        OtherSetting.durable(
+            this,
+            "yielding",
+            SETTINGS + "yield",
+            directory -> open(directory, YieldingIdleStrategy.INSTANCE)));
+  }
+
+  private static ForeignLog open(Path directory, IdleStrategy recorderIdle) throws IOException {
     if (!Object.class.getModule().isOpen(NEEDED, AeronProvider.class.getModule())) {
       throw new IOException(
           "Aeron needs the JVM flag --add-opens=java.base/" + NEEDED + "=ALL-UNNAMED");
     }
-    return new AeronLog(new EmbeddedArchive(directory.toFile()));
+    return new AeronLog(directory.toFile(), recorderIdle);
   }
 }

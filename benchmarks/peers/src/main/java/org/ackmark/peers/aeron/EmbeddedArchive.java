@@ -24,7 +24,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.zip.CRC32C;
 import org.ackmark.wal.RecordVisitor;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.BackoffIdleStrategy;
@@ -34,8 +33,7 @@ import org.agrona.concurrent.status.CountersReader;
 /** An archive, its media driver and one client. Each opening of the log adds a recording. */
 final class EmbeddedArchive implements AutoCloseable {
   private static final String SHARED_MEMORY = "aeron:ipc";
-  private static final int FILE_BYTES =
-      16 << 20; // crash tests copy the files, and 128 MiB are many
+  private static final int TERM_BYTES = 16 << 20; // three are filled when it opens
   private static final int RECORDS = 1; // these two are streams
   private static final int REPLAYED = 2;
   private static final String CHECKSUM = "CRC-32C";
@@ -49,7 +47,7 @@ final class EmbeddedArchive implements AutoCloseable {
   private final int recordedPosition; // a counter
   private final long recording;
 
-  EmbeddedArchive(File directory) throws IOException {
+  EmbeddedArchive(File directory, IdleStrategy recorderIdle) throws IOException {
     repair(directory);
     // A killed driver leaves its files in /dev/shm. The next opening of this log removes them.
     String driverFiles =
@@ -66,10 +64,11 @@ final class EmbeddedArchive implements AutoCloseable {
             new Archive.Context()
                 .archiveDir(directory)
                 .markFileDir(new File(driverFiles)) // else a killed archive seems active for 10 s
-                .segmentFileLength(FILE_BYTES)
+                .recorderIdleStrategySupplier(() -> recorderIdle)
                 .fileSyncLevel(1)
                 .catalogFileSyncLevel(1)
-                .recordChecksum(Checksums.newInstance(CHECKSUM)) // repair needs it
+                // Without it, repair cuts off a sound last record that crosses a page.
+                .recordChecksum(Checksums.newInstance(CHECKSUM))
                 .lowStorageSpaceThreshold(0)
                 .controlChannelEnabled(false)
                 .archiveClientContext(
@@ -85,7 +84,7 @@ final class EmbeddedArchive implements AutoCloseable {
                 .controlResponseChannel(SHARED_MEMORY));
     publication =
         client.addRecordedExclusivePublication(
-            SHARED_MEMORY + "?term-length=" + FILE_BYTES, RECORDS);
+            SHARED_MEMORY + "?sparse=false|term-length=" + TERM_BYTES, RECORDS);
     counters = client.context().aeron().countersReader();
     recordedPosition = findCounter();
     recording = RecordingPos.getRecordingId(counters, recordedPosition);
@@ -155,20 +154,6 @@ final class EmbeddedArchive implements AutoCloseable {
     return publication;
   }
 
-  /** Returns what to publish for a record: its checksum and its bytes. */
-  static byte[] message(ByteBuffer record) {
-    return ByteBuffer.allocate(Integer.BYTES + record.remaining())
-        .putInt(checksum(record))
-        .put(record)
-        .array();
-  }
-
-  private static int checksum(ByteBuffer record) {
-    CRC32C sum = new CRC32C();
-    sum.update(record.duplicate());
-    return (int) sum.getValue();
-  }
-
   /** Returns up to where the records of this opening are durable. */
   long durablePosition() {
     return counters.getCounterValue(recordedPosition);
@@ -179,11 +164,7 @@ final class EmbeddedArchive implements AutoCloseable {
     return RecordingPos.isActive(counters, recordedPosition, recording);
   }
 
-  /**
-   * Visits the records of all recordings. Each recording ends at its first wrong record: after a
-   * crash the archive checks only the last fragment, but all that it wrote since its last sync can
-   * be torn.
-   */
+  /** Visits the records of all recordings. */
   void replay(RecordVisitor visitor) throws IOException {
     long count = 0;
     for (long each = 0; each <= recording; each++) {
@@ -218,11 +199,7 @@ final class EmbeddedArchive implements AutoCloseable {
         }
         position = image.position();
         for (byte[] message : read) {
-          ByteBuffer record = ByteBuffer.wrap(message).asReadOnlyBuffer();
-          if (record.remaining() < Integer.BYTES || record.getInt() != checksum(record)) {
-            return count;
-          }
-          visitor.visit(++count, record.slice());
+          visitor.visit(++count, ByteBuffer.wrap(message).asReadOnlyBuffer());
         }
         read.clear();
       }

@@ -3,50 +3,43 @@ package org.ackmark.peers.artemis;
 import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Queue;
 import org.ackmark.peers.LibraryCall;
+import org.ackmark.peers.OrderedSender;
 import org.ackmark.peers.Preallocation;
 import org.ackmark.peers.ReceiptedLog;
 import org.ackmark.peers.Receipts;
-import org.ackmark.peers.Receipts.Receipt;
 import org.ackmark.wal.RecordVisitor;
 import org.ackmark.wal.spi.ForeignLog;
-import org.apache.activemq.artemis.ArtemisConstants;
 import org.apache.activemq.artemis.core.io.SequentialFileFactory;
-import org.apache.activemq.artemis.core.io.aio.AIOSequentialFileFactory;
-import org.apache.activemq.artemis.core.io.nio.NIOSequentialFileFactory;
-import org.apache.activemq.artemis.core.journal.IOCompletion;
 import org.apache.activemq.artemis.core.journal.RecordInfo;
 import org.apache.activemq.artemis.core.journal.impl.JournalFile;
 import org.apache.activemq.artemis.core.journal.impl.JournalImpl;
 import org.apache.activemq.artemis.core.journal.impl.JournalReaderCallback;
-import org.apache.activemq.artemis.core.journal.impl.dataformat.ByteArrayEncoding;
 
 /** One journal. The identifiers of its records are the tokens. */
 final class ArtemisLog implements ReceiptedLog {
-  private static final int FILE_BYTES = 10 << 20; // the default of journal-file-size
+  private static final int DEFAULT_FILE_BYTES = 10 << 20; // the crash lab's disks are small
+  private static final int PREPARED_FILE_BYTES = 64 << 20; // each change of file is a pause
   private static final int NO_COMPACTING = 0;
-  private static final int NO_RECLAIMING = -1;
-  private static final int MOST_WRITES = 500; // the default of journal-max-io
-  private static final int FLUSH_AFTER_NS = 100_000;
+  private static final int UNLIMITED_POOL = -1; // the default of journal-pool-files
   private static final byte KIND = 1;
 
   private final SequentialFileFactory files;
   private final JournalImpl journal;
+  private final Queue<PendingRecord> oldestFirst = new ArrayDeque<>(); // guarded by this
   private Receipts receipts;
+  private OrderedSender<PendingRecord> sender;
 
-  private ArtemisLog(File directory, boolean synced) {
-    int bufferBytes = ArtemisConstants.DEFAULT_JOURNAL_BUFFER_SIZE_AIO;
-    files =
-        NativeLibrary.LOADED
-            ? new AIOSequentialFileFactory(
-                directory, bufferBytes, FLUSH_AFTER_NS, MOST_WRITES, false)
-            : new NIOSequentialFileFactory(directory, true, bufferBytes, FLUSH_AFTER_NS, 1, false);
-    files.setDatasync(synced);
+  private ArtemisLog(File directory, JournalSettings settings) {
+    int fileBytes = Preallocation.bytes() == 0 ? DEFAULT_FILE_BYTES : PREPARED_FILE_BYTES;
+    files = settings.files(directory);
     journal =
         new JournalImpl(
-            FILE_BYTES,
-            Math.max(2, (int) (Preallocation.bytes() / FILE_BYTES)),
-            NO_RECLAIMING,
+            fileBytes,
+            Math.max(2, Math.toIntExact(Math.ceilDiv(Preallocation.bytes(), fileBytes))),
+            UNLIMITED_POOL,
             NO_COMPACTING,
             0,
             files,
@@ -55,8 +48,8 @@ final class ArtemisLog implements ReceiptedLog {
             files.getMaxIO());
   }
 
-  static ForeignLog open(File directory, boolean synced) throws IOException {
-    ArtemisLog log = new ArtemisLog(directory, synced);
+  static ForeignLog open(File directory, JournalSettings settings) throws IOException {
+    ArtemisLog log = new ArtemisLog(directory, settings);
     LibraryCall.attempt(log::load);
     return log;
   }
@@ -64,20 +57,32 @@ final class ArtemisLog implements ReceiptedLog {
   private void load() throws Exception {
     journal.start();
     journal.loadInternalOnly();
-    receipts = new Receipts(read((number, record) -> {}));
+    long[] last = {0};
+    read((id, _) -> last[0] = Math.max(last[0], id));
+    receipts = new Receipts(last[0]);
+    sender =
+        new OrderedSender<>(
+            receipts,
+            (id, record) -> journal.appendAddRecord(id, KIND, record, /* sync= */ true, record));
     journal.setCriticalErrorListener(
         (error, message, file) -> receipts.fail(new IOException(message, error)));
   }
 
   @Override
-  public synchronized long append(ByteBuffer record) throws IOException {
-    byte[] copy = new byte[record.remaining()];
-    record.get(copy);
-    Receipt receipt = receipts.next();
-    LibraryCall.attempt(() ->
-        journal.appendAddRecord(
-            receipt.token(), KIND, new ByteArrayEncoding(copy), true, new Completion(receipt)));
-    return receipt.token();
+  public long append(ByteBuffer record) throws IOException {
+    long token;
+    PendingRecord pending;
+    synchronized (this) {
+      token = receipts.next();
+      PendingRecord oldest = oldestFirst.peek();
+      pending =
+          oldest != null && oldest.isFree() ? oldestFirst.remove() : new PendingRecord(receipts);
+      pending.assign(token);
+      oldestFirst.add(pending);
+    }
+    pending.copy(record);
+    sender.send(token, pending);
+    return token;
   }
 
   @Override
@@ -85,22 +90,27 @@ final class ArtemisLog implements ReceiptedLog {
     return receipts;
   }
 
+  /** {@inheritDoc} A record that is missing leaves a gap in the numbers. */
   @Override
   public void replay(RecordVisitor visitor) throws IOException {
     LibraryCall.attempt(() -> read(visitor));
   }
 
-  /** Returns the number of records. */
-  private long read(RecordVisitor visitor) throws Exception {
-    Visit visit = new Visit(visitor);
+  private void read(RecordVisitor visitor) throws Exception {
+    JournalReaderCallback reader =
+        new JournalReaderCallback() {
+          @Override
+          public void onReadAddRecord(RecordInfo record) throws IOException {
+            visitor.visit(record.id, ByteBuffer.wrap(record.data).asReadOnlyBuffer());
+          }
+        };
     for (JournalFile file : journal.orderFiles()) {
       try {
-        JournalImpl.readJournalFile(files, file, visit);
+        JournalImpl.readJournalFile(files, file, reader);
       } catch (Exception e) { // Artemis wraps what the visitor throws
         throw e.getCause() instanceof IOException cause ? cause : e;
       }
     }
-    return visit.count;
   }
 
   @Override
@@ -109,42 +119,5 @@ final class ArtemisLog implements ReceiptedLog {
       journal.stop();
       files.stop();
     });
-  }
-
-  private record Completion(Receipt receipt) implements IOCompletion {
-    @Override
-    public void done() {
-      receipt.complete(null);
-    }
-
-    @Override
-    public void onError(int code, String message) {
-      receipt.completeExceptionally(new IOException(message + " (error " + code + ")"));
-    }
-
-    @Override
-    public void storeLineUp() {
-      // it is for completions that wait for several records
-    }
-  }
-
-  /**
-   * Ignores the records behind a missing one. Artemis has several writes in flight, and promises no
-   * order among records that it has not acknowledged.
-   */
-  private static final class Visit implements JournalReaderCallback {
-    private final RecordVisitor visitor;
-    private long count;
-
-    Visit(RecordVisitor visitor) {
-      this.visitor = visitor;
-    }
-
-    @Override
-    public void onReadAddRecord(RecordInfo record) throws IOException {
-      if (record.id == count + 1) {
-        visitor.visit(++count, ByteBuffer.wrap(record.data).asReadOnlyBuffer());
-      }
-    }
   }
 }

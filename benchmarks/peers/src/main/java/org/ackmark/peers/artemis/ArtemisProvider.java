@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.ackmark.peers.JarVersion;
-import org.ackmark.peers.WeakerSetting;
+import org.ackmark.peers.OtherSetting;
 import org.ackmark.wal.Guarantee;
 import org.ackmark.wal.spi.ForeignLog;
 import org.ackmark.wal.spi.LogProvider;
@@ -17,11 +17,16 @@ import org.apache.activemq.artemis.core.journal.Journal;
  * artemis-nio}, and of that type, where its native library can't be loaded: it needs libaio.
  *
  * <p>{@code journal-min-files} covers what a run writes, as the manual advises, so that no file is
- * made meanwhile. {@code journal-buffer-timeout} is 0.1 ms: with the default of 0.5 ms a lone
- * writer would wait for the timer, not for the disk. Of 0.025, 0.1 and 0.25 ms it was the fastest
- * with one writer, and as fast as the others with many.
+ * made meanwhile. With the default {@code journal-buffer-timeout} of 0.5 ms a lone writer would
+ * wait for the timer, not for the disk. A longer timeout makes larger groups.
  */
 public final class ArtemisProvider implements LogProvider {
+  private static final int TIMEOUT_NS = 1_000;
+
+  private static JournalSettings durable(int timeoutNs) {
+    return new JournalSettings(NativeLibrary.LOADED, timeoutNs, /* synced= */ true);
+  }
+
   @Override
   public String name() {
     return NativeLibrary.LOADED ? "artemis" : "artemis-nio";
@@ -38,17 +43,39 @@ public final class ArtemisProvider implements LogProvider {
   }
 
   @Override
-  public ForeignLog open(Path directory) throws IOException {
-    return ArtemisLog.open(directory.toFile(), /* synced= */ true);
+  public Optional<String> settings() {
+    return Optional.of(durable(TIMEOUT_NS).text());
   }
 
-  /** Without {@code journal-datasync}. */
+  @Override
+  public Optional<String> adapterWork() {
+    return Optional.of("numbers and copies each record");
+  }
+
+  @Override
+  public ForeignLog open(Path directory) throws IOException {
+    return ArtemisLog.open(directory.toFile(), durable(TIMEOUT_NS));
+  }
+
+  @Override
+  public List<LogProvider> tunings() {
+    return List.of(tuning("100us", durable(100_000)), tuning("250us", durable(250_000)));
+  }
+
+  private LogProvider tuning(String suffix, JournalSettings settings) {
+    return OtherSetting.durable(
+        this, suffix, settings.text(), directory -> ArtemisLog.open(directory.toFile(), settings));
+  }
+
   @Override
   public List<LogProvider> otherSettings() {
+    JournalSettings unsynced =
+        new JournalSettings(NativeLibrary.LOADED, TIMEOUT_NS, /* synced= */ false);
     return List.of(
-        new WeakerSetting(
+        OtherSetting.weaker(
             this,
             "unsynced",
-            directory -> ArtemisLog.open(directory.toFile(), /* synced= */ false)));
+            unsynced.text(),
+            directory -> ArtemisLog.open(directory.toFile(), unsynced)));
   }
 }

@@ -10,33 +10,33 @@ import java.nio.channels.FileChannel;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.zip.CRC32C;
+import org.ackmark.peers.LibraryCall;
+import org.ackmark.peers.OrderedSender;
 import org.ackmark.peers.ReceiptedLog;
 import org.ackmark.peers.Receipts;
-import org.ackmark.peers.Receipts.Receipt;
 import org.ackmark.wal.RecordVisitor;
 import org.ackmark.wal.spi.ForeignLog;
 import org.apache.bookkeeper.bookie.BufferedChannel;
 import org.apache.bookkeeper.bookie.Journal;
 import org.apache.bookkeeper.bookie.LedgerDirsManager;
 import org.apache.bookkeeper.conf.ServerConfiguration;
-import org.apache.bookkeeper.net.BookieId;
+import org.apache.bookkeeper.proto.BookkeeperInternalCallbacks.WriteCallback;
 import org.apache.bookkeeper.stats.NullStatsLogger;
 import org.apache.bookkeeper.util.DiskChecker;
 
-/**
- * One ledger, whose entries are the records. Each has a checksum, as BookKeeper's clients add one:
- * the journal itself can't tell a torn entry.
- */
+/** One ledger, whose entries are the records. Their identifiers are the tokens. */
 final class BookKeeperLog implements ReceiptedLog {
   private static final long LEDGER = 1;
-  private static final int HEADER_BYTES = 2 * Long.BYTES + Integer.BYTES;
+  private static final int HEADER_BYTES = 2 * Long.BYTES; // the journal reads both identifiers
 
   private final AtomicLong syncs = new AtomicLong();
   private final File directory;
   private final Journal journal;
-  private Receipts receipts; // set before the journal starts
-  private long last; // guarded by this
+  private Receipts receipts; // both set before the journal starts
+  private OrderedSender<ByteBuf> sender;
+
+  /** The journal stops where it fails, and reports no errors here. */
+  private final WriteCallback written = (_, _, entry, _, _) -> receipts.acknowledge(entry);
 
   private BookKeeperLog(File directory) throws IOException {
     this.directory = directory;
@@ -76,8 +76,10 @@ final class BookKeeperLog implements ReceiptedLog {
   static ForeignLog open(File directory) throws IOException {
     BookKeeperLog log = new BookKeeperLog(directory);
     log.syncLastFile();
-    log.replay((number, record) -> log.last = number);
-    log.receipts = new Receipts(log.last);
+    long[] last = {0};
+    log.replay((number, _) -> last[0] = number);
+    log.receipts = new Receipts(last[0]);
+    log.sender = new OrderedSender<>(log.receipts, log::add);
     log.journal.start();
     return log;
   }
@@ -97,34 +99,22 @@ final class BookKeeperLog implements ReceiptedLog {
   }
 
   @Override
-  public synchronized long append(ByteBuffer record) throws IOException {
-    Receipt receipt = receipts.next();
-    last = receipt.token();
+  public long append(ByteBuffer record) throws IOException {
+    long token;
+    synchronized (this) {
+      token = receipts.next();
+    }
     ByteBuf entry = PooledByteBufAllocator.DEFAULT.buffer(HEADER_BYTES + record.remaining());
+    sender.send(token, entry.writeLong(LEDGER).writeLong(token).writeBytes(record));
+    return token;
+  }
+
+  private void add(long token, ByteBuf entry) throws InterruptedException {
     try {
-      entry.writeLong(LEDGER).writeLong(last).writeInt(checksum(last, record)).writeBytes(record);
-      journal.logAddEntry(entry, false, BookKeeperLog::acknowledged, receipt);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      IOException failure = new IOException("interrupted while giving record=" + last, e);
-      receipts.fail(failure); // the journal would have a hole
-      throw failure;
+      journal.logAddEntry(LEDGER, token, entry, /* ackBeforeSync= */ false, written, null);
     } finally {
       entry.release();
     }
-    return last;
-  }
-
-  private static int checksum(long number, ByteBuffer record) {
-    CRC32C sum = new CRC32C();
-    sum.update(ByteBuffer.allocate(Long.BYTES).putLong(0, number));
-    sum.update(record.duplicate());
-    return (int) sum.getValue();
-  }
-
-  private static void acknowledged(
-      int error, long ledger, long number, BookieId bookie, Object receipt) {
-    ((Receipt) receipt).complete(null); // the journal stops where it fails, and reports no errors
   }
 
   @Override
@@ -140,17 +130,11 @@ final class BookKeeperLog implements ReceiptedLog {
     }
   }
 
-  /** Ignores a torn entry, and those behind it: the log went on without them. */
+  /** Visits whatever the journal returns, torn or not. */
   private static void visit(ByteBuffer entry, AtomicLong next, RecordVisitor visitor)
       throws IOException {
-    if (entry.remaining() < HEADER_BYTES || entry.getLong() != LEDGER) {
-      return;
-    }
-    long number = entry.getLong();
-    int checksum = entry.getInt();
-    if (number == next.get() && checksum == checksum(number, entry)) {
-      visitor.visit(next.getAndIncrement(), entry.slice().asReadOnlyBuffer());
-    }
+    entry.position(Math.min(entry.limit(), entry.position() + HEADER_BYTES));
+    visitor.visit(next.getAndIncrement(), entry.slice().asReadOnlyBuffer());
   }
 
   @Override
@@ -160,20 +144,10 @@ final class BookKeeperLog implements ReceiptedLog {
 
   @Override
   public void close() throws IOException {
-    awaitLast();
-    journal.shutdown();
-  }
-
-  /** The journal drops what it has not written when it is shut down. */
-  private synchronized void awaitLast() {
     try {
-      if (last > 0) {
-        receipts.await(last);
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    } catch (IOException e) {
-      // those who wait for the record have this failure
+      LibraryCall.attempt(receipts::drain); // the journal drops what it has not written
+    } finally {
+      journal.shutdown();
     }
   }
 }

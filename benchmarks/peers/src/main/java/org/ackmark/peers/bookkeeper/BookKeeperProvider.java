@@ -13,7 +13,10 @@ import org.apache.bookkeeper.bookie.Journal;
  * The journal of Apache BookKeeper, without the bookie around it. {@code journalSyncData} is on, as
  * by default, and so is {@code journalFlushWhenQueueEmpty}: else a lone record waits for others for
  * {@code journalMaxGroupWaitMSec}, 2 ms ({@code conf/bk_server.conf}). The journal extends its
- * files by 16 MiB at a time.
+ * files by 16 MiB at a time, and can't fill them beforehand.
+ *
+ * <p>The journal can't tell a torn entry. In a whole BookKeeper the client can, by the digest that
+ * it adds to each entry.
  */
 public final class BookKeeperProvider implements LogProvider {
   @Override
@@ -29,6 +32,16 @@ public final class BookKeeperProvider implements LogProvider {
   @Override
   public Guarantee guarantee() {
     return Guarantee.POWER_LOSS;
+  }
+
+  @Override
+  public Optional<String> settings() {
+    return Optional.of("journalFlushWhenQueueEmpty=true");
+  }
+
+  @Override
+  public Optional<String> adapterWork() {
+    return Optional.of("numbers and copies each record, without the digest of a client");
   }
 
   @Override

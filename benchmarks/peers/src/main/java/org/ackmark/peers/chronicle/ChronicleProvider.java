@@ -7,19 +7,18 @@ import net.openhft.chronicle.bytes.SyncMode;
 import net.openhft.chronicle.queue.ChronicleQueue;
 import org.ackmark.peers.GroupedLog;
 import org.ackmark.peers.JarVersion;
-import org.ackmark.peers.WeakerSetting;
+import org.ackmark.peers.OtherSetting;
 import org.ackmark.wal.Guarantee;
 import org.ackmark.wal.spi.ForeignLog;
 import org.ackmark.wal.spi.LogProvider;
 
 /**
- * Chronicle Queue with {@code SyncMode.SYNC} and one {@code sync()} for each record. Its FAQ ("Does
+ * Chronicle Queue with {@code SyncMode.SYNC} and one {@code sync()} for each group. Its FAQ ("Does
  * Chronicle Queue support a synchronous mode?") offers replication instead, so this is what its
  * interface has for a single machine.
  *
- * <p>Records can't share a sync: {@code StoreAppender.sync} covers only the block of the file that
- * is mapped for the last one. A sync that fails is only logged ({@code
- * MappedBytesStore.performMsync}), so its records are acknowledged all the same.
+ * <p>A sync that fails is only logged ({@code MappedBytesStore.performMsync}), so its records are
+ * acknowledged all the same. Only the commercial edition can prepare its files.
  */
 public final class ChronicleProvider implements LogProvider {
   static {
@@ -43,6 +42,16 @@ public final class ChronicleProvider implements LogProvider {
   }
 
   @Override
+  public Optional<String> settings() {
+    return Optional.of("syncMode=SYNC, sync() after each group");
+  }
+
+  @Override
+  public Optional<String> adapterWork() {
+    return Optional.of(GroupedLog.WORK + "; syncs the file where a group leaves a mapped block");
+  }
+
+  @Override
   public ForeignLog open(Path directory) {
     return new GroupedLog(new QueueOfRecords(directory, SyncMode.SYNC));
   }
@@ -51,9 +60,10 @@ public final class ChronicleProvider implements LogProvider {
   @Override
   public List<LogProvider> otherSettings() {
     return List.of(
-        new WeakerSetting(
+        OtherSetting.weaker(
             this,
             "unsynced",
+            "",
             directory -> new GroupedLog(new QueueOfRecords(directory, SyncMode.ASYNC))));
   }
 }

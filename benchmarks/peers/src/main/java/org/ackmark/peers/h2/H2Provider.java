@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.ackmark.peers.GroupedLog;
 import org.ackmark.peers.JarVersion;
-import org.ackmark.peers.WeakerSetting;
+import org.ackmark.peers.OtherSetting;
 import org.ackmark.wal.Guarantee;
 import org.ackmark.wal.spi.ForeignLog;
 import org.ackmark.wal.spi.LogProvider;
@@ -18,6 +18,9 @@ import org.h2.mvstore.MVStore;
  * autoCommitDisabled}). MVStore can't allocate its file beforehand.
  */
 public final class H2Provider implements LogProvider {
+  private static final String SETTINGS =
+      "autoCommitDisabled, autoCommitBufferSize=0, keysPerPage=8, singleWriter, file system retry";
+
   @Override
   public String name() {
     return "h2";
@@ -34,6 +37,16 @@ public final class H2Provider implements LogProvider {
   }
 
   @Override
+  public Optional<String> settings() {
+    return Optional.of(SETTINGS + ", retentionTime=0, sync() after commit()");
+  }
+
+  @Override
+  public Optional<String> adapterWork() {
+    return Optional.of(GroupedLog.WORK);
+  }
+
+  @Override
   public ForeignLog open(Path directory) {
     return new GroupedLog(new MapOfRecords(directory, /* synced= */ true));
   }
@@ -42,9 +55,10 @@ public final class H2Provider implements LogProvider {
   @Override
   public List<LogProvider> otherSettings() {
     return List.of(
-        new WeakerSetting(
+        OtherSetting.weaker(
             this,
             "unsynced",
+            SETTINGS,
             directory -> new GroupedLog(new MapOfRecords(directory, /* synced= */ false))));
   }
 }

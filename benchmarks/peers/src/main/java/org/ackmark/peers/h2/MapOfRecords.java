@@ -3,9 +3,9 @@ package org.ackmark.peers.h2;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.ackmark.peers.GroupedLog;
+import org.ackmark.peers.RecordGroup;
 import org.ackmark.wal.RecordVisitor;
 import org.h2.mvstore.Cursor;
 import org.h2.mvstore.MVMap;
@@ -15,18 +15,23 @@ import org.h2.mvstore.type.LongDataType;
 
 /** A map from each record's number, counted from 1, to its bytes. */
 final class MapOfRecords implements GroupedLog.Store {
+  /** Each commit writes the last page of every level again, so small pages are faster. */
+  private static final int KEYS_PER_PAGE = 8;
+
   private final MVStore store;
   private final MVMap<Long, byte[]> map;
   private final boolean synced;
   private final long records;
-  private long last; // changed by one thread
+  private long last;
   private final AtomicLong syncs = new AtomicLong();
 
   MapOfRecords(Path directory, boolean synced) {
     this.synced = synced;
     store =
         new MVStore.Builder()
-            .fileName(directory.resolve("log.mv").toString())
+            // Callers write, and an interrupt of one would else close the file.
+            .fileName("retry:" + directory.resolve("log.mv"))
+            .keysPerPage(KEYS_PER_PAGE)
             .autoCommitDisabled()
             .autoCommitBufferSize(0) // else a large group is written in parts
             .open();
@@ -34,8 +39,12 @@ final class MapOfRecords implements GroupedLog.Store {
         store.openMap(
             "records",
             new MVMap.Builder<Long, byte[]>()
+                .singleWriter() // else append is a put
                 .keyType(LongDataType.INSTANCE)
                 .valueType(ByteArrayDataType.INSTANCE));
+    if (synced) {
+      store.setRetentionTime(0); // old chunks are kept only for writes that may not be synced yet
+    }
     records = map.isEmpty() ? 0 : map.lastKey();
     last = records;
   }
@@ -46,9 +55,12 @@ final class MapOfRecords implements GroupedLog.Store {
   }
 
   @Override
-  public void write(List<byte[]> group) {
-    for (byte[] record : group) {
-      map.append(++last, record);
+  public void write(RecordGroup group) {
+    for (int i = 0; i < group.size(); i++) {
+      ByteBuffer record = group.record(i);
+      byte[] kept = new byte[record.remaining()];
+      record.get(kept);
+      map.append(++last, kept);
     }
     store.commit();
     if (synced) {

@@ -5,19 +5,22 @@ import java.util.List;
 import java.util.Optional;
 import org.ackmark.peers.GroupedLog;
 import org.ackmark.peers.JarVersion;
-import org.ackmark.peers.WeakerSetting;
+import org.ackmark.peers.OtherSetting;
 import org.ackmark.wal.Guarantee;
 import org.ackmark.wal.spi.ForeignLog;
 import org.ackmark.wal.spi.LogProvider;
 import org.lmdbjava.Env;
+import org.lmdbjava.EnvFlags;
 
 /**
- * LMDB with one transaction for each group of records. No flag is set: {@code MDB_NOSYNC}, {@code
- * MDB_NOMETASYNC} and {@code MDB_MAPASYNC} give up durability, and {@code MDB_WRITEMAP} can defeat
- * it (Javadoc of lmdbjava's {@code EnvFlags}). Records are put with {@code MDB_APPEND}, LMDB's
- * fastest way to add ascending keys. It can't allocate its file beforehand.
+ * LMDB with one transaction for each group of records. {@code MDB_NOSYNC}, {@code MDB_NOMETASYNC}
+ * and {@code MDB_MAPASYNC} are not set, because they give up durability ({@code lmdb.h}). Records
+ * are put with {@code MDB_APPEND}, LMDB's fastest way to add ascending keys. It can't allocate its
+ * file beforehand.
  */
 public final class LmdbProvider implements LogProvider {
+  private static final String SETTINGS = "MDB_APPEND, MDB_NOLOCK";
+
   @Override
   public String name() {
     return "lmdb";
@@ -34,30 +37,49 @@ public final class LmdbProvider implements LogProvider {
   }
 
   @Override
-  public ForeignLog open(Path directory) {
-    return open(directory, /* syncsRoot= */ true);
+  public Optional<String> settings() {
+    return Optional.of(SETTINGS);
   }
 
-  private static ForeignLog open(Path directory, boolean syncsRoot) {
+  @Override
+  public Optional<String> adapterWork() {
+    return Optional.of(GroupedLog.WORK + " in a transaction");
+  }
+
+  @Override
+  public ForeignLog open(Path directory) {
+    return openWith(directory);
+  }
+
+  private static ForeignLog openWith(Path directory, EnvFlags... flags) {
     Thread thread = Thread.currentThread();
     ClassLoader before = thread.getContextClassLoader();
     // lmdbjava looks there for its native library.
     thread.setContextClassLoader(LmdbProvider.class.getClassLoader());
     try {
-      return new GroupedLog(new TableOfRecords(directory, syncsRoot));
+      return new GroupedLog(new TableOfRecords(directory, flags));
     } finally {
       thread.setContextClassLoader(before);
     }
   }
 
   /**
-   * With {@code MDB_NOMETASYNC}, which may lose the last transaction. Each record has its own, so
-   * that this can be checked.
+   * With {@code MDB_WRITEMAP}, which is as durable. It is no tuning, because it reached less than
+   * half the rate with 1 to 256 writers on ext4. And with {@code MDB_NOMETASYNC}, which may lose
+   * the last transaction. Each record has its own there, so that this can be checked.
    */
   @Override
   public List<LogProvider> otherSettings() {
     return List.of(
-        new WeakerSetting(
-            this, "nometasync", directory -> open(directory, /* syncsRoot= */ false)));
+        OtherSetting.durable(
+            this,
+            "writemap",
+            "MDB_WRITEMAP, " + SETTINGS,
+            directory -> openWith(directory, EnvFlags.MDB_WRITEMAP)),
+        OtherSetting.weaker(
+            this,
+            "nometasync",
+            "MDB_NOMETASYNC, " + SETTINGS,
+            directory -> openWith(directory, EnvFlags.MDB_NOMETASYNC)));
   }
 }

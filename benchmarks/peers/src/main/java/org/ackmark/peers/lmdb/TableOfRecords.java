@@ -2,15 +2,22 @@ package org.ackmark.peers.lmdb;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.file.Path;
-import java.util.List;
+import java.util.EnumSet;
+import java.util.Set;
 import org.ackmark.peers.GroupedLog;
+import org.ackmark.peers.Preallocation;
+import org.ackmark.peers.RecordGroup;
 import org.ackmark.wal.RecordVisitor;
-import org.lmdbjava.ByteArrayProxy;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.lmdbjava.Cursor;
 import org.lmdbjava.CursorIterable;
 import org.lmdbjava.CursorIterable.KeyVal;
 import org.lmdbjava.Dbi;
 import org.lmdbjava.DbiFlags;
+import org.lmdbjava.DirectBufferProxy;
 import org.lmdbjava.Env;
 import org.lmdbjava.EnvFlags;
 import org.lmdbjava.PutFlags;
@@ -18,21 +25,29 @@ import org.lmdbjava.Txn;
 
 /** A table from each record's number, counted from 1, to its bytes. */
 final class TableOfRecords implements GroupedLog.Store {
-  private static final long MOST_BYTES = 1L << 40; // of address space; the file grows as needed
+  /**
+   * The map doubles when it is full. With {@code MDB_WRITEMAP} the file is as large, but sparse.
+   */
+  private static final long MIN_MAP_BYTES = 16 << 20;
 
-  private final Env<byte[]> environment;
-  private final Dbi<byte[]> table;
+  private final Env<DirectBuffer> environment;
+  private final Dbi<DirectBuffer> table;
+  private final UnsafeBuffer key = new UnsafeBuffer(ByteBuffer.allocateDirect(Long.BYTES));
+  private final UnsafeBuffer value = new UnsafeBuffer();
   private final boolean syncsRoot;
   private final long records;
-  private long last; // changed by one thread
+  private long last;
 
-  TableOfRecords(Path directory, boolean syncsRoot) {
-    this.syncsRoot = syncsRoot;
-    EnvFlags[] flags = syncsRoot ? new EnvFlags[0] : new EnvFlags[] {EnvFlags.MDB_NOMETASYNC};
+  TableOfRecords(Path directory, EnvFlags... given) {
+    // Callers take turns anyway, and LMDB's lock must not see a virtual thread change its carrier.
+    Set<EnvFlags> flags = EnumSet.of(EnvFlags.MDB_NOLOCK, given);
+    syncsRoot = !flags.contains(EnvFlags.MDB_NOMETASYNC);
     environment =
-        Env.create(ByteArrayProxy.PROXY_BA).setMapSize(MOST_BYTES).open(directory.toFile(), flags);
+        Env.create(DirectBufferProxy.PROXY_DB)
+            .setMapSize(Math.max(MIN_MAP_BYTES, 2 * Preallocation.bytes()))
+            .open(directory.toFile(), flags.toArray(EnvFlags[]::new));
     table = environment.openDbi("records", DbiFlags.MDB_CREATE);
-    try (Txn<byte[]> transaction = environment.txnRead()) {
+    try (Txn<DirectBuffer> transaction = environment.txnRead()) {
       records = table.stat(transaction).entries;
     }
     last = records;
@@ -44,35 +59,45 @@ final class TableOfRecords implements GroupedLog.Store {
   }
 
   @Override
-  public void write(List<byte[]> group) {
-    if (syncsRoot) {
-      commit(group);
-    } else {
-      group.forEach(record -> commit(List.of(record)));
+  public void write(RecordGroup group) {
+    int step = syncsRoot ? group.size() : 1;
+    for (int from = 0; from < group.size(); ) {
+      try {
+        commit(group, from, step);
+        from += step;
+      } catch (Env.MapFullException e) {
+        environment.setMapSize(2 * environment.info().mapSize);
+      }
     }
   }
 
-  private void commit(List<byte[]> group) {
-    try (Txn<byte[]> transaction = environment.txnWrite()) {
-      for (byte[] record : group) {
-        table.put(transaction, key(++last), record, PutFlags.MDB_APPEND);
+  private void commit(RecordGroup group, int from, int count) {
+    try (Txn<DirectBuffer> transaction = environment.txnWrite()) {
+      try (Cursor<DirectBuffer> end = table.openCursor(transaction)) {
+        for (int i = 0; i < count; i++) {
+          ByteBuffer record = group.record(from + i);
+          key.putLong(0, last + 1 + i, ByteOrder.BIG_ENDIAN); // LMDB sorts by bytes
+          value.wrap(record, record.position(), record.remaining());
+          if (!end.put(key, value, PutFlags.MDB_APPEND)) {
+            throw new IllegalStateException("LMDB already has record=" + (last + 1 + i));
+          }
+        }
       }
       transaction.commit();
     }
-  }
-
-  /** Returns a number in big-endian order, by which LMDB sorts. */
-  private static byte[] key(long number) {
-    return ByteBuffer.allocate(Long.BYTES).putLong(number).array();
+    last += count;
   }
 
   @Override
   public void replay(RecordVisitor visitor) throws IOException {
-    try (Txn<byte[]> transaction = environment.txnRead();
-        CursorIterable<byte[]> all = table.iterate(transaction)) {
-      for (KeyVal<byte[]> each : all) {
+    try (Txn<DirectBuffer> transaction = environment.txnRead();
+        CursorIterable<DirectBuffer> all = table.iterate(transaction)) {
+      for (KeyVal<DirectBuffer> each : all) {
+        byte[] record = new byte[each.val().capacity()];
+        each.val().getBytes(0, record);
         visitor.visit(
-            ByteBuffer.wrap(each.key()).getLong(), ByteBuffer.wrap(each.val()).asReadOnlyBuffer());
+            each.key().getLong(0, ByteOrder.BIG_ENDIAN),
+            ByteBuffer.wrap(record).asReadOnlyBuffer());
       }
     }
   }

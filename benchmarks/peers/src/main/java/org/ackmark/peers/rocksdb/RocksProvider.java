@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.ackmark.peers.GroupedLog;
 import org.ackmark.peers.JarVersion;
-import org.ackmark.peers.WeakerSetting;
+import org.ackmark.peers.OtherSetting;
 import org.ackmark.wal.Guarantee;
 import org.ackmark.wal.spi.ForeignLog;
 import org.ackmark.wal.spi.LogProvider;
@@ -18,10 +18,13 @@ import org.rocksdb.RocksDBException;
  * time share a {@code WriteBatch}, and so a sync, as RocksDB's wiki advises ("Basic Operations",
  * section "Synchronous Writes"). Its own group commit does the same for threads that block.
  *
- * <p>The memtable takes all that a run writes, so that no tables are written meanwhile. RocksDB
- * reserves the space of its log by itself.
+ * <p>The memtable takes all that a run writes, so that no tables are written meanwhile. The log is
+ * a recycled file, so that a sync has no metadata to write (the wiki's "WAL Performance").
+ * Statistics are off: they cost 5 to 10 % (its "Statistics"), so the device counts the syncs.
  */
 public final class RocksProvider implements LogProvider {
+  private static final String MEMTABLE = "write_buffer_size for the whole run";
+
   @Override
   public String name() {
     return "rocksdb";
@@ -35,6 +38,17 @@ public final class RocksProvider implements LogProvider {
   @Override
   public Guarantee guarantee() {
     return Guarantee.POWER_LOSS;
+  }
+
+  @Override
+  public Optional<String> settings() {
+    return Optional.of("sync=true, recycle_log_file_num=1, " + MEMTABLE);
+  }
+
+  @Override
+  public Optional<String> adapterWork() {
+    return Optional.of(
+        GroupedLog.WORK + " in a WriteBatch; in benchmarks fills a log to be recycled");
   }
 
   @Override
@@ -54,6 +68,7 @@ public final class RocksProvider implements LogProvider {
   @Override
   public List<LogProvider> otherSettings() {
     return List.of(
-        new WeakerSetting(this, "unsynced", directory -> open(directory, /* synced= */ false)));
+        OtherSetting.weaker(
+            this, "unsynced", MEMTABLE, directory -> open(directory, /* synced= */ false)));
   }
 }

@@ -3,15 +3,15 @@ package org.ackmark.peers.rocksdb;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.util.List;
 import org.ackmark.peers.GroupedLog;
+import org.ackmark.peers.Preallocation;
+import org.ackmark.peers.RecordGroup;
 import org.ackmark.wal.RecordVisitor;
+import org.rocksdb.FlushOptions;
 import org.rocksdb.Options;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
-import org.rocksdb.Statistics;
-import org.rocksdb.TickerType;
 import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
@@ -24,16 +24,21 @@ final class RocksStore implements GroupedLog.Store {
    */
   private static final int MEMTABLES_ON_A_DISK = 16;
 
-  private final Statistics statistics = new Statistics();
-  private final Options options = new Options().setCreateIfMissing(true).setStatistics(statistics);
+  private static final int FILLER_BYTES = 16 << 10;
+
+  private final Options options = new Options().setCreateIfMissing(true);
   private final WriteOptions writes = new WriteOptions();
+  private final WriteBatch batch = new WriteBatch();
+  private final ByteBuffer key = ByteBuffer.allocateDirect(Long.BYTES);
   private final RocksDB database;
   private final long recordsBefore;
   private long last;
 
   RocksStore(Path directory, boolean synced) throws RocksDBException {
     long diskBytes = directory.toFile().getTotalSpace();
-    options.setWriteBufferSize(Math.min(MEMTABLE_BYTES, diskBytes / MEMTABLES_ON_A_DISK));
+    options.setWriteBufferSize(
+        Math.max(Preallocation.bytes(), Math.min(MEMTABLE_BYTES, diskBytes / MEMTABLES_ON_A_DISK)));
+    options.setRecycleLogFileNum(synced ? 1 : 0);
     writes.setSync(synced);
     database = RocksDB.open(options, directory.toString());
     try (RocksIterator records = database.newIterator()) {
@@ -41,6 +46,31 @@ final class RocksStore implements GroupedLog.Store {
       recordsBefore = records.isValid() ? ByteBuffer.wrap(records.key()).getLong() : 0;
     }
     last = recordsBefore;
+    if (synced && Preallocation.bytes() > 0) {
+      prepareLog();
+    }
+  }
+
+  /**
+   * Brings the database to where it is after long use: it writes over an old log. The first switch
+   * makes the filled log obsolete, and the second one takes it back.
+   */
+  private void prepareLog() throws RocksDBException {
+    batch.putLogData(new byte[FILLER_BYTES]); // it goes to the log alone
+    try (WriteOptions unsynced = new WriteOptions()) {
+      for (long bytes = 0; bytes < Preallocation.bytes(); bytes += FILLER_BYTES) {
+        database.write(unsynced, batch);
+      }
+    }
+    switchLog();
+    switchLog();
+  }
+
+  private void switchLog() throws RocksDBException {
+    database.delete(writes, new byte[Long.BYTES]); // no record's key; an empty memtable would stay
+    try (FlushOptions waiting = new FlushOptions().setWaitForFlush(true)) {
+      database.flush(waiting);
+    }
   }
 
   @Override
@@ -49,13 +79,12 @@ final class RocksStore implements GroupedLog.Store {
   }
 
   @Override
-  public void write(List<byte[]> records) throws RocksDBException {
-    try (WriteBatch batch = new WriteBatch()) {
-      for (byte[] record : records) {
-        batch.put(ByteBuffer.allocate(Long.BYTES).putLong(++last).array(), record);
-      }
-      database.write(writes, batch);
+  public void write(RecordGroup group) throws RocksDBException {
+    batch.clear();
+    for (int i = 0; i < group.size(); i++) {
+      batch.put(key.clear().putLong(0, ++last), group.record(i));
     }
+    database.write(writes, batch);
   }
 
   @Override
@@ -72,7 +101,7 @@ final class RocksStore implements GroupedLog.Store {
 
   @Override
   public long syncs() {
-    return statistics.getTickerCount(TickerType.WAL_FILE_SYNCED);
+    return -1;
   }
 
   @Override
@@ -80,6 +109,6 @@ final class RocksStore implements GroupedLog.Store {
     database.close();
     writes.close();
     options.close();
-    statistics.close();
+    batch.close();
   }
 }

@@ -1,0 +1,61 @@
+package org.ackmark.peers;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.ackmark.wal.Guarantee;
+import org.ackmark.wal.spi.ForeignLog;
+import org.ackmark.wal.spi.LogProvider;
+
+/**
+ * A log in another setting than its provider's own.
+ *
+ * @param base the same log in its provider's own setting
+ * @param suffix what its name has more than that one's
+ * @param allSettings every setting that is not the log's default; empty if there is none
+ */
+public record OtherSetting(
+    LogProvider base, String suffix, Guarantee guarantee, String allSettings, Opening opening)
+    implements LogProvider {
+  @FunctionalInterface
+  public interface Opening {
+    ForeignLog open(Path directory) throws IOException;
+  }
+
+  /** Returns a setting that is as durable as {@code base}. */
+  public static LogProvider durable(
+      LogProvider base, String suffix, String settings, Opening opening) {
+    return new OtherSetting(base, suffix, base.guarantee(), settings, opening);
+  }
+
+  /** Returns a setting in which the log acknowledges records that a loss of power may take. */
+  public static LogProvider weaker(
+      LogProvider base, String suffix, String settings, Opening opening) {
+    return new OtherSetting(base, suffix, Guarantee.PROCESS_CRASH, settings, opening);
+  }
+
+  @Override
+  public String name() {
+    return base.name() + "-" + suffix;
+  }
+
+  @Override
+  public Optional<String> version() {
+    return base.version();
+  }
+
+  @Override
+  public Optional<String> settings() {
+    return Optional.of(allSettings).filter(text -> !text.isEmpty());
+  }
+
+  @Override
+  public Optional<String> adapterWork() {
+    return base.adapterWork();
+  }
+
+  @Override
+  public ForeignLog open(Path directory) throws IOException {
+    return opening.open(directory);
+  }
+}

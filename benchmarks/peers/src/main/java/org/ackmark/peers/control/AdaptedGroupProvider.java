@@ -1,0 +1,51 @@
+package org.ackmark.peers.control;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.ackmark.peers.Preallocation;
+import org.ackmark.wal.Guarantee;
+import org.ackmark.wal.Variant;
+import org.ackmark.wal.Wal;
+import org.ackmark.wal.WalOptions;
+import org.ackmark.wal.spi.ForeignLog;
+import org.ackmark.wal.spi.LogProvider;
+
+/**
+ * The variant {@code group} as a foreign log, with the segments that it has in the profile {@code
+ * peers}. It should be as fast as that variant.
+ */
+public final class AdaptedGroupProvider implements LogProvider {
+  private static final long SEGMENT_BYTES = 16 << 20;
+
+  @Override
+  public String name() {
+    return "group-adapted";
+  }
+
+  @Override
+  public Guarantee guarantee() {
+    return Guarantee.POWER_LOSS;
+  }
+
+  @Override
+  public boolean isControl() {
+    return true;
+  }
+
+  @Override
+  public Optional<String> settings() {
+    return Optional.of("segmentBytes=16MiB");
+  }
+
+  @Override
+  public Optional<String> adapterWork() {
+    return Optional.of("recycles segments in benchmarks");
+  }
+
+  @Override
+  public ForeignLog open(Path directory) throws IOException {
+    Wal log = Wal.open(directory, WalOptions.of(Variant.GROUP).withSegmentBytes(SEGMENT_BYTES));
+    return new AdaptedGroup(log, /* recycles= */ Preallocation.bytes() > 0);
+  }
+}

@@ -1,0 +1,127 @@
+package org.ackmark.peers;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicLong;
+import org.ackmark.wal.RecordVisitor;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(60)
+class GroupedLogTest {
+  /** Keeps the length of each record, and refuses an empty one. */
+  private static final class Lengths implements GroupedLog.Store {
+    private final List<List<Integer>> groups = new ArrayList<>();
+    private final List<Thread> writers = new ArrayList<>();
+    private final AtomicLong written = new AtomicLong();
+
+    @Override
+    public long records() {
+      return 0;
+    }
+
+    @Override
+    public void write(RecordGroup group) throws IOException {
+      List<Integer> lengths = new ArrayList<>();
+      for (int i = 0; i < group.size(); i++) {
+        lengths.add(group.record(i).remaining());
+      }
+      if (lengths.contains(0)) {
+        throw new IOException("empty");
+      }
+      groups.add(lengths);
+      writers.add(Thread.currentThread());
+      written.addAndGet(lengths.size());
+    }
+
+    @Override
+    public void replay(RecordVisitor visitor) {
+      // it keeps no bytes
+    }
+
+    @Override
+    public long syncs() {
+      return -1;
+    }
+
+    @Override
+    public void close() {
+      // it holds nothing
+    }
+  }
+
+  private final Lengths store = new Lengths();
+
+  @Test
+  void shouldNotHandOverTheRecordsOfALoneBlockingCaller() throws Exception {
+    try (GroupedLog log = new GroupedLog(store)) {
+      for (int i = 0; i < 100; i++) {
+        log.await(log.append(ByteBuffer.allocate(1)));
+      }
+    }
+    assertEquals(Collections.nCopies(100, Thread.currentThread()), store.writers);
+  }
+
+  @Test
+  void shouldWriteWaitingRecordsTogetherAndNotOnTheThreadOfAListener() throws Exception {
+    CompletableFuture<IOException> told = new CompletableFuture<>();
+    try (GroupedLog log = new GroupedLog(store)) {
+      log.append(ByteBuffer.allocate(3));
+      log.await(log.append(ByteBuffer.allocate(100_000)), (_, failure) -> told.complete(failure));
+      assertNull(told.get());
+    }
+    assertEquals(List.of(List.of(3, 100_000)), store.groups);
+    assertNotEquals(Thread.currentThread(), store.writers.getFirst());
+  }
+
+  @Test
+  void shouldNotDropARecordForWhichNobodyWaits() throws Exception {
+    try (GroupedLog log = new GroupedLog(store)) {
+      log.append(ByteBuffer.allocate(3));
+    }
+    assertEquals(List.of(List.of(3)), store.groups);
+  }
+
+  @Test
+  void shouldAcknowledgeNothingAfterAFailedWrite() throws Exception {
+    try (GroupedLog log = new GroupedLog(store)) {
+      long token = log.append(ByteBuffer.allocate(0));
+      assertEquals("empty", assertThrows(IOException.class, () -> log.await(token)).getMessage());
+      assertThrows(IOException.class, () -> log.append(ByteBuffer.allocate(1)));
+    }
+  }
+
+  @Test
+  void shouldNeitherStrandNorAcknowledgeEarlyWhileCallersPassTheTurn() throws Exception {
+    try (GroupedLog log = new GroupedLog(store);
+        ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      Callable<Void> writer =
+          () -> {
+            for (int i = 0; i < 2_000; i++) {
+              long token = log.append(ByteBuffer.allocate(1));
+              log.await(token);
+              assertTrue(store.written.get() >= token);
+            }
+            return null;
+          };
+      for (Future<Void> each : threads.invokeAll(Collections.nCopies(3, writer))) {
+        each.get();
+      }
+    }
+    assertEquals(6_000, store.written.get());
+  }
+}
