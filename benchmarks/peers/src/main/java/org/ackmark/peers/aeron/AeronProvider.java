@@ -27,7 +27,8 @@ public final class AeronProvider implements LogProvider {
   private static final String NEEDED = "jdk.internal.misc"; // a package of java.base
   private static final String SETTINGS =
       "file.sync.level=1, catalog.file.sync.level=1, record.checksum=CRC-32C, term-length=16m,"
-          + " sparse=false, threading.mode=SHARED, recorder.idle.strategy=";
+          + " sparse=false, segment.file.length=16m (default in benchmarks),"
+          + " threading.mode=SHARED, recorder.idle.strategy=";
   private static final long SLEEP_NS = 1_000_000; // each append ends the sleep
 
   @Override

@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import org.ackmark.peers.Preallocation;
 import org.ackmark.wal.RecordVisitor;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.BackoffIdleStrategy;
@@ -34,6 +35,7 @@ import org.agrona.concurrent.status.CountersReader;
 final class EmbeddedArchive implements AutoCloseable {
   private static final String SHARED_MEMORY = "aeron:ipc";
   private static final int TERM_BYTES = 16 << 20; // three are filled when it opens
+  private static final int SMALL_SEGMENT_BYTES = 16 << 20; // the crash lab copies the files
   private static final int RECORDS = 1; // these two are streams
   private static final int REPLAYED = 2;
   private static final String CHECKSUM = "CRC-32C";
@@ -64,6 +66,7 @@ final class EmbeddedArchive implements AutoCloseable {
             new Archive.Context()
                 .archiveDir(directory)
                 .markFileDir(new File(driverFiles)) // else a killed archive seems active for 10 s
+                .segmentFileLength(segmentBytes())
                 .recorderIdleStrategySupplier(() -> recorderIdle)
                 .fileSyncLevel(1)
                 .catalogFileSyncLevel(1)
@@ -88,6 +91,12 @@ final class EmbeddedArchive implements AutoCloseable {
     counters = client.context().aeron().countersReader();
     recordedPosition = findCounter();
     recording = RecordingPos.getRecordingId(counters, recordedPosition);
+  }
+
+  private static int segmentBytes() {
+    return Preallocation.bytes() == 0
+        ? SMALL_SEGMENT_BYTES
+        : Archive.Configuration.SEGMENT_FILE_LENGTH_DEFAULT;
   }
 
   /**

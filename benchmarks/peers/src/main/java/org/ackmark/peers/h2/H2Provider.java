@@ -16,6 +16,9 @@ import org.h2.mvstore.MVStore;
  * durable, with {@code FileChannel.force(true)} (Javadoc of {@code MVStore.sync}). Both are called
  * for each group of records, and the store's own timed commits are off ({@code
  * autoCommitDisabled}). MVStore can't allocate its file beforehand.
+ *
+ * <p>The retention time keeps its default. With 0 a lone writer is faster, but power cuts took
+ * acknowledged records.
  */
 public final class H2Provider implements LogProvider {
   private static final String SETTINGS =
@@ -38,7 +41,7 @@ public final class H2Provider implements LogProvider {
 
   @Override
   public Optional<String> settings() {
-    return Optional.of(SETTINGS + ", retentionTime=0, sync() after commit()");
+    return Optional.of(SETTINGS + ", sync() after commit()");
   }
 
   @Override

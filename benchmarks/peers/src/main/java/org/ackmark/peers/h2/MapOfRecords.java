@@ -42,9 +42,6 @@ final class MapOfRecords implements GroupedLog.Store {
                 .singleWriter() // else append is a put
                 .keyType(LongDataType.INSTANCE)
                 .valueType(ByteArrayDataType.INSTANCE));
-    if (synced) {
-      store.setRetentionTime(0); // old chunks are kept only for writes that may not be synced yet
-    }
     records = map.isEmpty() ? 0 : map.lastKey();
     last = records;
   }
