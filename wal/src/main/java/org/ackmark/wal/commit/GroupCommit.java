@@ -196,7 +196,7 @@ final class GroupCommit implements CommitPolicy {
     if (allReturned() || !progress.waiters().isEmpty()) {
       return 0; // blocked threads need this processor to come back
     }
-    long budgetNs = linger.budgetNs();
+    long budgetNs = linger.spinBudgetNs(Math.max(0, expectedLsn - progress.appendedLsn()));
     return budgetNs == 0 ? 0 : writeWhileGathering(System.nanoTime() + budgetNs);
   }
 

@@ -28,6 +28,11 @@ final class Linger {
   /** A round counts as at most this many syncs: in the rest of the time the log was idle. */
   private static final int MOST_SYNCS_OF_A_ROUND = 4;
 
+  /** Ample time to wake the application's thread, and for it to append one record. */
+  private static final long HAND_OVER_NS = 500_000;
+
+  private static final long RETURN_NS = 2_000;
+
   private double syncNs;
   private boolean lingers;
   private boolean trial;
@@ -49,6 +54,14 @@ final class Linger {
   /** How long to wait for missing writers; 0 for not at all. */
   long budgetNs() {
     return lingers ? (long) syncNs : 0;
+  }
+
+  /**
+   * Like {@link #budgetNs}, for a thread that spins until listeners have caused {@code missing}
+   * more records. That takes no longer on a slow device, and under an open load they never do.
+   */
+  long spinBudgetNs(long missing) {
+    return Math.min(budgetNs(), HAND_OVER_NS + missing * RETURN_NS);
   }
 
   /**

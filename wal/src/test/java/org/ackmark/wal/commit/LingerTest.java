@@ -1,5 +1,6 @@
 package org.ackmark.wal.commit;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.SplittableRandom;
@@ -38,6 +39,15 @@ class LingerTest {
   void shouldNotWaitForWritersWhoAreWokenDuringTheOtherHalfsSync() {
     double share = share(SYNC_NS + 600_000, SYNC_NS + 50_000, 0.3); // 64 in 800, or 32 in 250
     assertTrue(share < 0.1, "share=" + share);
+  }
+
+  @Test
+  void shouldNotSpinForAWholeSyncOfASlowDevice() {
+    linger.ended(WRITERS, WRITERS, 10_000_000, nowNs);
+
+    assertEquals(10_000_000, linger.budgetNs());
+    assertTrue(linger.spinBudgetNs(WRITERS) < 1_000_000);
+    assertTrue(linger.spinBudgetNs(WRITERS) > linger.spinBudgetNs(1));
   }
 
   @Test
