@@ -16,5 +16,12 @@ public enum Preallocation {
    */
   ZERO_FILLED,
   /** Like {@link #ZERO_FILLED}, but segments below the low-water mark are reused. */
-  RECYCLED
+  RECYCLED,
+  /**
+   * Like {@link #RECYCLED}, and the log makes {@link WalOptions#spareSegments} segments beforehand,
+   * so that it grows by that much as fast as a log that is cleaned. Opening blocks until they are
+   * made, or until the disk is full. The log replaces those that it has used whenever it is idle,
+   * and keeps up to twice as many from below the low-water mark.
+   */
+  PREPARED
 }

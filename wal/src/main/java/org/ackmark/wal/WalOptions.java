@@ -21,7 +21,8 @@ import org.ackmark.wal.format.SegmentHeader;
  *     MiB)
  * @param preallocation how a segment's blocks are allocated (default: {@link
  *     Preallocation#RECYCLED})
- * @param spareSegments how many segments below the low-water mark are kept for reuse (default: 2)
+ * @param spareSegments how many segments below the low-water mark are kept for reuse, or with
+ *     {@link Preallocation#PREPARED} made beforehand (default: 2)
  * @param bufferBytes memory for records that are appended and not yet written; a power of two
  *     (default: 8 MiB)
  * @param groupCapBytes the most bytes that one group holds; a larger record forms its own group

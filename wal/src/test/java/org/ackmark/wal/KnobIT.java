@@ -124,7 +124,7 @@ class KnobIT {
   }
 
   @ParameterizedTest
-  @EnumSource(Preallocation.class)
+  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "PREPARED") // see PreparedSparesTest
   void shouldPrepareSegmentsAsTold(Preallocation preallocation) throws Exception {
     int size = 32 << 10;
     wal =

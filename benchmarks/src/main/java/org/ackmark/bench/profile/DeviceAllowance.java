@@ -32,7 +32,9 @@ public record DeviceAllowance(double measuredFactor, double warmUpFactor) {
    */
   public static DeviceAllowance of(
       WalOptions options, Level level, boolean ownFiles, long recordBytes, int writers) {
-    int copies = ownFiles || options.preallocation() == Preallocation.ZERO_FILLED ? 2 : 1;
+    Preallocation files = options.preallocation();
+    boolean fills = files == Preallocation.ZERO_FILLED || files == Preallocation.PREPARED;
+    int copies = ownFiles || fills ? 2 : 1;
     boolean alone = options.variant().policy() == Variant.Policy.PER_COMMIT;
     double overhead =
         level == Level.SYNCED ? SYNC_OVERHEAD_BYTES / (recordBytes * (alone ? 1 : writers)) : 0;

@@ -82,6 +82,12 @@ public record Estimate(Schedule schedule, long timeNs, long maxBytes) {
     /** The short probes around an observation, and what its log writes until it is stopped. */
     private static final long BESIDE_BYTES = 16L << 20;
 
+    /** A foreign log may prepare this multiple of its records, for headers and padding. */
+    private static final double FOREIGN_OVERHEAD = 1.25;
+
+    /** Large writes, and few logs prepare all that they may. */
+    private static final double PREPARED_BYTES_PER_NS = 1;
+
     private static final double NS_PER_SECOND = 1e9;
 
     public CostModel withProbeBytes(long bytes) {
@@ -90,15 +96,31 @@ public record Estimate(Schedule schedule, long timeNs, long maxBytes) {
 
     public double timeNs(Point point, Limits limits) {
       double fillNs = filledBytes(point) / fillBytesPerSecond * NS_PER_SECOND;
-      return jvmStartNs + fillNs + limits.warmUpNs() + limits.timeNs() + settleNs;
+      double prepareNs = preparedBytes(point, limits) / PREPARED_BYTES_PER_NS;
+      return jvmStartNs + fillNs + prepareNs + limits.warmUpNs() + limits.timeNs() + settleNs;
     }
 
     public double maxBytes(Point point, Limits limits) {
       double seconds = (limits.warmUpNs() + limits.timeNs()) / NS_PER_SECOND;
       double fresh = recycles(point) ? 0 : segmentBytes(point);
-      double ofEach = fresh + storedBytes(point) + deviceBytes(point, limits);
+      double ofEach =
+          fresh + preparedBytes(point, limits) + storedBytes(point) + deviceBytes(point, limits);
       return (inFiles(point) ? point.replicas() * ofEach + BESIDE_BYTES : 0)
           + point.value(Parameter.BACKGROUND_WRITER) * seconds;
+    }
+
+    /**
+     * Returns the bytes that a log may write before it is measured, into files that it will need.
+     */
+    private static double preparedBytes(Point point, Limits limits) {
+      WalOptions options = point.variant().options();
+      double logged = limits.bytes() + limits.warmUpBytes();
+      if (point.variant().isForeign()) {
+        return logged * FOREIGN_OVERHEAD;
+      }
+      long spares = Math.max(options.spareSegments(), SPARE_SEGMENTS);
+      boolean prepared = inFiles(point) && options.preallocation() == Preallocation.PREPARED;
+      return prepared ? logged + storedBytes(point) + (double) spares * options.segmentBytes() : 0;
     }
 
     private static double filledBytes(Point point) {
@@ -112,7 +134,7 @@ public record Estimate(Schedule schedule, long timeNs, long maxBytes) {
       WalOptions options = point.variant().options();
       return switch (options.preallocation()) {
         case APPEND, SPARSE -> 0;
-        case ZERO_FILLED, RECYCLED -> (double) SEGMENTS_FILLED * options.segmentBytes();
+        case ZERO_FILLED, RECYCLED, PREPARED -> (double) SEGMENTS_FILLED * options.segmentBytes();
       };
     }
 

@@ -46,14 +46,18 @@ public final class SegmentStock {
    * Returns the disk space in bytes that a log with these options needs to write {@code logBytes}.
    */
   public static long bytes(WalOptions options, long logBytes) {
-    return fileCount(options, logBytes) * options.segmentBytes();
+    // A prepared log keeps its spares beside the segments that it has filled.
+    long files = fileCount(options, logBytes);
+    boolean prepared = options.preallocation() == Preallocation.PREPARED;
+    long spares = prepared ? Math.max(files, options.spareSegments()) : 0;
+    return (files + spares) * options.segmentBytes();
   }
 
-  /** Returns the options with room for the spares; unchanged if the log does not recycle files. */
+  /** Returns the options with room for the spares; unchanged if the log keeps none. */
   public WalOptions options() {
-    return recycles()
+    return recycles() || options.preallocation() == Preallocation.PREPARED
         ? options.withPreallocation(
-            Preallocation.RECYCLED, Math.max(options.spareSegments(), fileCount))
+            options.preallocation(), Math.max(options.spareSegments(), fileCount))
         : options;
   }
 

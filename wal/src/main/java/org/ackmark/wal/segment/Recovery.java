@@ -82,7 +82,9 @@ public final class Recovery {
   public static Opened open(Disk disk, WalOptions options) throws IOException {
     SegmentFiles files = new SegmentFiles(disk, options, runAlignmentBytes(disk, options));
     Recovery recovery = new Recovery(disk, options, files);
-    return recovery.opened(recovery.recover());
+    Recovered recovered = recovery.recover();
+    new SpareMaker(files).makeAll();
+    return recovery.opened(recovered);
   }
 
   private Recovered recover() throws IOException {

@@ -29,6 +29,9 @@ final class SegmentFiles {
   /** Size of a step of {@link #fill}. A commit may have to wait for one. */
   static final int STEP_BYTES = 256 << 10;
 
+  /** Spares that never were segments have numbers that no segment reaches. */
+  static final long FIRST_MADE_SPARE = 900_000_000_000L;
+
   private static final MemorySegment ZEROS = Arena.global().allocate(1 << 20, SegmentHeader.BYTES);
 
   final Disk disk;
@@ -36,11 +39,13 @@ final class SegmentFiles {
   private final int runAlignmentBytes;
   private final FileMethod method;
   private final Preallocation preallocation;
-  private final int maxSpares;
+  private final int minSpares;
+  private final long maxSpares;
   private final boolean commitsSync;
   final boolean copiesOnWrite; // asked once, because the answer takes a look at all mounts
   private final Deque<String> spares = new ArrayDeque<>(); // guarded by this, as are the next
   private long reservations;
+  private long nextSpareNumber = FIRST_MADE_SPARE;
   private String begun; // the unfinished file of the next segment, or null
 
   /** Each write, the first entry and the end are at multiples of {@code runAlignmentBytes}. */
@@ -50,7 +55,9 @@ final class SegmentFiles {
     this.runAlignmentBytes = runAlignmentBytes;
     this.method = options.variant().fileMethod();
     this.preallocation = options.preallocation();
-    this.maxSpares = options.spareSegments();
+    this.minSpares = preallocation == Preallocation.PREPARED ? options.spareSegments() : 0;
+    // Without room above the minimum, a cleaned log would delete segments and make new ones.
+    this.maxSpares = reuses() ? (long) options.spareSegments() + minSpares : 0;
     this.commitsSync = options.variant().level() == Level.SYNCED;
     this.copiesOnWrite = disk.copiesOnWrite();
   }
@@ -106,7 +113,7 @@ final class SegmentFiles {
       return false;
     }
     // A log that is cleaned needs its spares, the active segment and the next; one with more grows.
-    boolean recycled = preallocation == Preallocation.RECYCLED && ++reservations <= maxSpares + 2L;
+    boolean recycled = reuses() && ++reservations <= maxSpares + 2L;
     return (recycled || !commitsSync) && !method.direct();
   }
 
@@ -128,7 +135,7 @@ final class SegmentFiles {
     return fillsWithZeros() && extend(header, this::fillNext);
   }
 
-  private boolean fillNext(LogFile file) throws IOException {
+  boolean fillNext(LogFile file) throws IOException {
     long presentBytes = file.sizeBytes();
     fillWithZeros(file, presentBytes, Math.min(segmentBytes, presentBytes + STEP_BYTES));
     return presentBytes + STEP_BYTES < segmentBytes;
@@ -158,6 +165,10 @@ final class SegmentFiles {
     }
   }
 
+  private boolean reuses() {
+    return preallocation == Preallocation.RECYCLED || preallocation == Preallocation.PREPARED;
+  }
+
   private boolean mayReserve() {
     return switch (method) {
       case DIRECT -> false; // without a sync, a crash of the kernel takes what reserved blocks hold
@@ -166,12 +177,12 @@ final class SegmentFiles {
     };
   }
 
-  private boolean fillsWithZeros() {
+  boolean fillsWithZeros() {
     return switch (preallocation) {
       case APPEND, SPARSE -> false;
       // Reserved blocks are suspected of one log of direct writes on btrfs that did not open after
       // a power cut.
-      case ZERO_FILLED, RECYCLED -> method.direct() || !copiesOnWrite;
+      case ZERO_FILLED, RECYCLED, PREPARED -> method.direct() || !copiesOnWrite;
     };
   }
 
@@ -209,11 +220,11 @@ final class SegmentFiles {
     return true;
   }
 
-  private void allocate(LogFile file, long sizeBytes) throws IOException {
+  void allocate(LogFile file, long sizeBytes) throws IOException {
     switch (preallocation) {
       case APPEND -> {}
       case SPARSE -> file.resize(sizeBytes);
-      case ZERO_FILLED, RECYCLED -> prepare(file, sizeBytes);
+      case ZERO_FILLED, RECYCLED, PREPARED -> prepare(file, sizeBytes);
     }
   }
 
@@ -282,11 +293,31 @@ final class SegmentFiles {
       disk.rename(spare, old);
       disk.rename(old, spare);
     }
-    spares.add(spare);
+    addSpare(spare);
+  }
+
+  /** Whether the options ask for spares that are made beforehand. */
+  boolean makesSpares() {
+    return minSpares > 0;
+  }
+
+  synchronized boolean lacksSpares() {
+    return spares.size() < minSpares;
+  }
+
+  /** Returns a name that no spare has. */
+  synchronized String nextSpareName() {
+    return SegmentName.spare(nextSpareNumber);
+  }
+
+  /** Takes a whole file whose name is that of a spare. */
+  synchronized void addSpare(String name) {
+    spares.add(name);
+    nextSpareNumber = Math.max(nextSpareNumber, SegmentName.spareNumber(name).orElseThrow() + 1);
   }
 
   private boolean wanted(String name) throws IOException {
-    return preallocation == Preallocation.RECYCLED && spares.size() < maxSpares && isWhole(name);
+    return spares.size() < maxSpares && isWhole(name);
   }
 
   private boolean isWhole(String name) throws IOException {

@@ -23,6 +23,8 @@ import org.ackmark.wal.io.Uninterrupted;
  * from its commits. Its segments are zeroed by the device, or else reserved, as is the rest of a
  * segment that is needed sooner than expected.
  *
+ * <p>Missing spares are made in the same steps, but only while the log writes nothing.
+ *
  * <p>A full disk matters only when the active segment is full; until then the thread tries again.
  * Any other failure is thrown when the next segment is taken. Used by one thread at a time: the
  * holder of the log's I/O lock.
@@ -52,9 +54,13 @@ final class SegmentSupply implements Closeable {
   private volatile Segment ready; // written under this, which is held while a segment is made
   private volatile long pauseNs = LONGEST_PAUSE_NS;
   private volatile Throwable failure; // the first one; written in the background
+  private volatile boolean busy; // the log has written since the background last looked
+  private final SpareMaker spareMaker; // used in the background, like the next field
+  private boolean replenishing;
 
   SegmentSupply(SegmentFiles files) {
     this.files = files;
+    this.spareMaker = new SpareMaker(files);
     background.setExecuteExistingDelayedTasksAfterShutdownPolicy(false); // else closing waits
     background.execute(() -> {}); // starts the thread, or fails here, where nothing waits for it
   }
@@ -63,6 +69,40 @@ final class SegmentSupply implements Closeable {
   void prepare(SegmentHeader header) {
     wanted = header;
     fillAfter(FIRST_PAUSE_NS, header);
+    if (files.makesSpares()) {
+      background.execute(() -> attempt(this::beginReplenishing));
+    }
+  }
+
+  /** Notes that the log is not idle. */
+  void written() {
+    if (!busy) {
+      busy = true;
+    }
+  }
+
+  private void beginReplenishing() {
+    if (!replenishing) {
+      replenishAfter(FIRST_PAUSE_NS);
+    }
+  }
+
+  private void replenishAfter(long ns) {
+    replenishing = true;
+    var _ = background.schedule(() -> attempt(this::replenish), ns, TimeUnit.NANOSECONDS);
+  }
+
+  // After a failure it is begun again with the next segment.
+  private void replenish() throws IOException {
+    replenishing = false;
+    if (busy || wanted != null) { // the next segment comes first, and takes a spare
+      busy = false;
+      replenishAfter(FIRST_PAUSE_NS);
+    } else if (files.lacksSpares()) {
+      long startNs = System.nanoTime();
+      spareMaker.step();
+      replenishAfter(Math.max(SHORTEST_PAUSE_NS, System.nanoTime() - startNs));
+    }
   }
 
   /** Tells how long the log took for its last segment. Call it after {@link #prepare}. */

@@ -99,6 +99,7 @@ public final class SegmentWriter implements Closeable {
     position =
         Math.min(
             sizeBytes, EntryCursor.alignUp(position + bytes, active.header().runAlignmentBytes()));
+    supply.written();
     if (position >= hurriesAt) {
       hurriesAt = Long.MAX_VALUE;
       supply.hurry();

@@ -5,6 +5,7 @@
  * <pre>
  *   SegmentFiles    creates, names, recycles and deletes segment files
  *   SegmentSupply   prepares the next segment in the background
+ *   SpareMaker      makes spare files beforehand, for a log that is told how many
  *   SegmentWriter   holds the position of the next entry, changes segments, syncs in order
  *   OneWriterFile   lets direct writes take turns on a file system that copies on write
  *   EntryCursor     reads and searches the entries of one segment
@@ -30,6 +31,9 @@
  *       over a spare. Reserved blocks read as zeros until they are written; reading them into the
  *       page cache changes nothing. The device's zeros are durable with the sync of the header,
  *       before the file has its name.
+ *   <li><b>Make a spare.</b> It is filled as {@code new-n}, which the next opening deletes. It is
+ *       synced, renamed, and the directory is synced before it is used. Its number is above that of
+ *       every segment, so no retired segment replaces it, and no opening gives it a segment's name.
  *   <li><b>Name a segment.</b> The header is synced before the rename, the directory after it. So a
  *       new segment is whole, and a bad header under a final name is damage.
  *   <li><b>Append a group.</b> Any of its sectors are old or new. The torn record is e, D is below

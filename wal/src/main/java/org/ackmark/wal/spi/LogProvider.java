@@ -48,8 +48,8 @@ public interface LogProvider {
 
   /**
    * The same log with the same guarantee, in settings that may be faster for some number of
-   * writers. Each has a name of its own, for {@code --log}. A profile with {@code tuning} tries
-   * them all, and measures the fastest under the name of this provider.
+   * writers. Each has a name of its own, for {@code --log}. A profile with {@code finalists} tries
+   * them all, and measures the fastest again.
    */
   default List<LogProvider> tunings() {
     return List.of();

@@ -59,9 +59,11 @@ final class LogScenario implements Scenario {
 
   static WalOptions options(SplittableRandom random) {
     Variant variant = VARIANTS.get(random.nextInt(VARIANTS.size()));
+    int spares = random.nextInt(3);
+    boolean prepared = variant == Variant.GROUP && spares == 1;
     return WalOptions.of(variant)
         .withSegmentBytes(variant.fileMethod().direct() ? 24 << 10 : 16 << 10)
-        .withPreallocation(Preallocation.RECYCLED, random.nextInt(3))
+        .withPreallocation(prepared ? Preallocation.PREPARED : Preallocation.RECYCLED, spares)
         .withBufferBytes(16 << 10)
         .withGroup(4 << 10 << random.nextInt(3), random.nextInt(6) == 0 ? 1_000_000 : 0, 1)
         .withGroupsInFlight(1 + random.nextInt(3))

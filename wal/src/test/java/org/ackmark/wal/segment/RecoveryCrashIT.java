@@ -66,6 +66,7 @@ class RecoveryCrashIT {
     Preallocation preallocation =
         switch (variant) {
           case SYNC, MMAP_SYNC, GROUP_DIRECT -> Preallocation.RECYCLED;
+          case GROUP -> Preallocation.PREPARED;
           case ASYNC -> Preallocation.APPEND;
           case BUFFERED -> Preallocation.SPARSE;
           default -> Preallocation.ZERO_FILLED;

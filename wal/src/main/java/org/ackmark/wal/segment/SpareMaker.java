@@ -1,0 +1,60 @@
+package org.ackmark.wal.segment;
+
+import java.io.IOException;
+import org.ackmark.wal.Preallocation;
+import org.ackmark.wal.format.SegmentName;
+import org.ackmark.wal.io.FileMethod;
+import org.ackmark.wal.io.LogFile;
+import org.ackmark.wal.io.NoSpaceException;
+import org.ackmark.wal.io.WholeFile;
+
+/**
+ * Makes the spare files that a log with {@link Preallocation#PREPARED} lacks. A file gets a spare's
+ * name only when its blocks are durable. Blocks for the device. For one thread.
+ */
+final class SpareMaker {
+  private static final String UNFINISHED = SegmentName.unfinished(SegmentFiles.FIRST_MADE_SPARE);
+
+  private final SegmentFiles files;
+  private boolean begun;
+
+  SpareMaker(SegmentFiles files) {
+    this.files = files;
+  }
+
+  /** Makes all missing spares, or as many as the disk holds. */
+  void makeAll() throws IOException {
+    try {
+      while (files.lacksSpares()) {
+        WholeFile.begin(files.disk, UNFINISHED);
+        finish();
+      }
+    } catch (NoSpaceException e) {
+      // a log on a full disk must open, so that it can be read and cleaned
+    }
+  }
+
+  /** Fills the next part of one spare. After an exception the next step begins a new file. */
+  void step() throws IOException {
+    if (!begun) {
+      WholeFile.begin(files.disk, UNFINISHED);
+    }
+    try (LogFile file = files.disk.open(UNFINISHED, FileMethod.FDATASYNC)) {
+      begun = files.fillsWithZeros() && files.fillNext(file);
+    } catch (IOException e) {
+      begun = false;
+      WholeFile.deleteAfter(e, files.disk, UNFINISHED);
+      throw e;
+    }
+    if (!begun) {
+      finish();
+    }
+  }
+
+  private void finish() throws IOException {
+    String name = files.nextSpareName();
+    WholeFile.finish(
+        files.disk, UNFINISHED, name, file -> files.allocate(file, files.segmentBytes()));
+    files.addSpare(name);
+  }
+}

@@ -1,0 +1,122 @@
+package org.ackmark.wal;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import org.ackmark.wal.format.SegmentHeader;
+import org.ackmark.wal.sim.Operation;
+import org.ackmark.wal.sim.SimDisk;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** A log that is told how many segments to make beforehand. */
+@Timeout(60)
+class PreparedSparesTest {
+  private static final int SEGMENT_BYTES = 512 << 10; // two steps
+  private static final int SPARES = 4;
+
+  private final SimDisk disk = new SimDisk("prepared");
+
+  private Wal open(Preallocation preallocation) throws IOException {
+    return Wal.open(
+        disk,
+        WalOptions.of(Variant.GROUP)
+            .withSegmentBytes(SEGMENT_BYTES)
+            .withBufferBytes(1 << 20)
+            .withPreallocation(preallocation, SPARES));
+  }
+
+  private List<String> files(String prefix) {
+    try {
+      return disk.list().stream().filter(name -> name.startsWith(prefix)).sorted().toList();
+    } catch (IOException e) {
+      throw new AssertionError(e);
+    }
+  }
+
+  private static void grow(Wal log, int segments) throws Exception {
+    for (long end = log.counters().rolls() + segments; log.counters().rolls() < end; ) {
+      log.commit(log.append(ByteBuffer.allocate(64 << 10)));
+    }
+  }
+
+  /** Counts the zeros that a log writes into the next segments while it grows by three. */
+  private long zerosWhileGrowing(Preallocation preallocation) throws Exception {
+    AtomicLong zeros = new AtomicLong();
+    try (Wal log = open(preallocation)) {
+      disk.hook(operation -> {
+        if (operation.kind() == Operation.Kind.WRITE
+            && operation.name().startsWith("new-0")
+            && operation.lengthBytes() > SegmentHeader.BYTES) {
+          zeros.addAndGet(operation.lengthBytes());
+        }
+      });
+      grow(log, SPARES - 1);
+      Harness.await("the next segment", () -> files("segment-").size() == SPARES + 1);
+      return zeros.get();
+    }
+  }
+
+  @Test
+  void shouldGrowIntoItsSparesWithoutFillingASegment() throws Exception {
+    assertEquals(0, zerosWhileGrowing(Preallocation.PREPARED));
+  }
+
+  @Test
+  void shouldMakeNoSparesUnlessTold() throws Exception {
+    try (Wal _ = open(Preallocation.RECYCLED)) {
+      assertEquals(List.of(), files("spare-"));
+    }
+  }
+
+  @Test
+  void shouldReplaceUsedSparesWhenIdle() throws Exception {
+    try (Wal log = open(Preallocation.PREPARED)) {
+      grow(log, SPARES + 2);
+      Harness.await("the next segment", () -> files("segment-").size() == SPARES + 4);
+      Harness.await("new spares", () -> files("spare-").size() == SPARES);
+
+      for (String spare : files("spare-")) {
+        assertEquals(SEGMENT_BYTES, disk.contents(spare).length);
+      }
+    }
+  }
+
+  @Test
+  void shouldNotReplaceItsSparesByNewOnesAtEachOpening() throws Exception {
+    open(Preallocation.PREPARED).close();
+    long before = disk.counts().of(Operation.Kind.WRITE).bytes();
+
+    open(Preallocation.PREPARED).close();
+
+    long written = disk.counts().of(Operation.Kind.WRITE).bytes() - before;
+    assertTrue(written < 3 * SEGMENT_BYTES, "written=" + written);
+  }
+
+  @Test
+  void shouldKeepAtMostTwiceAsManyAfterCleaning() throws Exception {
+    try (Wal log = open(Preallocation.PREPARED)) {
+      grow(log, 4 * SPARES);
+      log.truncateBefore(log.durableLsn());
+    }
+
+    int spares = files("spare-").size();
+    assertTrue(spares > SPARES && spares <= 2 * SPARES + 1, "spares=" + spares);
+  }
+
+  @Test
+  void shouldOpenAndCommitOnADiskThatHoldsFewerSpares() throws Exception {
+    disk.faults().capacity(SEGMENT_BYTES * 7L / 2);
+
+    Wal log = open(Preallocation.PREPARED);
+    grow(log, 2);
+
+    assertThrows(WalFailedException.class, () -> grow(log, 1));
+    Harness.close(log);
+  }
+}
