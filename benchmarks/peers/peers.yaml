@@ -1,17 +1,19 @@
-description: The log beside those of other projects, in under ten minutes; two blocks, so no intervals.
+description: The log beside those of other projects, each in its fastest tuning, called as programs call it.
 blocks: 2
 observation:
-  time: 2s
-  bytes: 768MiB # a quarter of it ends the warm-up
-  warmUp: 3s # the others have more code to compile
+  time: 1500ms
+  bytes: 448MiB
+  warmUp: 3s # the others have more code to compile, which takes one of two processors for 2.5 s
+  warmUpBytes: 576MiB
+finalists: 3
+openLoadPercent: 50
 log:
   segmentBytes: 16MiB
-# The logs of other projects join by themselves.
+# The logs of other projects join by themselves. They grow, and are told how far.
 variants:
-  - group
-  - {variant: group, label: group-growing, log: {preallocation: zero-filled}} # new files, none made beforehand or deleted
+  - group # is cleaned, and reuses its segments
+  - {variant: group, label: group-prepared, log: {preallocation: prepared}} # grows, and is told how far
+  - {variant: group, label: group-growing, log: {preallocation: zero-filled}} # grows, and is not told
 workloads:
-  - benchmark: commit
-    threadKind: callbacks
-    writers: [1, 8, 64, 256]
-    recordBytes: 1KiB
+  - {benchmark: commit, threadKind: [event-loop, virtual], writers: [1, 8, 64, 256], recordBytes: 1KiB}
+  - {benchmark: commit, threadKind: [platform, callbacks], writers: 64, recordBytes: 1KiB}

@@ -177,7 +177,8 @@ final class LoadCommand extends RecordingCommand {
         (int) recordBytes,
         threads,
         underWay("--outstanding", outstanding, threads),
-        seed().orElseGet(RunPlan::newSeed));
+        seed().orElseGet(RunPlan::newSeed),
+        /* cleansAll= */ true);
   }
 
   /**

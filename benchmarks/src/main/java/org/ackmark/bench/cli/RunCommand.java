@@ -10,6 +10,9 @@ import java.util.stream.Stream;
 import org.ackmark.bench.crash.lab.KnownLosses;
 import org.ackmark.bench.crash.lab.PowerCuts;
 import org.ackmark.bench.crash.systems.ListedLosses;
+import org.ackmark.bench.load.LoadPlan;
+import org.ackmark.bench.load.LoadSession;
+import org.ackmark.bench.load.RaceLoad;
 import org.ackmark.bench.run.ArmChoice;
 import org.ackmark.bench.run.RunPlan;
 import org.ackmark.bench.session.RecordedSession.Recorded;
@@ -24,6 +27,7 @@ import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.files.StoredRun;
 import org.ackmark.results.json.JsonText;
 import org.ackmark.results.systems.MeasuredSystems;
+import org.ackmark.results.table.OpenLoadTable;
 import org.ackmark.results.table.ResultTable;
 import org.ackmark.results.table.SystemsTable;
 import org.ackmark.results.table.WorkingVariants;
@@ -94,6 +98,8 @@ class RunCommand extends RecordingCommand {
       description = "With --dry-run, list every observation, however many there are.")
   private boolean list;
 
+  private Optional<LoadPlan> openLoad = Optional.empty(); // known when the blocks have ended
+
   private record Outcome(
       RunStatus status,
       String results,
@@ -117,7 +123,22 @@ class RunCommand extends RecordingCommand {
       return DryRun.verdict(plan.session(), session, terminal);
     }
     OwnLogs.requireOpening(plan.foreign().values(), directory.path());
-    return record(plan.session(), session, recorded -> ended(plan, recorded));
+    ExitCode code = record(plan.session(), session, recorded -> ended(plan, recorded));
+    return code == ExitCode.OK && openLoad.isPresent() ? load(openLoad.get()) : code;
+  }
+
+  private ExitCode load(LoadPlan plan) throws IOException, InterruptedException {
+    notes().println();
+    return record(
+        plan.session(),
+        new LoadSession(plan),
+        recorded -> {
+          long rate = plan.ratesPerSecond().getFirst();
+          notes().print(OpenLoadTable.render(recorded.observations(), rate, terminal.style()));
+          Path results = recorded.results().path();
+          notes().println("Results of the open load: " + results);
+          return report(results, recorded.observations(), ExitCode.of(recorded.run().status()));
+        });
   }
 
   private ExitCode ended(RunPlan plan, Recorded recorded) {
@@ -125,15 +146,21 @@ class RunCommand extends RecordingCommand {
     List<Observation> observations = recorded.observations();
     RunStatus status = recorded.run().status();
     Losses losses = KnownLosses.of(plan, recorded, terminal.err());
+    List<Observation> compared = plan.withoutDropouts(observations);
+    Rivals rivals = Rivals.of(compared, plan.foreign().keySet(), losses);
+    openLoad = RaceLoad.after(plan, rivals, results);
     if (json) {
       Outcome outcome = new Outcome(status, results.toString(), observations, losses.results());
       print(JsonText.pretty(outcome));
     } else if (plan.profile().claimsFigures()) {
       ResultTable table = ResultTable.of(observations, losses);
-      print((verbose ? table : table.brief()).render(terminal.style()));
-      showOtherLogs(plan, observations, losses);
+      boolean race = plan.profile().race().finalists() > 0 && rivals.peak().isPresent();
+      if (verbose || !race) { // a race has a row for each tuning under each load
+        print((verbose ? table : table.brief()).render(terminal.style()));
+      }
+      showOtherLogs(plan, rivals);
       RunDirectory directory = RunDirectory.open(results);
-      Answers answers = Answers.of(directory.run(), observations, losses);
+      Answers answers = Answers.of(directory.run(), compared, losses);
       print(answers.on(directory.findings()).render(terminal.style()));
     } else {
       print(WorkingVariants.render(observations, terminal.style()));
@@ -155,9 +182,9 @@ class RunCommand extends RecordingCommand {
     return broken ? ExitCode.DATA_LOST : ExitCode.of(status);
   }
 
-  private void showOtherLogs(RunPlan plan, List<Observation> observations, Losses losses) {
+  private void showOtherLogs(RunPlan plan, Rivals rivals) {
     if (!plan.foreign().isEmpty()) {
-      print(Rivals.of(observations, plan.foreign().keySet(), losses).render(terminal.style()));
+      print(rivals.render(terminal.style()));
       MeasuredSystems measured = MeasuredSystems.in(SystemsCommand.folders());
       print(
           SystemsTable.losses(

@@ -17,6 +17,11 @@ import org.ackmark.wal.spi.LogProvider;
 
 /** Opens the log of an assignment: a variant, or a foreign log. */
 public final class Logs {
+  /**
+   * The system property for logs that make their files beforehand; see {@link LogProvider#open}.
+   */
+  public static final String EXPECTED_BYTES = "ackmark.expectedBytes";
+
   private Logs() {}
 
   /** Returns the foreign logs whose classes this program can load, in all their settings. */

@@ -21,6 +21,7 @@ import org.ackmark.bench.session.ReplicaHosts;
 import org.ackmark.bench.session.SessionOptions;
 import org.ackmark.bench.session.UsageException;
 import org.ackmark.results.ThreadKind;
+import org.ackmark.wal.Preallocation;
 import org.ackmark.wal.spi.LogProvider;
 
 /**
@@ -34,6 +35,7 @@ import org.ackmark.wal.spi.LogProvider;
  * @param warmUpNs how long to run each rate before measuring
  * @param bound largest number of records under way
  * @param seed seed of the arrivals
+ * @param cleansAll whether all logs are cleaned; if not, only those that recycle, as in a run
  */
 public record LoadPlan(
     SessionOptions session,
@@ -47,7 +49,8 @@ public record LoadPlan(
     int recordBytes,
     ThreadKind threads,
     int bound,
-    long seed) {
+    long seed,
+    boolean cleansAll) {
   /**
    * The embedded profile that contains every variant. Its segments are as small as in other runs.
    */
@@ -144,6 +147,15 @@ public record LoadPlan(
     }
   }
 
+  boolean grows(LogSetup log) {
+    return !cleansAll && log.options().preallocation() != Preallocation.RECYCLED;
+  }
+
+  /** Returns how much of the expected bytes a log stores at once. */
+  long storedBytes(LogSetup log, long expectedBytes) {
+    return grows(log) ? expectedBytes : RateRunner.logBytes(log, expectedBytes);
+  }
+
   /** Returns whether the rates depend on the capacity, which is then measured first. */
   boolean needsCapacity() {
     return ratesPerSecond.isEmpty();
@@ -169,7 +181,7 @@ public record LoadPlan(
         ratesPerSecond.stream().mapToLong(this::bytesAtRate).max().orElse(RateRunner.UNKNOWN_BYTES);
     SpaceNeed need = new SpaceNeed();
     for (LogSetup log : subjects) {
-      need.add(log.folderName(), log.neededBytes(RateRunner.logBytes(log, mostBytes)));
+      need.add(log.folderName(), log.neededBytes(storedBytes(log, mostBytes)));
     }
     return need.bytes(probeBytes);
   }

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.ackmark.bench.run.LogSetup;
 import org.ackmark.results.Cost;
@@ -28,7 +29,8 @@ public final class LoadText {
     return "open loop: %s, %s%s for %s%s, about %s%s"
         .formatted(
             Quantities.count(
-                plan.subjects().size(), plan.replicated() ? "replicated log" : "variant"),
+                Set.copyOf(plan.subjects()).size(),
+                plan.replicated() ? "replicated log" : "variant"),
             open ? plan.slo().isPresent() ? "about " : "up to " : "",
             Quantities.count(rates, "rate"),
             Quantities.exactTime(plan.windowNs()),

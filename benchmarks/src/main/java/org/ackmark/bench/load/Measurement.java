@@ -14,6 +14,7 @@ import java.util.function.LongSupplier;
 import org.ackmark.bench.env.FlushCounter;
 import org.ackmark.bench.env.MeasuredDirectory;
 import org.ackmark.bench.jmh.HelperThread;
+import org.ackmark.bench.jmh.Logs;
 import org.ackmark.bench.jmh.MeasuredLog;
 import org.ackmark.bench.jmh.OpenedLog;
 import org.ackmark.bench.jmh.Recycler;
@@ -56,13 +57,14 @@ final class Measurement {
   }
 
   LoadResult run() throws IOException, InterruptedException {
+    System.setProperty(Logs.EXPECTED_BYTES, Long.toString(assignment.expectedBytes()));
     Path own =
         measured.ownFolder(); // other replicas may be elsewhere, so their disks are not timed
     WatchedDisk disk =
         new WatchedDisk(new PosixDisk(own), ticker, measured.level() == Level.SYNCED);
     try (OpenedLog opened =
             OpenedLog.log(measured, each -> each.equals(own) ? disk : new PosixDisk(each));
-        Recycler _ = new Recycler(opened.log());
+        Recycler _ = assignment.grows() ? null : new Recycler(opened.log());
         InFlight inFlight =
             new InFlight(
                 opened.log(),
@@ -258,6 +260,8 @@ final class Measurement {
    *
    * @param ratePerSecond records per second; 0 for as many as the bound allows, which makes it a
    *     closed loop
+   * @param expectedBytes how many bytes of records a foreign log is told to expect
+   * @param grows whether the log is never cleaned
    */
   record Assignment(
       @JsonUnwrapped MeasuredLog log,
@@ -267,5 +271,7 @@ final class Measurement {
       long ratePerSecond,
       long seed,
       long warmUpNs,
-      long windowNs) {}
+      long windowNs,
+      long expectedBytes,
+      boolean grows) {}
 }

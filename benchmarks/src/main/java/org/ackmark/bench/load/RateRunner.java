@@ -57,7 +57,7 @@ final class RateRunner {
     double seconds = (plan.warmUpNs() + windowNs) / 1e9;
     long expectedBytes =
         ratePerSecond == 0 ? UNKNOWN_BYTES : plan.logBytes(ratePerSecond * seconds);
-    long logBytes = logBytes(log, expectedBytes);
+    long logBytes = plan.storedBytes(log, expectedBytes);
     Path folder = recording.folder(log.folderName());
     recording.work().requireFree(log.neededBytes(logBytes) - bytesIn(folder));
     WalOptions options = log.prepare(folder, logBytes);
@@ -79,7 +79,9 @@ final class RateRunner {
             ratePerSecond,
             plan.seed(),
             plan.warmUpNs(),
-            windowNs);
+            windowNs,
+            expectedBytes,
+            plan.grows(log));
     Optional<LostCpu.Reading> before = lostCpu.read();
     LoadResult result = jvm.run(assignment);
     Double lostPercent = lostCpu.percentSince(before);

@@ -23,12 +23,17 @@ final class Overrides {
   static List<String> keys() {
     List<String> keys =
         new ArrayList<>(List.of("blocks", "seed", "primaryMetric", "powerCuts", "variants"));
+    keys.addAll(ProfileReader.RACE_KEYS);
     ProfileReader.OBSERVATION_KEYS.forEach(key -> keys.add("observation." + key));
     Knob.ALL.stream().map(Knob::dottedKey).forEach(keys::add);
     Workload.KEYS.stream()
         .filter(key -> !key.equals("benchmark"))
         .forEach(key -> keys.add(WORKLOADS + "." + key));
     return keys;
+  }
+
+  static boolean changesWorkloads(Mapping overrides) {
+    return overrides.entries().containsKey(WORKLOADS);
   }
 
   static boolean replicates(Mapping overrides) {

@@ -29,6 +29,7 @@ public record Profile(
     OptionalLong seed,
     Limits limits,
     long powerCutsNs,
+    Race race,
     List<VariantSetup> variants,
     List<Workload> workloads,
     Map<String, String> leftOut) {
@@ -53,6 +54,7 @@ public record Profile(
         OptionalLong.of(chosen),
         limits,
         powerCutsNs,
+        race,
         variants,
         workloads,
         leftOut);
@@ -82,12 +84,32 @@ public record Profile(
       reasons.keySet().removeIf(each -> Benchmark.labelled(each).isEmpty());
     }
     return new Profile(
-        name, description, claimsFigures, blocks, seed, limits, powerCutsNs, kept, left, reasons);
+        name,
+        description,
+        claimsFigures,
+        blocks,
+        seed,
+        limits,
+        powerCutsNs,
+        race,
+        kept,
+        left,
+        reasons);
   }
 
   public Profile withVariants(List<VariantSetup> others, List<Workload> done) {
     return new Profile(
-        name, description, claimsFigures, blocks, seed, limits, powerCutsNs, others, done, leftOut);
+        name,
+        description,
+        claimsFigures,
+        blocks,
+        seed,
+        limits,
+        powerCutsNs,
+        race,
+        others,
+        done,
+        leftOut);
   }
 
   /** Returns a sentence for each variant or benchmark that was left out. */
@@ -111,6 +133,12 @@ public record Profile(
     tree.put("observation", limits(limits()));
     if (powerCutsNs > 0) {
       tree.put("powerCutsNs", powerCutsNs);
+    }
+    if (race.finalists() > 0) {
+      tree.put("finalists", race.finalists());
+    }
+    if (race.openLoadPercent() > 0) {
+      tree.put("openLoadPercent", race.openLoadPercent());
     }
     tree.put("variants", variants().stream().map(Profile::variant).toList());
     tree.put("workloads", workloads().stream().map(Profile::workload).toList());
@@ -139,6 +167,9 @@ public record Profile(
     tree.put("timeNs", limits.timeNs());
     tree.put("bytes", limits.bytes());
     tree.put("warmUpNs", limits.warmUpNs());
+    if (limits.hasOwnWarmUpBytes()) {
+      tree.put("warmUpBytes", limits.warmUpBytes());
+    }
     return tree;
   }
 

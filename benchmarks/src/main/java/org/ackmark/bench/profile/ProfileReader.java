@@ -18,7 +18,8 @@ import org.ackmark.bench.profile.YamlNode.Mapping;
  * its place. Thread-safe. Blocks only while reading small files.
  */
 public final class ProfileReader {
-  static final List<String> OBSERVATION_KEYS = List.of("time", "bytes", "warmUp");
+  static final List<String> OBSERVATION_KEYS = List.of("time", "bytes", "warmUp", "warmUpBytes");
+  static final List<String> RACE_KEYS = List.of("finalists", "openLoadPercent");
 
   private static final Rule<Boolean> FIGURES = Rule.choice(List.of(true, false), Profile::figures);
   private static final String EXTENDS = "extends";
@@ -95,6 +96,7 @@ public final class ProfileReader {
   static List<String> keys() {
     String first = "description figures extends blocks seed primaryMetric observation powerCuts";
     List<String> keys = new ArrayList<>(List.of(first.split(" ")));
+    keys.addAll(RACE_KEYS);
     keys.addAll(Knob.sections());
     keys.addAll(List.of("variants", "workloads"));
     return keys;
@@ -110,8 +112,7 @@ public final class ProfileReader {
     VariantReader reader = new VariantReader(tree, overrides);
     List<VariantSetup> variants = reader.read(fields.requiredNode("variants"));
     Map<String, String> leftOut = new LinkedHashMap<>();
-    boolean replicated = Overrides.replicates(overrides);
-    List<Workload> workloads = workloads(fields, variants, blocks, replicated, leftOut);
+    List<Workload> workloads = workloads(fields, variants, blocks, overrides, leftOut);
     return new Profile(
         name,
         description,
@@ -120,6 +121,9 @@ public final class ProfileReader {
         seed,
         limits,
         fields.one("powerCuts", Rule.between("0s", "1h"), 0L),
+        new Race(
+            fields.one("finalists", Rule.count(0, 1_000), 0),
+            fields.one("openLoadPercent", Rule.count(0, 100), 0)),
         run(variants, workloads),
         workloads,
         leftOut);
@@ -132,24 +136,30 @@ public final class ProfileReader {
   }
 
   private static Limits limits(Fields observation) {
-    return new Limits(
-        observation.one("time", Rule.between("1ms", "1h"), Limits.DEFAULT.timeNs()),
-        observation.one("bytes", Rule.between("1MiB", "1TiB"), Limits.DEFAULT.bytes()),
-        observation.one("warmUp", Rule.between("0s", "1h"), Limits.DEFAULT.warmUpNs()));
+    Limits usual =
+        new Limits(
+            observation.one("time", Rule.between("1ms", "1h"), Limits.DEFAULT.timeNs()),
+            observation.one("bytes", Rule.between("1MiB", "1TiB"), Limits.DEFAULT.bytes()),
+            observation.one("warmUp", Rule.between("0s", "1h"), Limits.DEFAULT.warmUpNs()));
+    long warmUpBytes =
+        observation.one("warmUpBytes", Rule.between("1MiB", "1TiB"), usual.warmUpBytes());
+    return new Limits(usual.timeNs(), usual.bytes(), usual.warmUpNs(), warmUpBytes);
   }
 
   /**
    * Reads the workloads.
    *
-   * @param replicated whether to replicate all workloads; those that can't be are left out
+   * @param overrides may replicate all workloads, and those that can't be are left out; or may make
+   *     one a part of the earlier ones, which is then left out too
    * @param leftOut receives what is left out, and why
    */
   private static List<Workload> workloads(
       Fields fields,
       List<VariantSetup> variants,
       int blocks,
-      boolean replicated,
+      Mapping overrides,
       Map<String, String> leftOut) {
+    boolean replicated = Overrides.replicates(overrides);
     WorkloadReader reader = new WorkloadReader(variants, leftOut);
     BigInteger points = BigInteger.ZERO;
     List<Workload> workloads = new ArrayList<>();
@@ -159,7 +169,13 @@ public final class ProfileReader {
       Workload workload = reader.read(item);
       points = points.add(workload.size());
       Axes.require(points, blocks, item.place());
-      workload.points(withRatis(variants)).forEach(point -> requireNew(ids, point, item.place()));
+      List<Point> own = workload.points(withRatis(variants));
+      if (Overrides.changesWorkloads(overrides)
+          && !own.isEmpty()
+          && own.stream().map(Point::id).allMatch(ids::contains)) {
+        continue;
+      }
+      own.forEach(point -> requireNew(ids, point, item.place()));
       used.addAll(workload.variants());
       if (replicated && !workload.replicated()) {
         leftOut.put(workload.benchmark().label(), "it runs on a single log only");

@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
 import org.ackmark.bench.jmh.Assignment;
 import org.ackmark.bench.jmh.Figure;
 import org.ackmark.bench.jmh.LogBenchmark;
+import org.ackmark.bench.jmh.Logs;
 import org.ackmark.bench.jmh.LoopBenchmark;
 import org.ackmark.bench.jmh.MeterProfiler;
 import org.ackmark.bench.jmh.RecoveryBenchmark;
@@ -28,15 +29,18 @@ import org.ackmark.results.jmh.JmhResults;
 /**
  * One run of JMH with one fork, one warm-up and one measured iteration, started by the host JVM of
  * an arm. Writes its result and its output to two files. Blocks until the fork has ended.
+ *
+ * @param expectedBytes how many bytes of records a foreign log is told to expect
  */
-record JmhFork(ArmHost host, Path resultFile, Path outputFile) {
+record JmhFork(ArmHost host, Path resultFile, Path outputFile, long expectedBytes) {
   private static final String LONGEST = "2m";
 
   /** Runs the fork. JMH's iteration is longer than the limit if arms take turns. */
   ForkResult run(Point point, Assignment assignment, Limits limits, long iterationNs)
       throws IOException {
     List<String> words = words(point, assignment, limits, iterationNs);
-    String failure = host.run(words, List.of(JvmAssignment.argument(assignment)));
+    String expected = "-D" + Logs.EXPECTED_BYTES + "=" + expectedBytes;
+    String failure = host.run(words, List.of(JvmAssignment.argument(assignment), expected));
     return failure == null ? result(assignment.remark()) : ForkResult.failed(failure);
   }
 

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.ackmark.bench.files.Folders;
@@ -18,6 +19,7 @@ import org.ackmark.bench.replicas.Replicas;
 import org.ackmark.results.Cost;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.Parameters;
+import org.ackmark.results.answer.Rivals;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Preallocation;
 import org.ackmark.wal.WalOptions;
@@ -67,8 +69,15 @@ public record LogSetup(
     return foreign.isPresent() || variant.isRatis();
   }
 
-  /** Returns the settings that took effect; none if they have no meaning for this log. */
+  /** Returns the settings that took effect; of a foreign log, what its provider says. */
   public Parameters knobs(WalOptions options) {
+    if (foreign.isPresent()) {
+      Map<String, String> said = new TreeMap<>();
+      foreign.get().version().ifPresent(text -> said.put(Rivals.VERSION, text));
+      foreign.get().settings().ifPresent(text -> said.put(Rivals.SETTINGS, text));
+      foreign.get().adapterWork().ifPresent(text -> said.put(Rivals.ADAPTER_WORK, text));
+      return Parameters.of(said);
+    }
     return hasOwnFiles()
         ? Parameters.none()
         : Parameters.of(JSON.convertValue(options, new TypeReference<TreeMap<String, Object>>() {}))
@@ -138,7 +147,8 @@ public record LogSetup(
         }
       }
     }
-    WalOptions stocked = options();
+    WalOptions stocked =
+        fileMethod().isPresent() ? new SegmentStock(log, options(), logBytes).options() : options();
     if (recycles()) {
       List<Path> logs =
           replication.isPresent() ? Replicas.folders(log, replicasHere()) : List.of(log);
@@ -148,7 +158,6 @@ public record LogSetup(
         if (!options().variant().fileMethod().direct()) {
           stock.warmCache();
         }
-        stocked = stock.options();
       }
     }
     return stocked;

@@ -14,6 +14,7 @@ import org.ackmark.bench.jmh.Assignment;
 import org.ackmark.bench.jmh.Figure;
 import org.ackmark.bench.probe.DirectTrial;
 import org.ackmark.bench.probe.Floor;
+import org.ackmark.bench.profile.Benchmark;
 import org.ackmark.bench.profile.Hosts;
 import org.ackmark.bench.profile.Limits;
 import org.ackmark.bench.profile.Parameter;
@@ -22,11 +23,13 @@ import org.ackmark.bench.session.Floors;
 import org.ackmark.bench.session.Recording;
 import org.ackmark.bench.turns.TurnTable;
 import org.ackmark.results.Conditions;
+import org.ackmark.results.Guarantee;
 import org.ackmark.results.Latency;
 import org.ackmark.results.latency.HistogramFiles;
 import org.ackmark.results.latency.LatencyHistogram;
 import org.ackmark.results.latency.LatencyInterval;
 import org.ackmark.results.latency.Timing;
+import org.ackmark.wal.Preallocation;
 import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.io.FileMethod;
 import org.ackmark.wal.io.PosixDisk;
@@ -52,6 +55,10 @@ record ObservationRunner(
   private static final long BYTES_BESIDE_VALUE = 128;
 
   private static final long BACKGROUND_BYTES = 256L << 20;
+  private static final long BLOCK_BYTES = 4096;
+
+  /** The device may become this much faster than its last probe. */
+  private static final double SYNC_RATE_MARGIN = 1.5;
 
   /**
    * Makes the observations of one point: one, or one for each arm. A failure inside a JVM becomes
@@ -68,14 +75,14 @@ record ObservationRunner(
           .map(arm -> ObservationAttempt.skipped(arm, Instant.now(), refused))
           .toList();
     }
-    return first.inTurns() ? inTurns(arms) : oneByOne(arms);
+    return first.inTurns() ? inTurns(arms, floors) : oneByOne(arms, floors);
   }
 
-  private List<ObservationAttempt> oneByOne(List<ObservedLog> arms)
+  private List<ObservationAttempt> oneByOne(List<ObservedLog> arms, Floors floors)
       throws IOException, InterruptedException {
     List<ObservationAttempt> attempts = new ArrayList<>();
     for (ObservedLog arm : arms) {
-      Preparation ready = prepare(arm);
+      Preparation ready = prepare(arm, floors);
       boolean probed = arm.arm() == null && arm.point().variant().syncs();
       Long beforeNs = probed ? pulse.p50Ns() : null;
       ObservationAttempt attempt = measure(arm, ready, null, limits.timeNs());
@@ -86,12 +93,12 @@ record ObservationRunner(
   }
 
   /** Lets each arm warm up while the others rest, then measures them in alternating slices. */
-  private List<ObservationAttempt> inTurns(List<ObservedLog> arms)
+  private List<ObservationAttempt> inTurns(List<ObservedLog> arms, Floors floors)
       throws IOException, InterruptedException {
     long iterationNs = TurnTable.iterationNs(arms.size(), limits.timeNs());
     List<Preparation> ready = new ArrayList<>();
     for (ObservedLog arm : arms) {
-      ready.add(prepare(arm));
+      ready.add(prepare(arm, floors));
     }
     List<Future<ObservationAttempt>> running = new ArrayList<>();
     try (ExecutorService jvms = Executors.newFixedThreadPool(arms.size());
@@ -126,13 +133,33 @@ record ObservationRunner(
     return attempts;
   }
 
-  private record Preparation(Path folder, WalOptions options, Instant startedAt) {}
+  private record Preparation(Path folder, WalOptions options, long logBytes, Instant startedAt) {}
 
-  private Preparation prepare(ObservedLog subject) throws IOException {
+  private Preparation prepare(ObservedLog subject, Floors floors) throws IOException {
     Instant startedAt = Instant.now();
     Path folder = recording.folder(subject.folderName());
-    WalOptions options = subject.log().prepare(folder, logBytes(subject.point(), limits));
-    return new Preparation(folder, options, startedAt);
+    long logBytes = Math.min(logBytes(subject.point(), limits), reachableBytes(subject, floors));
+    return new Preparation(folder, subject.log().prepare(folder, logBytes), logBytes, startedAt);
+  }
+
+  /**
+   * Returns how far a log that makes its own files beforehand can grow if each writer waits for a
+   * sync. Files beyond that would take time, and the device may still be busy with them.
+   */
+  private long reachableBytes(ObservedLog subject, Floors floors) {
+    Point point = subject.point();
+    Long syncNs = floors.referenceP50Ns();
+    boolean prepares =
+        subject.foreign().isPresent()
+            || subject.options().preallocation() == Preallocation.PREPARED;
+    boolean waits =
+        point.benchmark() == Benchmark.COMMIT && subject.log().guarantee() == Guarantee.POWER_LOSS;
+    if (!prepares || !waits || syncNs == null) {
+      return Long.MAX_VALUE;
+    }
+    double syncs = SYNC_RATE_MARGIN * (limits.warmUpNs() + limits.timeNs()) / Math.max(1, syncNs);
+    // A direct write takes whole blocks, however few records it holds.
+    return (long) (syncs * (point.writers() * (double) point.recordBytes() + BLOCK_BYTES));
   }
 
   static void addNeed(ObservedLog subject, Limits limits, SpaceNeed need) {
@@ -166,7 +193,7 @@ record ObservationRunner(
       ObservedLog subject, Preparation files, Path table, long iterationNs) throws IOException {
     Path resultFile = parts.file(subject.fileName() + ".part");
     Path outputFile = parts.file(subject.fileName() + ".txt");
-    JmhFork fork = new JmhFork(arms.of(subject.arm()), resultFile, outputFile);
+    JmhFork fork = new JmhFork(arms.of(subject.arm()), resultFile, outputFile, files.logBytes);
     Assignment assignment = assignment(subject, files, table);
     ForkResult result = fork.run(subject.point(), assignment, limits, iterationNs);
     boolean direct = subject.log().fileMethod().map(FileMethod::direct).orElse(false);

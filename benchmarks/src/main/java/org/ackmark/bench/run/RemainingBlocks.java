@@ -25,7 +25,10 @@ record RemainingBlocks(List<Observation> past, List<List<ObservedLog>> blocks) {
    * {@code probed}.
    */
   static RemainingBlocks rest(
-      List<ObservedLog> planned, List<Observation> observed, Set<Integer> probed) {
+      List<ObservedLog> planned,
+      List<Observation> observed,
+      Set<Integer> probed,
+      Finalists finalists) {
     TreeMap<Integer, List<ObservedLog>> plan = byBlock(planned);
     TreeMap<Integer, List<Observation>> past = new TreeMap<>();
     observed.forEach(o -> past.computeIfAbsent(o.block(), _ -> new ArrayList<>()).add(o));
@@ -33,7 +36,9 @@ record RemainingBlocks(List<Observation> past, List<List<ObservedLog>> blocks) {
     int repeated = 0;
     for (var block : past.entrySet()) {
       int number = block.getKey();
-      boolean whole = block.getValue().size() >= plan.get(number % plan.size()).size();
+      List<Observation> earlier = observed.stream().filter(o -> o.block() < number).toList();
+      int due = finalists.of(plan.get(number % plan.size()), earlier).size();
+      boolean whole = block.getValue().size() >= due;
       if (!whole || !probed.contains(number + 1)) {
         stopped.add(number);
       } else if (number >= plan.size()) {

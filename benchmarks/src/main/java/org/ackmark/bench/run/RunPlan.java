@@ -22,6 +22,8 @@ import org.ackmark.bench.session.BlockProbe;
 import org.ackmark.bench.session.ReplicaHosts;
 import org.ackmark.bench.session.SessionOptions;
 import org.ackmark.bench.session.UsageException;
+import org.ackmark.results.Observation;
+import org.ackmark.results.summary.Groups;
 import org.ackmark.wal.spi.LogProvider;
 
 /**
@@ -43,6 +45,9 @@ public record RunPlan(
 
   /** The simulations in flight at the end of a variant's time are completed. */
   private static final long POWER_CUT_OVERRUN_NS = 500_000_000L;
+
+  /** Starting a JVM, preparing files, probing and settling. */
+  private static final long BESIDE_OPEN_LOAD_NS = 4_000_000_000L;
 
   /**
    * Reads the profile and draws the order.
@@ -107,13 +112,42 @@ public record RunPlan(
   /** Returns the estimate for the observations and the simulated power cuts. */
   public Estimate estimate() {
     long probeBytes = new BlockProbe(session.directory(), floors()).writtenBytes();
-    Estimate observations =
-        Estimate.of(profile, schedule, CostModel.TYPICAL.withProbeBytes(probeBytes));
-    return new Estimate(schedule, observations.timeNs() + powerCutsNs(), observations.maxBytes());
+    CostModel cost = CostModel.TYPICAL.withProbeBytes(probeBytes);
+    Schedule expected = expectedSchedule();
+    long timeNs = Estimate.of(profile, expected, cost).timeNs() + laterStagesNs();
+    return new Estimate(expected, timeNs, Estimate.of(profile, schedule, cost).maxBytes());
+  }
+
+  /** Returns the observations of the logs that are still in the race; without one, all. */
+  public List<Observation> withoutDropouts(List<Observation> observations) {
+    return finalists().withoutDropouts(observations);
+  }
+
+  Finalists finalists() {
+    return new Finalists(profile.race().finalists(), foreign.keySet());
+  }
+
+  /** Returns the schedule with as many foreign logs after the first block as will go on. */
+  private Schedule expectedSchedule() {
+    List<List<Point>> blocks = new ArrayList<>();
+    for (List<ObservedLog> block : Groups.by(subjects(), ObservedLog::block).values()) {
+      List<ObservedLog> kept = blocks.isEmpty() ? block : finalists().expected(block);
+      blocks.add(kept.stream().map(ObservedLog::point).toList());
+    }
+    return new Schedule(schedule.seed(), blocks, schedule.arms());
+  }
+
+  /** Returns the time for what follows the blocks: power cuts, and an open load. */
+  long laterStagesNs() {
+    int finalists = profile.race().finalists() > 0 ? profile.race().finalists() : foreign.size();
+    int logs = profile.variants().size() - foreign.size() + Math.min(finalists, foreign.size());
+    long eachNs = profile.limits().warmUpNs() + profile.limits().timeNs() + BESIDE_OPEN_LOAD_NS;
+    boolean loads = profile.race().openLoadPercent() > 0 && !foreign.isEmpty();
+    return powerCutsNs() + (loads ? eachNs * logs * profile.blocks() : 0);
   }
 
   /** Returns the time for all simulated power cuts, if no earlier run has simulated them. */
-  long powerCutsNs() {
+  private long powerCutsNs() {
     int variants = powerCutVariants().size();
     return variants == 0
         ? 0
@@ -156,7 +190,10 @@ public record RunPlan(
     return need.bytes(new BlockProbe(session.directory(), floors()).occupiedBytes());
   }
 
-  /** Returns the named foreign logs, and the added ones unless only others are named. */
+  /**
+   * Returns the named foreign logs, and the added ones unless only others are named; in a race also
+   * their tunings.
+   */
   private static Map<String, LogProvider> providers(
       List<String> variants, List<String> foreignLogs, Profile profile) {
     Map<String, LogProvider> found = new LinkedHashMap<>();
@@ -166,6 +203,11 @@ public record RunPlan(
     boolean open = found.isEmpty() || !variants.isEmpty();
     if (open && profile.workloads().stream().anyMatch(RunPlan::needsOnlyLog)) {
       Logs.added().forEach(log -> found.put(log.name(), log));
+    }
+    if (profile.race().finalists() > 0) {
+      List.copyOf(found.values()).stream()
+          .flatMap(log -> log.tunings().stream())
+          .forEach(tuning -> found.put(tuning.name(), tuning));
     }
     return found;
   }

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.ackmark.bench.env.MeasuredDirectory;
 import org.ackmark.bench.env.Usage;
 import org.ackmark.bench.env.UsageCounter;
+import org.ackmark.bench.profile.Estimate;
 import org.ackmark.bench.session.BlockProbe;
 import org.ackmark.bench.session.BlockRecord;
 import org.ackmark.bench.session.Disturbance;
@@ -90,7 +91,8 @@ public final class RunSession implements Experiment {
           .println(Expectation.of(recording.run(), recording.environment(), blocks));
     }
     RemainingBlocks agenda =
-        RemainingBlocks.rest(subjects, recording.observed(), probedBlocks(recording));
+        RemainingBlocks.rest(
+            subjects, recording.observed(), probedBlocks(recording), plan.finalists());
     UsageCounter counter = UsageCounter.of(MeasuredDirectory.of(recording.work().path()));
     Usage before = counter.read();
     probe.goOn(recording.probed());
@@ -106,9 +108,12 @@ public final class RunSession implements Experiment {
               parts,
               plan.profile().limits(),
               pulse);
-      int left = agenda.blocks().stream().mapToInt(List::size).sum();
+      int left = observationsLeft(agenda.blocks());
+      Estimate estimate = plan.estimate();
       double leftNs =
-          (double) (plan.estimate().timeNs() - plan.powerCutsNs()) * left / subjects.size();
+          (double) (estimate.timeNs() - plan.laterStagesNs())
+              * left
+              / estimate.schedule().observations().size();
       measure(
           agenda.blocks(),
           Math.max(blocks, 1 + agenda.lastNumber()),
@@ -122,6 +127,13 @@ public final class RunSession implements Experiment {
       recording.console().notes().println("the device wrote " + Quantities.size(written));
     }
     return ExperimentEnd.of(record.observations());
+  }
+
+  /** Returns how many observations these blocks will have; it is known only for the first. */
+  private int observationsLeft(List<List<ObservedLog>> blocks) {
+    Finalists finalists = plan.finalists();
+    int next = blocks.isEmpty() ? 0 : finalists.of(blocks.getFirst(), observations()).size();
+    return next + blocks.stream().skip(1).mapToInt(later -> finalists.expected(later).size()).sum();
   }
 
   private static Set<Integer> probedBlocks(Recording recording) {
@@ -145,8 +157,10 @@ public final class RunSession implements Experiment {
       ProgressLine progress,
       Recording recording)
       throws IOException, InterruptedException {
-    for (List<ObservedLog> block : blocks) {
-      int number = block.getFirst().block();
+    for (int i = 0; i < blocks.size(); i++) {
+      int number = blocks.get(i).getFirst().block();
+      List<ObservedLog> block = plan.finalists().of(blocks.get(i), observations());
+      progress.expect(observationsLeft(blocks.subList(i, blocks.size())));
       if (!probe.isFresh(number)) {
         progress.pause("probing the device");
         record.begin(recording.probe(probe, number));

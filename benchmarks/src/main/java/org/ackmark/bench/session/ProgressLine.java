@@ -9,7 +9,7 @@ import java.util.Locale;
  */
 public final class ProgressLine {
   private final RunConsole console;
-  private final int total;
+  private int total;
   private final double plannedNs;
   private final long startNs = System.nanoTime();
   private int before; // observations of earlier attempts at the run
@@ -26,6 +26,11 @@ public final class ProgressLine {
     this.console = console;
     this.total = total;
     this.plannedNs = plannedNs;
+  }
+
+  /** Corrects the number of observations that are still to come. */
+  public void expect(int left) {
+    total = done + left;
   }
 
   public void begin(String title) {

@@ -82,7 +82,8 @@ public record TunePlan(
         recordBytes,
         threads,
         writers,
-        seed);
+        seed,
+        /* cleansAll= */ true);
   }
 
   static LogSetup subject(Candidate candidate) {

@@ -2,6 +2,8 @@ package org.ackmark.bench.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -12,18 +14,27 @@ import org.junit.jupiter.api.Test;
 
 class PeersTest {
   @Test
-  void shouldCompareARecycledAndAGrowingLogUnderEachLoad() {
+  void shouldCompareEachKindOfLogUnderEachLoad() {
+    List<String> loads = new ArrayList<>(List.of("platform-64", "callbacks-64"));
+    for (int writers : List.of(1, 8, 64, 256)) {
+      loads.addAll(List.of("event-loop-" + writers, "virtual-" + writers));
+    }
     Set<String> expected =
-        Stream.of("group", "group-growing")
-            .flatMap(log ->
-                Stream.of(1, 8, 64, 256)
-                    .map(writers -> log + "_commit_callbacks-" + writers + "_1KiB"))
+        Stream.of("group", "group-prepared", "group-growing")
+            .flatMap(log -> loads.stream().map(load -> log + "_commit_" + load + "_1KiB"))
             .collect(Collectors.toSet());
     assertEquals(
         expected,
         ProfileReader.read("peers/peers.yaml").points().stream()
             .map(Point::id)
             .collect(Collectors.toSet()));
+  }
+
+  @Test
+  void shouldMeasureALoadOnceThatAnOptionGivesToBothWorkloads() {
+    List<String> options = List.of("workloads.threadKind=virtual", "workloads.writers=64");
+
+    assertEquals(3, ProfileReader.read("peers/peers.yaml", options).points().size());
   }
 
   @Test

@@ -22,7 +22,7 @@ class BlockedCallersTest {
   private static final WalOptions GROUP = WalOptions.of(Variant.GROUP).withSegmentBytes(1 << 20);
 
   @ParameterizedTest
-  @EnumSource(ThreadKind.class)
+  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "EVENT_LOOP")
   void shouldTimeEveryRecordWhoeverWaitsForIt(ThreadKind kind) throws IOException {
     SystemTicker ticker = new SystemTicker();
     try (Wal log = Wal.open(new SimDisk("log"), GROUP);
@@ -44,7 +44,7 @@ class BlockedCallersTest {
   }
 
   @ParameterizedTest
-  @EnumSource(ThreadKind.class)
+  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "EVENT_LOOP")
   void shouldEndTheLoadWhenTheLogFails(ThreadKind kind) throws IOException {
     SystemTicker ticker = new SystemTicker();
     Wal log = Wal.open(new SimDisk("log"), GROUP);

@@ -165,7 +165,9 @@ class LoadSessionIT {
                       100,
                       1,
                       0,
-                      100 * MS));
+                      100 * MS,
+                      0,
+                      false));
       assertTrue(result.failure().contains("file"), result.failure());
     }
   }
@@ -194,7 +196,9 @@ class LoadSessionIT {
                       100,
                       1,
                       0,
-                      MS));
+                      MS,
+                      0,
+                      false));
       assertTrue(result.failure().contains("left no result"), result.failure());
     }
   }
@@ -225,7 +229,9 @@ class LoadSessionIT {
                   100,
                   1,
                   0,
-                  100 * MS));
+                  100 * MS,
+                  0,
+                  false));
       assertTrue(result.failure().contains("file"), result.failure());
       LoadFigures figures =
           new LoadFigures(
@@ -286,7 +292,8 @@ class LoadSessionIT {
         plan.recordBytes(),
         plan.threads(),
         plan.bound(),
-        plan.seed());
+        plan.seed(),
+        /* cleansAll= */ true);
   }
 
   @Test
@@ -337,7 +344,8 @@ class LoadSessionIT {
         1000,
         ThreadKind.CALLBACKS,
         64,
-        1);
+        1,
+        /* cleansAll= */ true);
   }
 
   private static LoadOutcome run(

@@ -71,7 +71,8 @@ class LoadTextTest {
         1024,
         ThreadKind.CALLBACKS,
         4096,
-        1);
+        1,
+        /* cleansAll= */ true);
   }
 
   private RateTrial trial(long rate, long acknowledged, Latency response, List<Double> perSecond) {

@@ -91,6 +91,7 @@ class PastTrialsTest {
         1000,
         ThreadKind.CALLBACKS,
         64,
-        1);
+        1,
+        /* cleansAll= */ true);
   }
 }

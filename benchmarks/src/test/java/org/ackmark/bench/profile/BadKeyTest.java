@@ -22,7 +22,8 @@ class BadKeyTest {
             "unknown key, none near",
             "extends: quick\ncolour: red\n",
             "2:1: unknown key 'colour'; valid are description, figures, extends, blocks, seed,"
-                + " primaryMetric, observation, powerCuts, log, group, async, variants, workloads"),
+                + " primaryMetric, observation, powerCuts, finalists, openLoadPercent, log, group,"
+                + " async, variants, workloads"),
         Refusals.of(
             "unknown nested key",
             "extends: quick\nobservation:\n  time: 2s\n  warmup: 1s\n",

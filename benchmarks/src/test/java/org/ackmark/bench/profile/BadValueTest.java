@@ -25,7 +25,8 @@ class BadValueTest {
         Refusals.of(
             "unknown thread kind",
             "extends: quick\nworkloads: [{benchmark: commit, threadKind: [virtual, fibre]}]\n",
-            "2:55: 'threadKind' can't be 'fibre'; valid are platform, virtual, callbacks"),
+            "2:55: 'threadKind' can't be 'fibre'; valid are platform, virtual, callbacks,"
+                + " event-loop"),
         Refusals.of(
             "callbacks of a store",
             "extends: quick\nworkloads: [{benchmark: store-get, threadKind: callbacks}]\n",

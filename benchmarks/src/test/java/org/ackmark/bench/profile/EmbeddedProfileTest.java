@@ -132,7 +132,7 @@ class EmbeddedProfileTest {
         Arrays.stream(Variant.values()).toList(),
         points.stream().map(point -> point.variant().variant()).sorted().toList());
     assertEquals(
-        List.of(ThreadKind.values()),
+        List.of(ThreadKind.PLATFORM, ThreadKind.VIRTUAL, ThreadKind.CALLBACKS),
         points.stream().map(Point::threadKind).distinct().sorted().toList());
   }
 
@@ -160,7 +160,7 @@ class EmbeddedProfileTest {
         List.of(Benchmark.values()),
         points.stream().map(Point::benchmark).distinct().sorted().toList());
     assertEquals(
-        List.of(ThreadKind.values()),
+        List.of(ThreadKind.PLATFORM, ThreadKind.VIRTUAL, ThreadKind.CALLBACKS),
         points.stream().map(Point::threadKind).distinct().sorted().toList());
     assertEquals(
         List.of(0L, 32L << 20),

@@ -96,6 +96,14 @@ class JmhForkIT {
   }
 
   @Test
+  void eventLoopThatLosesWritersOrSharesNoSyncs() throws IOException {
+    ForkResult result =
+        run(point(Variant.GROUP, Benchmark.COMMIT, ThreadKind.EVENT_LOOP, 8), LIMITS);
+    double syncsPerCommit = result.figures().get(Figure.SYNCS_PER_COMMIT);
+    assertTrue(syncsPerCommit >= 1 / 8.0 && syncsPerCommit < 0.9, result::toString);
+  }
+
+  @Test
   void iterationThatRunsOnBeyondItsBytesOrScoreThatCountsTheRest() throws IOException {
     try (DiskFolder folder = new DiskFolder()) {
       Path json = folder.path().resolve("jmh.json");
@@ -246,7 +254,8 @@ class JmhForkIT {
             null);
     Path output = folder.path().resolve("jmh.txt");
     ForkResult result =
-        new JmhFork(HOST, json, output).run(point, assignment, limits, limits.timeNs());
+        new JmhFork(HOST, json, output, limits.bytes())
+            .run(point, assignment, limits, limits.timeNs());
     assertNull(result.failure(), () -> result.failure());
     return result;
   }

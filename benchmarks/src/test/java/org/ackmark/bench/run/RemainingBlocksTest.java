@@ -25,13 +25,12 @@ class RemainingBlocksTest {
 
   @Test
   void shouldDoAllOfARunThatNeverBegan() {
-    assertEquals(List.of(0, 1, 2, 3), numbers(RemainingBlocks.rest(PLANNED, List.of(), Set.of())));
+    assertEquals(List.of(0, 1, 2, 3), numbers(rest(List.of(), Set.of())));
   }
 
   @Test
   void shouldDoTheBlockAgainInWhichItWasStopped() {
-    RemainingBlocks rest =
-        RemainingBlocks.rest(PLANNED, observed(PLANNED.subList(0, 3)), Set.of(0, 1));
+    RemainingBlocks rest = rest(observed(PLANNED.subList(0, 3)), Set.of(0, 1));
     assertEquals(List.of(2, 3, 4), numbers(rest));
     assertEquals(
         PLANNED.subList(2, 4).stream().map(ObservedLog::point).toList(),
@@ -43,31 +42,26 @@ class RemainingBlocksTest {
 
   @Test
   void shouldNotTrustABlockWhoseEndWasNotProbed() {
-    RemainingBlocks rest =
-        RemainingBlocks.rest(PLANNED, observed(PLANNED.subList(0, 4)), Set.of(0, 1));
+    RemainingBlocks rest = rest(observed(PLANNED.subList(0, 4)), Set.of(0, 1));
     assertEquals(List.of(2, 3, 4), numbers(rest));
-    assertEquals(
-        List.of(2, 3),
-        numbers(RemainingBlocks.rest(PLANNED, observed(PLANNED.subList(0, 4)), Set.of(0, 1, 2))));
+    assertEquals(List.of(2, 3), numbers(rest(observed(PLANNED.subList(0, 4)), Set.of(0, 1, 2))));
   }
 
   @Test
   void shouldNotRepeatABlockTwice() {
     List<Observation> observed = new ArrayList<>(observed(PLANNED.subList(0, 7)));
-    RemainingBlocks first = RemainingBlocks.rest(PLANNED, observed, Set.of(0, 1, 2, 3));
+    RemainingBlocks first = rest(observed, Set.of(0, 1, 2, 3));
     assertEquals(List.of(4), numbers(first));
     observed.addAll(observed(first.blocks().getFirst()));
-    assertEquals(
-        List.of(), numbers(RemainingBlocks.rest(PLANNED, observed, Set.of(0, 1, 2, 3, 4, 5))));
+    assertEquals(List.of(), numbers(rest(observed, Set.of(0, 1, 2, 3, 4, 5))));
   }
 
   @Test
   void shouldRepeatARepetitionThatWasStopped() {
     List<Observation> observed = new ArrayList<>(observed(PLANNED.subList(0, 7)));
-    RemainingBlocks first = RemainingBlocks.rest(PLANNED, observed, Set.of(0, 1, 2, 3));
+    RemainingBlocks first = rest(observed, Set.of(0, 1, 2, 3));
     observed.addAll(observed(first.blocks().getFirst().subList(0, 1)));
-    assertEquals(
-        List.of(5), numbers(RemainingBlocks.rest(PLANNED, observed, Set.of(0, 1, 2, 3, 4))));
+    assertEquals(List.of(5), numbers(rest(observed, Set.of(0, 1, 2, 3, 4))));
   }
 
   private static List<Integer> numbers(RemainingBlocks agenda) {
@@ -79,5 +73,9 @@ class RemainingBlocksTest {
         .map(s ->
             s.observation(s.options()).time(Instant.EPOCH, 1).cost(Cost.of(1, 1, 1, 1, 1)).ok())
         .toList();
+  }
+
+  private static RemainingBlocks rest(List<Observation> observed, Set<Integer> probed) {
+    return RemainingBlocks.rest(PLANNED, observed, probed, new Finalists(0, Set.of()));
   }
 }

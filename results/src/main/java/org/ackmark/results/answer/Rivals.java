@@ -3,13 +3,18 @@ package org.ackmark.results.answer;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.ackmark.results.Observation;
+import org.ackmark.results.Parameters;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.answer.Contender.LoadLevel;
 import org.ackmark.results.crash.Losses;
 import org.ackmark.results.summary.Groups;
 import org.ackmark.results.table.Columns;
+import org.ackmark.results.table.Paragraphs;
 import org.ackmark.results.table.TableStyle;
 
 /**
@@ -18,15 +23,37 @@ import org.ackmark.results.table.TableStyle;
  * not, which would flatter Ackmark. Immutable.
  */
 public final class Rivals {
+  /** The knobs of an observation of another log: what its provider says of it. */
+  public static final String VERSION = "version";
+
+  public static final String SETTINGS = "settings";
+  public static final String ADAPTER_WORK = "adapterWork";
+
+  private static final String OVERLAP = "?";
+
   private final List<Pair> pairs;
 
   private Rivals(List<Pair> pairs) {
     this.pairs = pairs;
   }
 
-  private record Pair(LoadLevel load, Contender other, Contender own) {
-    double ratio() {
-      return own.perSecond() / other.perSecond();
+  /**
+   * The highest rate of another log under any load.
+   *
+   * @param logs the logs that were compared under that load, Ackmark's too
+   */
+  public record Peak(double perSecond, int recordBytes, Set<String> logs) {}
+
+  /** The other log is the fastest of the rivals. */
+  private record Pair(Contender other, Contender own, List<Contender> rivals) {
+    String times() {
+      boolean clear = own.once() || other.once() || own.leads(other) || other.leads(own);
+      return (clear ? "" : OVERLAP) + Quantities.ratio(own.perSecond() / other.perSecond());
+    }
+
+    String writers() {
+      LoadLevel load = own.load();
+      return Quantities.number(load.writers()) + " " + load.kind().label();
     }
   }
 
@@ -36,28 +63,41 @@ public final class Rivals {
    * @param others the names of the logs of other projects; none of them if it is empty
    */
   public static Rivals of(List<Observation> observations, Set<String> others, Losses losses) {
-    List<Contender> sound =
-        Contender.of(observations).stream()
-            .filter(Contender::sound)
-            .filter(
-                each -> others.contains(each.variant()) || losses.broken(each.variant()).isEmpty())
-            .toList();
     List<Pair> pairs = new ArrayList<>();
-    Groups.by(sound, Contender::load)
-        .forEach((load, all) -> {
-          Comparator<Contender> pace = Comparator.comparingDouble(Contender::perSecond);
-          all.stream()
-              .filter(contender -> others.contains(contender.variant()))
-              .max(Comparator.comparing(Contender::guarantee).thenComparing(pace))
-              .ifPresent(other ->
-                  all.stream()
-                      .filter(own -> !others.contains(own.variant()))
-                      .filter(own -> own.guarantee().compareTo(other.guarantee()) >= 0)
-                      .sorted(pace.reversed())
-                      .forEach(own -> pairs.add(new Pair(load, other, own))));
-        });
-    pairs.sort(Comparator.comparing(Pair::load));
+    for (List<Contender> all : Groups.by(Contender.of(observations), Contender::load).values()) {
+      List<Contender> sound = all.stream().filter(Contender::sound).toList();
+      List<Contender> rivals =
+          sound.stream().filter(each -> others.contains(each.variant())).toList();
+      Comparator<Contender> pace = Comparator.comparingDouble(Contender::perSecond);
+      rivals.stream()
+          .max(Comparator.comparing(Contender::guarantee).thenComparing(pace))
+          .ifPresent(other ->
+              sound.stream()
+                  .filter(own -> !others.contains(own.variant()))
+                  .filter(own -> losses.broken(own.variant()).isEmpty())
+                  .filter(own -> own.guarantee().compareTo(other.guarantee()) >= 0)
+                  .sorted(pace.reversed())
+                  .forEach(own -> pairs.add(new Pair(other, own, rivals))));
+    }
+    pairs.sort(
+        Comparator.comparing((Pair pair) -> pair.own.load().kind(), Comparator.reverseOrder())
+            .thenComparing(pair -> pair.own.load()));
     return new Rivals(pairs);
+  }
+
+  /** Returns the highest rate of another log; empty if none was compared. */
+  public Optional<Peak> peak() {
+    return pairs.stream()
+        .max(Comparator.comparingDouble(pair -> pair.other.perSecond()))
+        .map(best ->
+            new Peak(
+                best.other.perSecond(),
+                best.other.summary().point().recordBytes(),
+                Stream.concat(
+                        best.rivals.stream(),
+                        pairs.stream().filter(pair -> pair.other.equals(best.other)).map(Pair::own))
+                    .map(Contender::variant)
+                    .collect(Collectors.toUnmodifiableSet())));
   }
 
   /** Returns a table for a terminal; nothing if the run has no such pair. */
@@ -65,24 +105,37 @@ public final class Rivals {
     if (pairs.isEmpty()) {
       return "";
     }
+    Paragraphs text = new Paragraphs(style);
+    text.table(
+        Columns.of(pairs)
+            .text("writers", Pair::writers)
+            .text("other", pair -> pair.other.variant())
+            .number("commits/s", pair -> Quantities.rate(pair.other.perSecond()))
+            .text("Ackmark", pair -> pair.own.variant())
+            .number("commits/s", pair -> Quantities.rate(pair.own.perSecond()))
+            .number("times", Pair::times));
+    if (pairs.stream().anyMatch(pair -> pair.times().startsWith(OVERLAP))) {
+      text.beside(OVERLAP + " ", "Within the noise: their blocks overlap, or differ by under 5 %.");
+    }
+    Groups.by(pairs, pair -> pair.other.variant())
+        .forEach(
+            (name, won) -> describe(name, won.getFirst().other.all().getFirst().knobs(), text));
     return "\n"
         + style.strong("The fastest other log, and how many times as fast Ackmark's is")
         + "\n"
-        + Columns.of(pairs)
-            .number("writers", pair -> Quantities.number(pair.load.writers()))
-            .text("other", pair -> pair.other.variant())
-            .number("commits/s", pair -> Quantities.rate(pair.other.perSecond()))
-            .number("p99.9", pair -> p999(pair.other))
-            .text("Ackmark", pair -> pair.own.variant())
-            .number("commits/s", pair -> Quantities.rate(pair.own.perSecond()))
-            .number("p99.9", pair -> p999(pair.own))
-            .number("times", pair -> Quantities.ratio(pair.ratio()))
-            .leastNeeded("p99.9")
-            .render(style);
+        + text.shown();
   }
 
-  private static String p999(Contender contender) {
-    Long ns = contender.summary().latency().p999Ns();
-    return ns == null ? Quantities.NONE : Quantities.time(ns);
+  private static void describe(String name, Parameters knobs, Paragraphs text) {
+    String said =
+        Stream.of(
+                knobs.value(VERSION).map(String::valueOf),
+                knobs.value(SETTINGS).map(String::valueOf),
+                knobs.value(ADAPTER_WORK).map(work -> "adapter: " + work))
+            .flatMap(Optional::stream)
+            .collect(Collectors.joining("; "));
+    if (!said.isEmpty()) {
+      text.beside("  ", name + ": " + said);
+    }
   }
 }

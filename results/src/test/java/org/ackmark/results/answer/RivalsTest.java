@@ -1,13 +1,16 @@
 package org.ackmark.results.answer;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.Latency;
 import org.ackmark.results.Observation;
+import org.ackmark.results.Parameters;
 import org.ackmark.results.Samples;
 import org.ackmark.results.crash.Losses;
 import org.ackmark.results.table.TableStyle;
@@ -41,12 +44,56 @@ class RivalsTest {
         """
 
         The fastest other log, and how many times as fast Ackmark's is
-        writers  other    commits/s    p99.9  Ackmark  commits/s    p99.9  times
-              1  artemis      5,000  2.00 ms  group        4,000  2.00 ms   0.80
-             64  artemis    100,000  2.00 ms  group      150,000  2.00 ms   1.50
-             64  artemis    100,000  2.00 ms  sync         5,000  2.00 ms  0.050
+        writers       other    commits/s  Ackmark  commits/s  times
+        64 callbacks  artemis    100,000  group      150,000   1.50
+        64 callbacks  artemis    100,000  sync         5,000  0.050
+        1 platform    artemis      5,000  group        4,000   0.80
         """,
         text("artemis", "rocksdb"));
+  }
+
+  @Test
+  void shouldMarkALeadThatIsWithinTheNoise() {
+    for (long perSecond : new long[] {90_000, 150_000}) {
+      measured("group", Guarantee.POWER_LOSS, 64, perSecond);
+      measured("artemis", Guarantee.POWER_LOSS, 64, 100_000);
+      measured("group", Guarantee.POWER_LOSS, 256, 2 * perSecond);
+      measured("artemis", Guarantee.POWER_LOSS, 256, 100_000);
+    }
+
+    assertTrue(text("artemis").contains(" ?1.20\n"), text("artemis"));
+    assertTrue(text("artemis").contains("  2.40\n? Within the noise"), text("artemis"));
+  }
+
+  @Test
+  void shouldNameTheVersionTheSettingsAndTheAdapterOfTheWinner() {
+    measured("group", Guarantee.POWER_LOSS, 1, 4_000);
+    Map<String, String> said =
+        Map.of(Rivals.VERSION, "9.1", Rivals.SETTINGS, "sync = 1", Rivals.ADAPTER_WORK, "groups");
+    observations.add(
+        Samples.observation(Samples.point("other", Guarantee.POWER_LOSS, 1), 0)
+            .knobs(Parameters.of(said))
+            .cost(Samples.cost(5_000, 1))
+            .ok());
+
+    assertTrue(text("other").endsWith("  other: 9.1; sync = 1; adapter: groups\n"), text("other"));
+  }
+
+  @Test
+  void shouldFindThePeakOfTheOthersAndWhoMetThere() {
+    measured("group", Guarantee.POWER_LOSS, 64, 900_000);
+    measured("artemis", Guarantee.POWER_LOSS, 64, 100_000);
+    measured("rocksdb", Guarantee.POWER_LOSS, 64, 30_000);
+    measured("group", Guarantee.POWER_LOSS, 1, 4_000);
+    measured("lmdb", Guarantee.POWER_LOSS, 1, 5_000);
+
+    Rivals.Peak peak =
+        Rivals.of(observations, Set.of("artemis", "rocksdb", "lmdb"), Losses.unknown())
+            .peak()
+            .orElseThrow();
+
+    assertEquals(100_000, peak.perSecond());
+    assertEquals(Set.of("group", "artemis", "rocksdb"), peak.logs());
   }
 
   @Test

@@ -92,7 +92,7 @@ class JsonReaderTest {
         Arguments.of(
             "\"callbacks\"",
             "\"calls\"",
-            "threadKind: expected one of platform, virtual, callbacks, found calls"),
+            "threadKind: expected one of platform, virtual, callbacks, event-loop, found calls"),
         Arguments.of("41200.0", "\"NaN\"", "commitsPerSecond=NaN, must be finite"),
         Arguments.of("41200.0", "\"41200\"", "commitsPerSecond: expected a number"),
         Arguments.of("2900000.0", "\"Infinity\"", "responseP99Ns=Infinity, must be finite"),

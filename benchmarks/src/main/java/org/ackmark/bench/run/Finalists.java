@@ -1,0 +1,81 @@
+package org.ackmark.bench.run;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.ackmark.results.Observation;
+import org.ackmark.results.Point;
+import org.ackmark.results.Status;
+import org.ackmark.results.summary.Groups;
+import org.ackmark.results.summary.Pace;
+
+/**
+ * Chooses the foreign logs that are measured again. Each is judged under each load by its best
+ * block, so a log that has dropped out never comes back. Immutable.
+ *
+ * @param count how many go on under each load; 0 for all
+ * @param foreign the labels of the foreign logs
+ */
+record Finalists(int count, Set<String> foreign) {
+  /** A log whose first observation was disturbed or failed gets another. */
+  private static final int MAX_TRIALS = 2;
+
+  /** Returns the subjects of a block that are still measured after these observations. */
+  List<ObservedLog> of(List<ObservedLog> block, List<Observation> earlier) {
+    Map<Point, List<Observation>> trials = Groups.by(earlier, Observation::point);
+    return block.stream().filter(subject -> !isOut(subject.resultPoint(), trials)).toList();
+  }
+
+  /**
+   * Leaves out the logs that have dropped out, whose one block must not be compared with a median.
+   */
+  List<Observation> withoutDropouts(List<Observation> all) {
+    Map<Point, List<Observation>> trials = Groups.by(all, Observation::point);
+    return all.stream().filter(each -> !isOut(each.point(), trials)).toList();
+  }
+
+  /** Returns as many subjects of a later block as will go on, without knowing which. */
+  List<ObservedLog> expected(List<ObservedLog> block) {
+    Map<List<?>, Integer> seen = new HashMap<>();
+    return block.stream()
+        .filter(subject ->
+            !competes(subject.resultPoint())
+                || seen.merge(field(subject.resultPoint()), 1, Integer::sum) <= count)
+        .toList();
+  }
+
+  private boolean competes(Point point) {
+    return count > 0 && foreign.contains(point.variant());
+  }
+
+  private boolean isOut(Point point, Map<Point, List<Observation>> trials) {
+    List<Observation> own = trials.getOrDefault(point, List.of());
+    boolean tried = own.size() >= MAX_TRIALS || own.stream().anyMatch(o -> o.status() == Status.OK);
+    if (!competes(point) || !tried) {
+      return false;
+    }
+    long faster =
+        trials.entrySet().stream()
+            .filter(other -> competes(other.getKey()) && field(other.getKey()).equals(field(point)))
+            .filter(other -> bestRate(other.getValue()) > bestRate(own))
+            .count();
+    return faster >= count;
+  }
+
+  /** Returns what logs have in common that compete with each other. */
+  private static List<?> field(Point point) {
+    return List.of(
+        point.benchmark(),
+        point.guarantee(),
+        point.writers(),
+        point.threadKind(),
+        point.recordBytes(),
+        point.params());
+  }
+
+  private static double bestRate(List<Observation> trials) {
+    return trials.stream().map(Pace::of).filter(Objects::nonNull).max(Double::compare).orElse(0.0);
+  }
+}
