@@ -44,15 +44,24 @@ public record RatisPart(RatisSync sync, String group, List<String> addresses) {
     return new RatisPart(sync, group.name(), addresses);
   }
 
-  public RatisGroup members() {
+  private RatisGroup members() {
     return RatisGroup.of(group, addresses);
   }
 
   /** Starts the replica with that number, and recovers it if there are files in the folder. */
   RunningReplica open(NodeId node, Path folder) throws IOException {
+    return running(start(node, folder));
+  }
+
+  /** Like {@link #open}, for a caller that also calls the replica. */
+  public RatisReplica start(NodeId node, Path folder) throws IOException {
     RatisOptions options =
         RatisOptions.DEFAULTS.withSync(sync).withElection(ELECTION).withoutNotes();
-    RatisReplica replica = RatisReplica.open(members(), node.number(), folder, options);
+    return RatisReplica.open(members(), node.number(), folder, options);
+  }
+
+  /** Returns a view that counts for the replica, and closes it. */
+  public static RunningReplica running(RatisReplica replica) {
     return new RunningReplica(
         ASKED_ELSEWHERE, () -> counted(replica.counters()), List.of(), List.of(replica));
   }

@@ -31,6 +31,7 @@ import org.ackmark.quorum.net.LocalTimer;
 import org.ackmark.quorum.net.Network;
 import org.ackmark.quorum.net.NodeId;
 import org.ackmark.quorum.net.Timer;
+import org.ackmark.quorum.ratis.RatisReplica;
 import org.ackmark.quorum.ratis.RatisStore;
 import org.ackmark.quorum.register.Hedging;
 import org.ackmark.quorum.register.ReadRepair;
@@ -65,6 +66,9 @@ public final class Replicas implements AutoCloseable {
 
   /** Very long, because the time without acknowledgements is measured, and must not end the run. */
   private static final Duration FAULT_TIMEOUT = Duration.ofMinutes(2);
+
+  /** Long, because new processes on a busy machine may need several elections. */
+  private static final Duration ELECTION_TIMEOUT = Duration.ofMinutes(1);
 
   private final Replication replication;
   private final WalOptions options;
@@ -233,14 +237,18 @@ public final class Replicas implements AutoCloseable {
     };
   }
 
-  /** Opens a store on Ratis. Its first operation waits for a leader, which may be any replica. */
+  /** Opens a store on Ratis, with the leader in this process like that of a log. */
   private KeyValue ratis() throws IOException, InterruptedException {
     RatisPart group = RatisPart.onLoopback(nodes.all().size(), replication.ratis().sync());
     ReplicaPart part =
         new ReplicaPart(
             ReplicaPart.Role.RATIS, options, replication.quorum().level(), false, group);
-    openAll(part);
-    return new RatisStore(group.members(), replication.ratis().reads(), TIMEOUT);
+    openElsewhere(part);
+    RatisReplica leader = group.start(nodes.here(), folder(directory, nodes.here()));
+    own = RatisPart.running(leader);
+    opened.push(own);
+    leader.lead(ELECTION_TIMEOUT);
+    return new RatisStore(leader, replication.ratis().reads(), TIMEOUT);
   }
 
   /** Opens the followers, and returns the opener for the leader. */

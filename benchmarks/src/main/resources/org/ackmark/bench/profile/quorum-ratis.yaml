@@ -1,9 +1,9 @@
 description: A store over Apache Ratis, by when it syncs, beside one over Ackmark's replicated log.
 blocks: 1
 observation:
-  time: 1500ms
-  bytes: 128MiB # of each replica; a quarter of them, 32,000 writes, end the warm-up early
-  warmUp: 30s # with less, the compiler is what is measured: Ratis and gRPC are large
+  time: 5s
+  bytes: 1GiB # of each replica; a quarter of them, 260,000 writes, end the warm-up early
+  warmUp: 90s # Ratis and gRPC are large: on two cores the compiler needs more than a minute
 log:
   segmentBytes: 4MiB
 variants: [group]
@@ -24,4 +24,4 @@ workloads:
     keys: 2000
     protocol: ratis
     quorum: 3/2/2
-    reads: [linearizable, default] # asks a majority first, or nobody
+    reads: [linearizable, default] # asks a majority once for each commit index, so hardly ever here; or nobody

@@ -31,7 +31,7 @@ import org.apache.ratis.util.TimeDuration;
  * sends a client's requests in order through a window. Once a request was given up, the window
  * refuses every later one ({@code SlidingWindow.Client.fail}), even if the group works again.
  */
-final class Clients implements AutoCloseable {
+final class Clients implements Route {
   /** One call of a Ratis client, which sends a message. */
   interface Call extends BiFunction<AsyncApi, Message, CompletableFuture<RaftClientReply>> {}
 
@@ -61,6 +61,20 @@ final class Clients implements AutoCloseable {
 
   private static Executor after(long ms) {
     return CompletableFuture.delayedExecutor(ms, TimeUnit.MILLISECONDS, Thread::startVirtualThread);
+  }
+
+  @Override
+  public CompletableFuture<Message> write(Message message) {
+    return send(AsyncApi::send, message);
+  }
+
+  @Override
+  public CompletableFuture<Message> read(Message message, RatisReads reads) {
+    Call call =
+        reads == RatisReads.LINEARIZABLE
+            ? AsyncApi::sendReadOnly
+            : AsyncApi::sendReadOnlyNonLinearizable;
+    return ask(call, message, System.nanoTime() + timeout.toNanos());
   }
 
   /**
@@ -125,7 +139,7 @@ final class Clients implements AutoCloseable {
   }
 
   /** Sends a request that changes nothing, and repeats it if it failed because of an election. */
-  CompletableFuture<Message> ask(Call call, Message message, long deadlineNs) {
+  private CompletableFuture<Message> ask(Call call, Message message, long deadlineNs) {
     return send(call, message)
         .exceptionallyCompose(failure ->
             metElection(failure) && System.nanoTime() < deadlineNs && !closed

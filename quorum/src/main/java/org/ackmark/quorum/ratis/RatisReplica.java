@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -151,6 +152,16 @@ public final class RatisReplica implements AutoCloseable {
   /** Whether this replica is the leader and serves requests. */
   public boolean leads() {
     return division().getInfo().isLeaderReady();
+  }
+
+  /**
+   * Makes this replica the leader: waits for an election, and asks the winner to hand over. Blocks
+   * until it {@link #leads}. A later election may choose another replica.
+   *
+   * @throws IOException when it does not lead after about the timeout
+   */
+  public void lead(Duration timeout) throws IOException, InterruptedException {
+    LeadershipTransfer.to(division(), timeout);
   }
 
   /** The last log entry that is applied to the state; includes Ratis' own entries. */

@@ -8,12 +8,12 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.UnaryOperator;
 import org.ackmark.wal.store.Batch;
 import org.ackmark.wal.store.Bytes;
 import org.ackmark.wal.store.Entry;
 import org.ackmark.wal.store.KeyValue;
 import org.ackmark.wal.store.Versioned;
-import org.apache.ratis.client.api.AsyncApi;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.util.JavaUtils;
 import org.apache.ratis.util.function.CheckedFunction;
@@ -49,7 +49,7 @@ public final class RatisStore implements KeyValue {
   private final RatisGroup group;
   private final RatisReads reads;
   private final Duration timeout;
-  private final Clients clients;
+  private final Route route;
   private volatile boolean closed;
 
   /**
@@ -58,6 +58,29 @@ public final class RatisStore implements KeyValue {
    * @param timeout 100 ms to {@link #MAX_TIMEOUT}
    */
   public RatisStore(RatisGroup group, RatisReads reads, Duration timeout) {
+    this(group, reads, timeout, remote -> remote);
+  }
+
+  /**
+   * Creates a client in the process of a replica. While that replica {@linkplain RatisReplica#lead
+   * leads}, requests are handed to it without the network; at other times they go to the leader
+   * like those of any client. A write that was handed over is not repeated: if the replica stops
+   * leading before it is acknowledged, it fails and is indeterminate. Closing the client leaves the
+   * replica open.
+   *
+   * @param timeout 100 ms to {@link #MAX_TIMEOUT}
+   * @throws IllegalStateException when the replica is closed
+   */
+  public RatisStore(RatisReplica replica, RatisReads reads, Duration timeout) {
+    this(
+        replica.group(),
+        reads,
+        timeout,
+        remote -> new LocalRoute(replica.division(), remote, timeout));
+  }
+
+  private RatisStore(
+      RatisGroup group, RatisReads reads, Duration timeout, UnaryOperator<Route> routing) {
     if (timeout.compareTo(MIN_TIMEOUT) < 0 || timeout.compareTo(MAX_TIMEOUT) > 0) {
       throw new IllegalArgumentException(
           "timeout=" + timeout + " is not within " + MIN_TIMEOUT + " to " + MAX_TIMEOUT);
@@ -65,7 +88,7 @@ public final class RatisStore implements KeyValue {
     this.group = group;
     this.reads = reads;
     this.timeout = timeout;
-    this.clients = new Clients(group, timeout);
+    this.route = routing.apply(new Clients(group, timeout));
   }
 
   /** {@inheritDoc} Fails when there is no answer within the timeout. */
@@ -75,7 +98,8 @@ public final class RatisStore implements KeyValue {
   }
 
   /**
-   * {@inheritDoc} Blocks while 4,095 requests are in flight, but no longer than the timeout.
+   * {@inheritDoc} Blocks while 4,095 requests are in flight, but no longer than the timeout. For
+   * requests to a replica in this process the limit is 2,048 or 32 MiB.
    *
    * @throws IllegalArgumentException when the batch exceeds {@link #MAX_RECORD_BYTES}
    */
@@ -89,7 +113,7 @@ public final class RatisStore implements KeyValue {
       return CompletableFuture.failedStage(closedFailure());
     }
     Message message = RatisCodec.write(batch);
-    return within(clients.send(AsyncApi::send, message), RatisCodec::tookEffect);
+    return within(route.write(message), RatisCodec::tookEffect);
   }
 
   /** {@inheritDoc} Fails when there is no answer within the timeout. */
@@ -123,11 +147,7 @@ public final class RatisStore implements KeyValue {
     if (closed) {
       return CompletableFuture.failedStage(closedFailure());
     }
-    Clients.Call call =
-        reads == RatisReads.LINEARIZABLE
-            ? AsyncApi::sendReadOnly
-            : AsyncApi::sendReadOnlyNonLinearizable;
-    return within(clients.ask(call, message, System.nanoTime() + timeout.toNanos()), decode);
+    return within(route.read(message, reads), decode);
   }
 
   /**
@@ -176,6 +196,6 @@ public final class RatisStore implements KeyValue {
   @Override
   public void close() throws IOException {
     closed = true;
-    clients.close();
+    route.close();
   }
 }

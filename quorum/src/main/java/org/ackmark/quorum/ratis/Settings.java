@@ -68,6 +68,10 @@ final class Settings {
     RaftServerConfigKeys.setStorageDir(properties, List.of(directory.toFile()));
     RaftServerConfigKeys.setRemovedGroupsDir(properties, directory.resolve("removed").toFile());
     GrpcConfigKeys.Server.setLeaderOutstandingAppendsMax(properties, APPENDS_IN_FLIGHT);
+    // By default there is a thread for each waiting request, and they contend for one lock.
+    RaftServerConfigKeys.ThreadPool.setClientCached(properties, false);
+    RaftServerConfigKeys.ThreadPool.setClientSize(
+        properties, Runtime.getRuntime().availableProcessors());
     TimeDuration election = time(options.election());
     RaftServerConfigKeys.Rpc.setTimeoutMin(properties, election);
     RaftServerConfigKeys.Rpc.setTimeoutMax(properties, election.multiply(2));

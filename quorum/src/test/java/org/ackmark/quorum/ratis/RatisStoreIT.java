@@ -25,8 +25,13 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a caller may rely on, with one, three and five replicas and both ways to read. */
-@ParameterizedClass(name = "n={0} {1}")
-@CsvSource({"1, LINEARIZABLE", "3, DEFAULT", "5, LINEARIZABLE"})
+@ParameterizedClass(name = "n={0} {1} local={2}")
+@CsvSource({
+  "1, LINEARIZABLE, false",
+  "1, DEFAULT, true",
+  "3, DEFAULT, false",
+  "5, LINEARIZABLE, false"
+})
 class RatisStoreIT {
   private static final Bytes A = Bytes.utf8("a");
   private static final Bytes B = Bytes.utf8("b");
@@ -39,6 +44,9 @@ class RatisStoreIT {
   @Parameter(1)
   RatisReads reads;
 
+  @Parameter(2)
+  boolean local;
+
   @TempDir Path directory;
 
   private Replicas replicas;
@@ -47,7 +55,10 @@ class RatisStoreIT {
   @BeforeEach
   void open() throws IOException {
     replicas = Replicas.start(directory, n, Replicas.SMALL);
-    store = replicas.store(reads, Replicas.TIMEOUT);
+    store =
+        local
+            ? new RatisStore(replicas.get(replicas.leader()), reads, Replicas.TIMEOUT)
+            : replicas.store(reads, Replicas.TIMEOUT);
   }
 
   @AfterEach
