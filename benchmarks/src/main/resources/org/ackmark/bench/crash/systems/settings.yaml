@@ -143,8 +143,10 @@ settings:
   log: artemis-unsynced
 
 - system: Chronicle Queue
-  set: {syncMode: SYNC, 'ExcerptAppender.sync()': after each message}
+  set: {syncMode: SYNC, 'ExcerptAppender.sync()': after each group}
   log: chronicle-queue
+  loses: none
+  source: StoreAppender.java; chronicle-bytes 2.26ea1 MappedFile.java, MappedBytesStore.java
 - system: Chronicle Queue
   set: {syncMode: ASYNC}
   log: chronicle-queue-unsynced
