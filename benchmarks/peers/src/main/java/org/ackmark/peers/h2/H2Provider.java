@@ -17,8 +17,8 @@ import org.h2.mvstore.MVStore;
  * for each group of records, and the store's own timed commits are off ({@code
  * autoCommitDisabled}). MVStore can't allocate its file beforehand.
  *
- * <p>The retention time keeps its default. With 0 a lone writer is faster, but power cuts took
- * acknowledged records.
+ * <p>The retention time keeps its default. With 0 a lone writer is faster, but old chunks are
+ * overwritten sooner, and the first run in the crash lab lost acknowledged records.
  */
 public final class H2Provider implements LogProvider {
   private static final String SETTINGS =
