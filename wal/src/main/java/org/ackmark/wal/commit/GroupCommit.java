@@ -77,7 +77,7 @@ final class GroupCommit implements CommitPolicy {
   private boolean mayLead() {
     return reunion.isOpen()
         ? reunion.isComplete(progress.appendedLsn())
-        : !committer.isActive() && progress.waiters().isEmpty();
+        : !committer.isActive() && progress.waiters().isEmpty() && !Parking.holdsTheOnlyCarrier();
   }
 
   private final Runnable callCommitter = this::callCommitter;

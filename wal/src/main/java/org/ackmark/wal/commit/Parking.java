@@ -13,6 +13,11 @@ final class Parking {
   /** On a single processor, spinning keeps the awaited thread from running. */
   private static final boolean CAN_SPIN = Runtime.getRuntime().availableProcessors() > 1;
 
+  private static final boolean ONE_CARRIER =
+      Integer.getInteger(
+              "jdk.virtualThreadScheduler.parallelism", Runtime.getRuntime().availableProcessors())
+          == 1;
+
   /** Shorter than a write to the device. */
   private static final long REST_NS = 20_000;
 
@@ -128,6 +133,14 @@ final class Parking {
       LockSupport.parkNanos(ns); // an interrupt leaves a permit too, which ended the first at once
       Thread.currentThread().interrupt();
     }
+  }
+
+  /**
+   * Whether no other virtual thread can run until this one parks. It keeps its carrier during a
+   * sync, so if it synced by itself, no other writer would ever join its group.
+   */
+  static boolean holdsTheOnlyCarrier() {
+    return ONE_CARRIER && Thread.currentThread().isVirtual();
   }
 
   /** Whether the thread sleeps. */

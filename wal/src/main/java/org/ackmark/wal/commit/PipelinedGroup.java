@@ -69,7 +69,7 @@ final class PipelinedGroup implements CommitPolicy {
     while (progress.durableLsn() < lsn) {
       progress.requireWorking();
       epoch.requireKept(lsn);
-      if (!allIdle() || !writeDelayedGroup()) {
+      if (!allIdle() || Parking.holdsTheOnlyCarrier() || !writeDelayedGroup()) {
         progress.waiters().await(lsn, epoch, progress.settledCondition(), callCommitter);
       }
     }
