@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -40,7 +40,7 @@ final class LocalRoute implements Route {
   private final ClientId id = ClientId.randomId();
   private final AtomicLong calls = new AtomicLong();
   private final Semaphore permits = new Semaphore(MAX_PERMITS);
-  private final Set<CompletableFuture<Message>> inFlight = ConcurrentHashMap.newKeySet();
+  private final Map<Long, CompletableFuture<Message>> inFlight = new ConcurrentHashMap<>();
 
   /** The leader keeps the reply to a write for a minute, unless a later request says it arrived. */
   private final Queue<Long> replied = new ConcurrentLinkedQueue<>();
@@ -78,9 +78,8 @@ final class LocalRoute implements Route {
 
   /** Uses a new thread, because the other route may block and this thread is one of Ratis. */
   private CompletableFuture<Message> readElsewhere(Message message, RatisReads reads) {
-    return CompletableFuture.supplyAsync(
-            () -> remote.read(message, reads), Thread::startVirtualThread)
-        .thenCompose(reply -> reply);
+    return CompletableFuture.completedFuture(message)
+        .thenComposeAsync(same -> remote.read(same, reads), Thread::startVirtualThread);
   }
 
   private CompletableFuture<Message> submit(RaftClientRequest.Type type, Message message) {
@@ -94,13 +93,13 @@ final class LocalRoute implements Route {
       return CompletableFuture.failedFuture(new InterruptedIOException("interrupted; not sent"));
     }
     CompletableFuture<Message> outcome = new CompletableFuture<>();
-    inFlight.add(outcome);
     RaftClientRequest request = request(type, message);
+    inFlight.put(request.getCallId(), outcome);
     var _ =
         begin(request)
             .whenComplete((reply, failure) -> {
               permits.release(needed);
-              inFlight.remove(outcome);
+              inFlight.remove(request.getCallId());
               if (!request.isReadOnly()) {
                 replied.add(request.getCallId());
               }
@@ -141,6 +140,8 @@ final class LocalRoute implements Route {
   @Override
   public void close() throws IOException {
     remote.close();
-    inFlight.forEach(each -> each.completeExceptionally(new IOException("the store is closed")));
+    inFlight
+        .values()
+        .forEach(each -> each.completeExceptionally(new IOException("the store is closed")));
   }
 }
