@@ -1,5 +1,6 @@
 package org.ackmark.peers;
 
+import java.util.function.BooleanSupplier;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicReference;
@@ -14,8 +15,9 @@ import org.ackmark.wal.spi.ForeignLog;
  * log idle takes the turn itself, so a lone one never waits for another thread. For listeners, and
  * while there are several writers, a thread of this class has it.
  *
- * <p>Like Ackmark's {@code group}, that thread lets the writers that it has just acknowledged join
- * the next group. They would else form two halves that take turns.
+ * <p>That thread waits as the one of Ackmark's {@code group} does, as long as it pays. It spins before
+ * it sleeps, and gives the writers that it has just acknowledged up to one write to join the next
+ * group. They would else form two halves that take turns.
  */
 public final class GroupedLog implements ReceiptedLog {
   /** What this class does for a log, for {@code LogProvider.adapterWork}. */
@@ -24,8 +26,14 @@ public final class GroupedLog implements ReceiptedLog {
   /** Writers that don't wait for their records are held up beyond this. */
   private static final int MAX_GROUP_BYTES = 4 << 20;
 
-  /** The wait for returning writers takes at most the time of the last write divided by this. */
-  private static final int WAIT_DIVISOR = 3;
+  private static final long MAX_WAIT_NS = 1_000_000;
+  private static final long SPIN_NS = Runtime.getRuntime().availableProcessors() > 1 ? 100_000 : 0;
+
+  /** A virtual thread that took the turn on the only carrier would never be joined by another. */
+  private static final boolean ONE_CARRIER =
+      Integer.getInteger(
+              "jdk.virtualThreadScheduler.parallelism", Runtime.getRuntime().availableProcessors())
+          == 1;
 
   /** A log that can write several records with one sync. One thread at a time calls it. */
   public interface Store extends AutoCloseable {
@@ -57,6 +65,9 @@ public final class GroupedLog implements ReceiptedLog {
   private final Thread committer;
   private RecordGroup filling = new RecordGroup(); // guarded by this
   private volatile boolean closed;
+  private volatile boolean listened; // the last writer added a listener, and did not block
+  private final WaitHistory idleSpins = new WaitHistory(); // used by the committer, like the next
+  private final WaitHistory waitsForWriters = new WaitHistory();
 
   // The thread that has the turn writes these.
   private RecordGroup spare = new RecordGroup();
@@ -104,7 +115,12 @@ public final class GroupedLog implements ReceiptedLog {
 
   @Override
   public void await(long token) throws IOException, InterruptedException {
-    if (token > takenToken && take(Turn.CALLER)) {
+    if (listened) {
+      listened = false;
+    }
+    if (ONE_CARRIER && Thread.currentThread().isVirtual()) {
+      callCommitter();
+    } else if (token > takenToken && take(Turn.CALLER)) {
       commit();
     }
     receipts.await(token);
@@ -112,6 +128,9 @@ public final class GroupedLog implements ReceiptedLog {
 
   @Override
   public boolean await(long token, AckListener listener) {
+    if (!listened) {
+      listened = true;
+    }
     receipts.await(token, listener);
     callCommitter();
     return true;
@@ -134,16 +153,44 @@ public final class GroupedLog implements ReceiptedLog {
         commit();
       } else if (closed) {
         Thread.yield(); // a caller is about to end its turn
-      } else {
+      } else if (!spunForTurn()) {
         LockSupport.park(this);
       }
     }
   }
 
-  private void awaitWriters() {
-    while (receipts.lastToken() < expectedToken && deadlineNs - System.nanoTime() > 0) {
-      LockSupport.parkNanos(this, deadlineNs - System.nanoTime());
+  private boolean spunForTurn() {
+    if (!listened || !idleSpins.isWorthTrying()) {
+      return false;
     }
+    boolean paid = spin(() -> turn.get() == Turn.COMMITTER);
+    idleSpins.ended(paid);
+    return paid;
+  }
+
+  private static boolean spin(BooleanSupplier over) {
+    long endNs = System.nanoTime() + SPIN_NS;
+    while (!over.getAsBoolean() && endNs - System.nanoTime() > 0) {
+      Thread.onSpinWait();
+    }
+    return over.getAsBoolean();
+  }
+
+  /** Does not spin for threads that have blocked: they need this processor to come back. */
+  private void awaitWriters() {
+    if (allReturned() || deadlineNs - System.nanoTime() <= 0 || !waitsForWriters.isWorthTrying()) {
+      return;
+    }
+    if (!listened || !spin(this::allReturned)) {
+      while (!allReturned() && deadlineNs - System.nanoTime() > 0) {
+        LockSupport.parkNanos(this, deadlineNs - System.nanoTime());
+      }
+    }
+    waitsForWriters.ended(allReturned());
+  }
+
+  private boolean allReturned() {
+    return receipts.lastToken() >= expectedToken;
   }
 
   /** Writes and acknowledges one group, and passes the turn on. */
@@ -159,7 +206,7 @@ public final class GroupedLog implements ReceiptedLog {
       receipts.acknowledge(token); // no effect after a failure
     }
     acknowledging = null;
-    deadlineNs = System.nanoTime() + writeNs / WAIT_DIVISOR;
+    deadlineNs = System.nanoTime() + Math.min(writeNs, MAX_WAIT_NS);
     group.clear();
     spare = group;
     if (expectedToken - last > 1) {

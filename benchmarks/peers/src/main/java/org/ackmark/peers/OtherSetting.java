@@ -40,6 +40,11 @@ public record OtherSetting(
   }
 
   @Override
+  public boolean isControl() {
+    return base.isControl();
+  }
+
+  @Override
   public Optional<String> version() {
     return base.version();
   }

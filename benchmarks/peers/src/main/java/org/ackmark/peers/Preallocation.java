@@ -5,12 +5,12 @@ package org.ackmark.peers;
  * Elsewhere it prepares none: the crash lab opens a log again and again, on a small disk.
  */
 public final class Preallocation {
-  private static final String EXPECTED = "ackmark.expectedBytes"; // see LogProvider.open
+  private static final String LIKELY = "ackmark.likelyBytes"; // see LogProvider.open
 
   private Preallocation() {}
 
   /** Returns the expected bytes of records, and a quarter for headers and padding. */
   public static long bytes() {
-    return Long.getLong(EXPECTED, 0) / 4 * 5;
+    return Long.getLong(LIKELY, 0) / 4 * 5;
   }
 }

@@ -36,7 +36,7 @@ class PeerContractIT {
   private static final int THREADS = 8;
   private static final int EACH = 25;
   private static final int RECORD_BYTES = 1000;
-  private static final String EXPECTED_BYTES = "ackmark.expectedBytes";
+  private static final String LIKELY_BYTES = "ackmark.likelyBytes";
 
   @TempDir private Path folder;
 
@@ -144,15 +144,15 @@ class PeerContractIT {
   void shouldHoldOnlyItsRecordsInPreparedFiles(String name) throws Exception {
     LogProvider peer =
         providers().stream().filter(each -> each.name().startsWith(name)).findAny().orElseThrow();
-    int expectedBytes = 1 << 20;
-    System.setProperty(EXPECTED_BYTES, Integer.toString(expectedBytes));
+    int expectedBytes = 160 << 20;
+    System.setProperty(LIKELY_BYTES, Integer.toString(expectedBytes));
     try (ForeignLog log = peer.open(folder)) {
       log.await(log.append(record(7)));
       try (Stream<Path> files = Files.list(folder)) {
-        assertTrue(files.anyMatch(file -> file.toFile().length() >= expectedBytes));
+        assertTrue(files.mapToLong(file -> file.toFile().length()).sum() >= expectedBytes);
       }
     } finally {
-      System.clearProperty(EXPECTED_BYTES);
+      System.clearProperty(LIKELY_BYTES);
     }
     try (ForeignLog log = peer.open(folder)) {
       assertEquals(List.of(7L), replayed(log));

@@ -53,7 +53,8 @@ public final class AeronProvider implements LogProvider {
 
   @Override
   public Optional<String> adapterWork() {
-    return Optional.of("acknowledges on the recorder's thread, and wakes it for each record");
+    return Optional.of("wakes the recorder for each record; calls brief listeners on its thread, others on a"
+ + " thread of their own");
   }
 
   @Override

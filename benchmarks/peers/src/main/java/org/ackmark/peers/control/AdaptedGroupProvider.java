@@ -1,5 +1,8 @@
 package org.ackmark.peers.control;
 
+import java.util.List;
+import org.ackmark.peers.GroupedLog;
+import org.ackmark.peers.OtherSetting;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -45,6 +48,24 @@ public final class AdaptedGroupProvider implements LogProvider {
 
   @Override
   public ForeignLog open(Path directory) throws IOException {
+    return adapted(directory);
+  }
+
+  /** Also behind the group commit that RocksDB, LMDB, H2 and Chronicle Queue get. */
+  @Override
+  public List<LogProvider> otherSettings() {
+    return List.of(
+        OtherSetting.durable(
+            this,
+            "regrouped",
+            settings().orElseThrow() + ", commits grouped by the adapter",
+            directory -> {
+              AdaptedGroup log = adapted(directory);
+              return new GroupedLog(new StoredGroup(log, log.appendedToken()));
+            }));
+  }
+
+  private static AdaptedGroup adapted(Path directory) throws IOException {
     Wal log = Wal.open(directory, WalOptions.of(Variant.GROUP).withSegmentBytes(SEGMENT_BYTES));
     return new AdaptedGroup(log, /* recycles= */ Preallocation.bytes() > 0);
   }

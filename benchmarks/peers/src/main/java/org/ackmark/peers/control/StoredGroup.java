@@ -1,0 +1,33 @@
+package org.ackmark.peers.control;
+
+import java.io.IOException;
+import org.ackmark.peers.GroupedLog;
+import org.ackmark.peers.RecordGroup;
+import org.ackmark.wal.RecordVisitor;
+
+/** A log of Ackmark as one that can only write and sync, so that the adapter groups its commits. */
+record StoredGroup(AdaptedGroup log, long records) implements GroupedLog.Store {
+  @Override
+  public void write(RecordGroup group) throws IOException, InterruptedException {
+    long last = 0;
+    for (int i = 0; i < group.size(); i++) {
+      last = log.append(group.record(i));
+    }
+    log.await(last);
+  }
+
+  @Override
+  public void replay(RecordVisitor visitor) throws IOException {
+    log.replay(visitor);
+  }
+
+  @Override
+  public long syncs() {
+    return log.syncs();
+  }
+
+  @Override
+  public void close() throws IOException {
+    log.close();
+  }
+}
