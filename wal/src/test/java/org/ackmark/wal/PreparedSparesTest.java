@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
-import org.ackmark.wal.format.SegmentHeader;
 import org.ackmark.wal.sim.Operation;
 import org.ackmark.wal.sim.SimDisk;
 import org.junit.jupiter.api.Test;
@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 class PreparedSparesTest {
   private static final int SEGMENT_BYTES = 512 << 10; // two steps
+  private static final long IDLE_NS = 20_000_000;
   private static final int SPARES = 4;
 
   private final SimDisk disk = new SimDisk("prepared");
@@ -45,26 +46,22 @@ class PreparedSparesTest {
     }
   }
 
-  /** Counts the zeros that a log writes into the next segments while it grows by three. */
-  private long zerosWhileGrowing(Preallocation preallocation) throws Exception {
-    AtomicLong zeros = new AtomicLong();
-    try (Wal log = open(preallocation)) {
+  @Test
+  void shouldGrowIntoTheSparesThatItMadeWhileItOpened() throws Exception {
+    try (Wal log = open(Preallocation.PREPARED)) {
+      assertTrue(files("spare-").size() >= SPARES - 1, "the next segment may have taken one");
+      AtomicLong created = new AtomicLong();
       disk.hook(operation -> {
-        if (operation.kind() == Operation.Kind.WRITE
-            && operation.name().startsWith("new-0")
-            && operation.lengthBytes() > SegmentHeader.BYTES) {
-          zeros.addAndGet(operation.lengthBytes());
+        if (operation.kind() == Operation.Kind.CREATE && operation.name().startsWith("new-0")) {
+          created.incrementAndGet();
         }
       });
+
       grow(log, SPARES - 1);
       Harness.await("the next segment", () -> files("segment-").size() == SPARES + 1);
-      return zeros.get();
-    }
-  }
 
-  @Test
-  void shouldGrowIntoItsSparesWithoutFillingASegment() throws Exception {
-    assertEquals(0, zerosWhileGrowing(Preallocation.PREPARED));
+      assertEquals(0, created.get());
+    }
   }
 
   @Test
@@ -84,6 +81,35 @@ class PreparedSparesTest {
       for (String spare : files("spare-")) {
         assertEquals(SEGMENT_BYTES, disk.contents(spare).length);
       }
+    }
+  }
+
+  /** Each step is followed by a commit, so the next one must wait until the log is idle again. */
+  @Test
+  void shouldPauseBetweenStepsWhileRecordsCome() throws Exception {
+    try (Wal log = open(Preallocation.PREPARED)) {
+      List<Long> stepsNs = new CopyOnWriteArrayList<>();
+      disk.hook(operation -> {
+        if (operation.kind() == Operation.Kind.WRITE && operation.name().startsWith("new-9")) {
+          stepsNs.add(System.nanoTime());
+          commitOne(log);
+        }
+      });
+      grow(log, 2);
+      Harness.await("four steps", () -> stepsNs.size() >= 4);
+      disk.hook(_ -> {});
+
+      assertTrue(stepsNs.get(3) - stepsNs.get(0) >= 3 * IDLE_NS, stepsNs::toString);
+    }
+  }
+
+  private static void commitOne(Wal log) {
+    try {
+      log.commit(log.append(ByteBuffer.allocate(8)));
+    } catch (WalClosedException e) {
+      // the test has ended
+    } catch (IOException | InterruptedException e) {
+      throw new AssertionError(e);
     }
   }
 

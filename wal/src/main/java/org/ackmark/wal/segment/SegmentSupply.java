@@ -190,6 +190,7 @@ final class SegmentSupply implements Closeable {
     try {
       step.run();
     } catch (NoSpaceException e) {
+      attempt(spareMaker::abandon);
       SegmentHeader header = wanted;
       if (header != null) {
         fillAfter(RETRY_NS, header);

@@ -51,6 +51,14 @@ final class SpareMaker {
     }
   }
 
+  /** Deletes a spare that is partly filled, because a segment needs its space. */
+  void abandon() throws IOException {
+    if (begun) {
+      begun = false;
+      files.disk.delete(UNFINISHED);
+    }
+  }
+
   private void finish() throws IOException {
     String name = files.nextSpareName();
     WholeFile.finish(

@@ -27,7 +27,8 @@ public interface LogProvider {
   /**
    * Opens the log in a directory that is empty or was used by this log before. For logs that make
    * their files beforehand, a benchmark sets the system property {@code ackmark.expectedBytes} to
-   * the bytes of records that it will append at most.
+   * the bytes of records that it will append at most, and {@code ackmark.likelyBytes} to how many
+   * are worth preparing for. An open load sets only the second.
    */
   ForeignLog open(Path directory) throws IOException;
 
