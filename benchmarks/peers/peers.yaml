@@ -1,4 +1,4 @@
-description: The log beside those of other projects, each in its fastest tuning, called as programs call it.
+description: The log beside those of other projects, called as programs call it.
 blocks: 2
 observation:
   time: 1500ms

@@ -124,7 +124,8 @@ class RunCommand extends RecordingCommand {
     }
     OwnLogs.requireOpening(plan.foreign().values(), directory.path());
     ExitCode code = record(plan.session(), session, recorded -> ended(plan, recorded));
-    return code == ExitCode.OK && openLoad.isPresent() ? load(openLoad.get()) : code;
+    ExitCode ofLoad = openLoad.isPresent() ? load(openLoad.get()) : ExitCode.OK;
+    return code == ExitCode.OK ? ofLoad : code;
   }
 
   private ExitCode load(LoadPlan plan) throws IOException, InterruptedException {
@@ -146,9 +147,10 @@ class RunCommand extends RecordingCommand {
     List<Observation> observations = recorded.observations();
     RunStatus status = recorded.run().status();
     Losses losses = KnownLosses.of(plan, recorded, terminal.err());
-    List<Observation> compared = plan.withoutDropouts(observations);
-    Rivals rivals = Rivals.of(compared, plan.foreign().keySet(), losses);
-    openLoad = RaceLoad.after(plan, rivals, results);
+    Rivals rivals = Rivals.of(plan.withoutDropouts(observations), plan.rivals(), losses);
+    if (status != RunStatus.INTERRUPTED) {
+      openLoad = RaceLoad.after(plan, rivals, results);
+    }
     if (json) {
       Outcome outcome = new Outcome(status, results.toString(), observations, losses.results());
       print(JsonText.pretty(outcome));
@@ -160,7 +162,7 @@ class RunCommand extends RecordingCommand {
       }
       showOtherLogs(plan, rivals);
       RunDirectory directory = RunDirectory.open(results);
-      Answers answers = Answers.of(directory.run(), compared, losses);
+      Answers answers = Answers.of(directory.run(), observations, losses);
       print(answers.on(directory.findings()).render(terminal.style()));
     } else {
       print(WorkingVariants.render(observations, terminal.style()));

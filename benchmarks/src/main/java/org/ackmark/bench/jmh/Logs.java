@@ -20,7 +20,7 @@ public final class Logs {
   /**
    * The system property for logs that make their files beforehand; see {@link LogProvider#open}.
    */
-  public static final String EXPECTED_BYTES = "ackmark.expectedBytes";
+  public static final String LIKELY_BYTES = "ackmark.likelyBytes";
 
   private Logs() {}
 

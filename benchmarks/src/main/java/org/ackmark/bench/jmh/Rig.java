@@ -108,6 +108,8 @@ final class Rig implements AutoCloseable {
   }
 
   static Rig ofLog(Assignment assignment) throws IOException, InterruptedException {
+    long mostBytes = assignment.warmUpBytes() + assignment.bytes();
+    System.setProperty("ackmark.expectedBytes", Long.toString(mostBytes)); // see LogProvider.open
     return new Rig(assignment, OpenedLog.log(assignment.log(), Logs::disk));
   }
 

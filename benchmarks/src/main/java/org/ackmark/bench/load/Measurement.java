@@ -57,7 +57,7 @@ final class Measurement {
   }
 
   LoadResult run() throws IOException, InterruptedException {
-    System.setProperty(Logs.EXPECTED_BYTES, Long.toString(assignment.expectedBytes()));
+    System.setProperty(Logs.LIKELY_BYTES, Long.toString(assignment.likelyBytes()));
     Path own =
         measured.ownFolder(); // other replicas may be elsewhere, so their disks are not timed
     WatchedDisk disk =
@@ -260,7 +260,7 @@ final class Measurement {
    *
    * @param ratePerSecond records per second; 0 for as many as the bound allows, which makes it a
    *     closed loop
-   * @param expectedBytes how many bytes of records a foreign log is told to expect
+   * @param likelyBytes how many bytes of records a foreign log is told to prepare for
    * @param grows whether the log is never cleaned
    */
   record Assignment(
@@ -272,6 +272,6 @@ final class Measurement {
       long seed,
       long warmUpNs,
       long windowNs,
-      long expectedBytes,
+      long likelyBytes,
       boolean grows) {}
 }

@@ -31,6 +31,9 @@ final class RateRunner {
   /** Size of the segments for a log whose rates are not known yet. */
   static final long UNKNOWN_BYTES = 1L << 30;
 
+  /** A foreign log may need as much memory as it is told to prepare for. */
+  private static final long MAX_PREPARED_BYTES = 1L << 30;
+
   private final Recording recording;
   private final ChildJvm jvm;
   private final LoadPlan plan;
@@ -80,7 +83,7 @@ final class RateRunner {
             plan.seed(),
             plan.warmUpNs(),
             windowNs,
-            expectedBytes,
+            Math.min(expectedBytes, MAX_PREPARED_BYTES),
             plan.grows(log));
     Optional<LostCpu.Reading> before = lostCpu.read();
     LoadResult result = jvm.run(assignment);

@@ -10,10 +10,11 @@ import org.ackmark.results.Point;
 import org.ackmark.results.Status;
 import org.ackmark.results.summary.Groups;
 import org.ackmark.results.summary.Pace;
+import org.ackmark.results.summary.Summary;
 
 /**
  * Chooses the foreign logs that are measured again. Each is judged under each load by its best
- * block, so a log that has dropped out never comes back. Immutable.
+ * sound block, so a finalist does not drop out for one slow block. Immutable.
  *
  * @param count how many go on under each load; 0 for all
  * @param foreign the labels of the foreign logs
@@ -76,6 +77,10 @@ record Finalists(int count, Set<String> foreign) {
   }
 
   private static double bestRate(List<Observation> trials) {
-    return trials.stream().map(Pace::of).filter(Objects::nonNull).max(Double::compare).orElse(0.0);
+    return Summary.used(trials).stream()
+        .map(Pace::of)
+        .filter(Objects::nonNull)
+        .max(Double::compare)
+        .orElse(0.0);
   }
 }

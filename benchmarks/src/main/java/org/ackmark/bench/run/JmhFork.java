@@ -30,17 +30,17 @@ import org.ackmark.results.jmh.JmhResults;
  * One run of JMH with one fork, one warm-up and one measured iteration, started by the host JVM of
  * an arm. Writes its result and its output to two files. Blocks until the fork has ended.
  *
- * @param expectedBytes how many bytes of records a foreign log is told to expect
+ * @param likelyBytes how many bytes of records a foreign log is told to prepare for
  */
-record JmhFork(ArmHost host, Path resultFile, Path outputFile, long expectedBytes) {
+record JmhFork(ArmHost host, Path resultFile, Path outputFile, long likelyBytes) {
   private static final String LONGEST = "2m";
 
   /** Runs the fork. JMH's iteration is longer than the limit if arms take turns. */
   ForkResult run(Point point, Assignment assignment, Limits limits, long iterationNs)
       throws IOException {
     List<String> words = words(point, assignment, limits, iterationNs);
-    String expected = "-D" + Logs.EXPECTED_BYTES + "=" + expectedBytes;
-    String failure = host.run(words, List.of(JvmAssignment.argument(assignment), expected));
+    String likely = "-D" + Logs.LIKELY_BYTES + "=" + likelyBytes;
+    String failure = host.run(words, List.of(JvmAssignment.argument(assignment), likely));
     return failure == null ? result(assignment.remark()) : ForkResult.failed(failure);
   }
 

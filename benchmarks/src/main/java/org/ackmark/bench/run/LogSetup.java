@@ -130,7 +130,8 @@ public record LogSetup(
     if (fileMethod().isPresent()) {
       return replicasHere() * SegmentStock.bytes(options(), logBytes);
     }
-    return hasOwnFiles() ? replicasHere() * logBytes : 0;
+    long paddingBytes = foreign.isPresent() ? logBytes / 4 : 0; // of files that it makes beforehand
+    return hasOwnFiles() ? replicasHere() * (logBytes + paddingBytes) : 0;
   }
 
   /**

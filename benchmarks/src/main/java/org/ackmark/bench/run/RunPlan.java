@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Collectors;
 import org.ackmark.bench.jmh.Logs;
 import org.ackmark.bench.probe.Setting;
 import org.ackmark.bench.profile.Estimate;
@@ -124,7 +126,14 @@ public record RunPlan(
   }
 
   Finalists finalists() {
-    return new Finalists(profile.race().finalists(), foreign.keySet());
+    return new Finalists(profile.race().finalists(), rivals());
+  }
+
+  /** Returns the labels of the foreign logs, without those that only check the measurement. */
+  public Set<String> rivals() {
+    return foreign.keySet().stream()
+        .filter(label -> !foreign.get(label).isControl())
+        .collect(Collectors.toUnmodifiableSet());
   }
 
   /** Returns the schedule with as many foreign logs after the first block as will go on. */

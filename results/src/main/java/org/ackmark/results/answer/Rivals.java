@@ -13,14 +13,15 @@ import org.ackmark.results.Quantities;
 import org.ackmark.results.answer.Contender.LoadLevel;
 import org.ackmark.results.crash.Losses;
 import org.ackmark.results.summary.Groups;
+import org.ackmark.results.summary.Pace;
 import org.ackmark.results.table.Columns;
 import org.ackmark.results.table.Paragraphs;
 import org.ackmark.results.table.TableStyle;
 
 /**
  * The fastest log of other projects under each load, beside each variant of Ackmark that promises
- * as much. Only sound figures count. A variant that broke its promise is left out; another log is
- * not, which would flatter Ackmark. Immutable.
+ * as much. A variant that broke its promise, or whose figures are not sound, is left out; another
+ * log is not, which would flatter Ackmark. Immutable.
  */
 public final class Rivals {
   /** The knobs of an observation of another log: what its provider says of it. */
@@ -29,7 +30,7 @@ public final class Rivals {
   public static final String SETTINGS = "settings";
   public static final String ADAPTER_WORK = "adapterWork";
 
-  private static final String OVERLAP = "?";
+  private static final String UNCLEAR = "?";
 
   private final List<Pair> pairs;
 
@@ -40,15 +41,17 @@ public final class Rivals {
   /**
    * The highest rate of another log under any load.
    *
-   * @param logs the logs that were compared under that load, Ackmark's too
+   * @param logs the logs that were compared under that load, Ackmark's too, and the other logs that
+   *     were fastest under any
    */
   public record Peak(double perSecond, int recordBytes, Set<String> logs) {}
 
   /** The other log is the fastest of the rivals. */
   private record Pair(Contender other, Contender own, List<Contender> rivals) {
     String times() {
-      boolean clear = own.once() || other.once() || own.leads(other) || other.leads(own);
-      return (clear ? "" : OVERLAP) + Quantities.ratio(own.perSecond() / other.perSecond());
+      boolean repeated = !own.once() && !other.once() && other.sound();
+      boolean clear = repeated && (own.leads(other) || other.leads(own));
+      return (clear ? "" : UNCLEAR) + Quantities.ratio(own.perSecond() / other.perSecond());
     }
 
     String writers() {
@@ -67,7 +70,9 @@ public final class Rivals {
     for (List<Contender> all : Groups.by(Contender.of(observations), Contender::load).values()) {
       List<Contender> sound = all.stream().filter(Contender::sound).toList();
       List<Contender> rivals =
-          sound.stream().filter(each -> others.contains(each.variant())).toList();
+          all.stream()
+              .filter(each -> others.contains(each.variant()) && Pace.of(each.summary()) != null)
+              .toList();
       Comparator<Contender> pace = Comparator.comparingDouble(Contender::perSecond);
       rivals.stream()
           .max(Comparator.comparing(Contender::guarantee).thenComparing(pace))
@@ -93,9 +98,11 @@ public final class Rivals {
             new Peak(
                 best.other.perSecond(),
                 best.other.summary().point().recordBytes(),
-                Stream.concat(
+                Stream.of(
                         best.rivals.stream(),
+                        pairs.stream().map(Pair::other),
                         pairs.stream().filter(pair -> pair.other.equals(best.other)).map(Pair::own))
+                    .flatMap(logs -> logs)
                     .map(Contender::variant)
                     .collect(Collectors.toUnmodifiableSet())));
   }
@@ -114,8 +121,10 @@ public final class Rivals {
             .text("Ackmark", pair -> pair.own.variant())
             .number("commits/s", pair -> Quantities.rate(pair.own.perSecond()))
             .number("times", Pair::times));
-    if (pairs.stream().anyMatch(pair -> pair.times().startsWith(OVERLAP))) {
-      text.beside(OVERLAP + " ", "Within the noise: their blocks overlap, or differ by under 5 %.");
+    if (pairs.stream().anyMatch(pair -> pair.times().startsWith(UNCLEAR))) {
+      text.beside(
+          UNCLEAR + " ",
+          "Not clear: under 5 %, or the blocks overlap, are disturbed, or are too few.");
     }
     Groups.by(pairs, pair -> pair.other.variant())
         .forEach(

@@ -44,10 +44,11 @@ class RivalsTest {
         """
 
         The fastest other log, and how many times as fast Ackmark's is
-        writers       other    commits/s  Ackmark  commits/s  times
-        64 callbacks  artemis    100,000  group      150,000   1.50
-        64 callbacks  artemis    100,000  sync         5,000  0.050
-        1 platform    artemis      5,000  group        4,000   0.80
+        writers       other    commits/s  Ackmark  commits/s   times
+        64 callbacks  artemis    100,000  group      150,000   ?1.50
+        64 callbacks  artemis    100,000  sync         5,000  ?0.050
+        1 platform    artemis      5,000  group        4,000   ?0.80
+        ? Not clear: under 5 %, or the blocks overlap, are disturbed, or are too few.
         """,
         text("artemis", "rocksdb"));
   }
@@ -62,7 +63,7 @@ class RivalsTest {
     }
 
     assertTrue(text("artemis").contains(" ?1.20\n"), text("artemis"));
-    assertTrue(text("artemis").contains("  2.40\n? Within the noise"), text("artemis"));
+    assertTrue(text("artemis").contains("  2.40\n? Not clear"), text("artemis"));
   }
 
   @Test
@@ -93,7 +94,17 @@ class RivalsTest {
             .orElseThrow();
 
     assertEquals(100_000, peak.perSecond());
-    assertEquals(Set.of("group", "artemis", "rocksdb"), peak.logs());
+    assertEquals(Set.of("group", "artemis", "rocksdb", "lmdb"), peak.logs());
+  }
+
+  @Test
+  void shouldNotHideAFasterLogWhoseBlocksWereDisturbed() {
+    measured("artemis", Guarantee.POWER_LOSS, 64, 200_000);
+    observations.replaceAll(observation -> observation.disturbed("busy"));
+    measured("rocksdb", Guarantee.POWER_LOSS, 64, 30_000);
+    measured("group", Guarantee.POWER_LOSS, 64, 100_000);
+
+    assertTrue(text("artemis", "rocksdb").contains("?0.50"), text("artemis", "rocksdb"));
   }
 
   @Test
