@@ -12,8 +12,8 @@ import org.ackmark.wal.spi.ForeignLog;
 /**
  * Group commit for a log that can only write and sync. One thread at a time has the turn: it gives
  * the log all records that have come in, and acknowledges them. A blocking caller that finds the
- * log idle takes the turn itself, so a lone one never waits for another thread. For listeners, and
- * while there are several writers, a thread of this class has it.
+ * log idle takes the turn itself, so a lone one never waits for another thread. So does the last of several
+ * that returns. For listeners, and when writers are late, a thread of this class has it.
  *
  * <p>That thread waits as the one of Ackmark's {@code group} does, as long as it pays. It spins before
  * it sleeps, and gives the writers that it has just acknowledged up to one write to join the next
@@ -55,6 +55,8 @@ public final class GroupedLog implements ReceiptedLog {
 
   private enum Turn {
     NOBODY,
+    /** Nobody has it, and the committer waits for the writers that were acknowledged. */
+    OFFERED,
     CALLER,
     COMMITTER
   }
@@ -73,7 +75,7 @@ public final class GroupedLog implements ReceiptedLog {
   private RecordGroup spare = new RecordGroup();
   private volatile long takenToken; // the last one that is no longer in filling
   private volatile long expectedToken; // the last one once the acknowledged writers have returned
-  private long deadlineNs; // for their return
+  private volatile long deadlineNs; // for their return
   private volatile Thread acknowledging; // null while no listeners are called
 
   /** Takes over a store, and closes it in the end. */
@@ -97,7 +99,7 @@ public final class GroupedLog implements ReceiptedLog {
       filling.add(record);
       full = filling.byteCount() >= MAX_GROUP_BYTES || filling.size() >= Receipts.MAX_PENDING / 4;
     }
-    if (token == expectedToken && turn.get() == Turn.COMMITTER) {
+    if (token == expectedToken && listened && turn.get() == Turn.OFFERED) {
       LockSupport.unpark(committer);
     }
     if (full) {
@@ -118,10 +120,13 @@ public final class GroupedLog implements ReceiptedLog {
     if (listened) {
       listened = false;
     }
-    if (ONE_CARRIER && Thread.currentThread().isVirtual()) {
-      callCommitter();
-    } else if (token > takenToken && take(Turn.CALLER)) {
-      commit();
+    if (token > takenToken) {
+      boolean mayLeadAlone = !ONE_CARRIER || !Thread.currentThread().isVirtual();
+      if (allReturned() && takeOffered(Turn.CALLER) || mayLeadAlone && take(Turn.CALLER)) {
+        commit();
+      } else {
+        callCommitter();
+      }
     }
     receipts.await(token);
   }
@@ -140,6 +145,10 @@ public final class GroupedLog implements ReceiptedLog {
     return turn.get() == Turn.NOBODY && turn.compareAndSet(Turn.NOBODY, taker);
   }
 
+  private boolean takeOffered(Turn taker) {
+    return turn.get() == Turn.OFFERED && turn.compareAndSet(Turn.OFFERED, taker);
+  }
+
   private void callCommitter() {
     if (receipts.lastToken() > takenToken && take(Turn.COMMITTER)) {
       LockSupport.unpark(committer);
@@ -149,8 +158,10 @@ public final class GroupedLog implements ReceiptedLog {
   private void work() {
     while (!closed || receipts.lastToken() > takenToken || turn.get() != Turn.NOBODY) {
       if (turn.get() == Turn.COMMITTER) {
-        awaitWriters();
         commit();
+      } else if (turn.get() == Turn.OFFERED) {
+        awaitWriters();
+        takeOffered(Turn.COMMITTER);
       } else if (closed) {
         Thread.yield(); // a caller is about to end its turn
       } else if (!spunForTurn()) {
@@ -182,11 +193,11 @@ public final class GroupedLog implements ReceiptedLog {
       return;
     }
     if (!listened || !spin(this::allReturned)) {
-      while (!allReturned() && deadlineNs - System.nanoTime() > 0) {
+      while (turn.get() == Turn.OFFERED && !allReturned() && deadlineNs - System.nanoTime() > 0) {
         LockSupport.parkNanos(this, deadlineNs - System.nanoTime());
       }
     }
-    waitsForWriters.ended(allReturned());
+    waitsForWriters.ended(turn.get() != Turn.OFFERED || allReturned());
   }
 
   private boolean allReturned() {
@@ -210,7 +221,7 @@ public final class GroupedLog implements ReceiptedLog {
     group.clear();
     spare = group;
     if (expectedToken - last > 1) {
-      turn.set(Turn.COMMITTER);
+      turn.set(Turn.OFFERED);
       LockSupport.unpark(committer);
     } else {
       turn.set(Turn.NOBODY);
