@@ -50,6 +50,10 @@ abstract class RecordingCommand extends ResultCommand {
     return resume != null;
   }
 
+  final Run resumedRun() {
+    return RunDirectory.open(resume).run();
+  }
+
   final OptionalLong seed() {
     return OptionValues.optional(seed);
   }
@@ -71,7 +75,7 @@ abstract class RecordingCommand extends ResultCommand {
    * repeated, but not changed.
    */
   final <C extends RecordingCommand> C stopped(Class<C> type) {
-    Run run = RunDirectory.open(resume).run();
+    Run run = resumedRun();
     ParseResult stored = parsed(run, run.command());
     if (!type.isInstance(stored.commandSpec().userObject())) {
       throw new UsageException(

@@ -16,6 +16,7 @@ import org.ackmark.bench.load.RaceLoad;
 import org.ackmark.bench.run.ArmChoice;
 import org.ackmark.bench.run.RunPlan;
 import org.ackmark.bench.session.RecordedSession.Recorded;
+import org.ackmark.bench.session.UsageException;
 import org.ackmark.results.Observation;
 import org.ackmark.results.RunStatus;
 import org.ackmark.results.answer.Answers;
@@ -137,7 +138,10 @@ class RunCommand extends RecordingCommand {
           long rate = plan.ratesPerSecond().getFirst();
           notes().print(OpenLoadTable.render(recorded.observations(), rate, terminal.style()));
           Path results = recorded.results().path();
-          notes().println("Results of the open load: " + results);
+          boolean stopped = recorded.run().status() == RunStatus.INTERRUPTED;
+          String state =
+              stopped ? "Interrupted, and can't be resumed; results so far: " : "Results: ";
+          notes().println(state + results);
           return report(results, recorded.observations(), ExitCode.of(recorded.run().status()));
         });
   }
@@ -147,7 +151,7 @@ class RunCommand extends RecordingCommand {
     List<Observation> observations = recorded.observations();
     RunStatus status = recorded.run().status();
     Losses losses = KnownLosses.of(plan, recorded, terminal.err());
-    Rivals rivals = Rivals.of(plan.withoutDropouts(observations), plan.rivals(), losses);
+    Rivals rivals = Rivals.of(recorded.run(), observations, losses);
     if (status != RunStatus.INTERRUPTED) {
       openLoad = RaceLoad.after(plan, rivals, results);
     }
@@ -161,6 +165,9 @@ class RunCommand extends RecordingCommand {
         print((verbose ? table : table.brief()).render(terminal.style()));
       }
       showOtherLogs(plan, rivals);
+      if (race && !verbose) {
+        notes().println("The report and --verbose show every log under every load.");
+      }
       RunDirectory directory = RunDirectory.open(results);
       Answers answers = Answers.of(directory.run(), observations, losses);
       print(answers.on(directory.findings()).render(terminal.style()));
@@ -217,6 +224,9 @@ class RunCommand extends RecordingCommand {
   /** Returns the plan of the stopped run. A profile that is a file may have moved since. */
   private RunPlan resumed() {
     RunCommand stopped = stopped(RunCommand.class);
+    if (RaceLoad.isLoad(resumedRun())) {
+      throw new UsageException("the open load of a race can't be resumed; repeat the race");
+    }
     stopped.profile = profile == null ? stopped.profile : profile;
     stopped.doctor.add(doctor);
     return stopped.plan();

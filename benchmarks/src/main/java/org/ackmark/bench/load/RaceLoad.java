@@ -8,6 +8,7 @@ import org.ackmark.bench.profile.Limits;
 import org.ackmark.bench.run.LogSetup;
 import org.ackmark.bench.run.RunPlan;
 import org.ackmark.bench.session.SessionOptions;
+import org.ackmark.results.Run;
 import org.ackmark.results.ThreadKind;
 import org.ackmark.results.answer.Rivals;
 
@@ -29,6 +30,11 @@ public final class RaceLoad {
   public static Optional<LoadPlan> after(RunPlan race, Rivals rivals, Path results) {
     int percent = race.profile().race().openLoadPercent();
     return rivals.peak().filter(_ -> percent > 0).map(peak -> plan(race, peak, percent, results));
+  }
+
+  /** Returns whether a run that {@code ackmark run} has started is such a load. */
+  public static boolean isLoad(Run run) {
+    return run.profile().path("benchmark").asText().equals(LoadFigures.BENCHMARK);
   }
 
   private static LoadPlan plan(RunPlan race, Rivals.Peak peak, int percent, Path results) {

@@ -72,7 +72,7 @@ public record LogSetup(
   /** Returns the settings that took effect; of a foreign log, what its provider says. */
   public Parameters knobs(WalOptions options) {
     if (foreign.isPresent()) {
-      Map<String, String> said = new TreeMap<>();
+      Map<String, Object> said = new TreeMap<>(Map.of(Rivals.RIVAL, !foreign.get().isControl()));
       foreign.get().version().ifPresent(text -> said.put(Rivals.VERSION, text));
       foreign.get().settings().ifPresent(text -> said.put(Rivals.SETTINGS, text));
       foreign.get().adapterWork().ifPresent(text -> said.put(Rivals.ADAPTER_WORK, text));

@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import org.ackmark.bench.profile.PlannedObservation;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Status;
+import org.ackmark.results.answer.Finalists;
 
 /**
  * The blocks that a run still has to measure. If an earlier attempt was stopped within a block, the
@@ -37,7 +38,8 @@ record RemainingBlocks(List<Observation> past, List<List<ObservedLog>> blocks) {
     for (var block : past.entrySet()) {
       int number = block.getKey();
       List<Observation> earlier = observed.stream().filter(o -> o.block() < number).toList();
-      int due = finalists.of(plan.get(number % plan.size()), earlier).size();
+      int due =
+          finalists.of(plan.get(number % plan.size()), ObservedLog::resultPoint, earlier).size();
       boolean whole = block.getValue().size() >= due;
       if (!whole || !probed.contains(number + 1)) {
         stopped.add(number);

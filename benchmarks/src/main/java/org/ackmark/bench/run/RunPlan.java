@@ -24,7 +24,7 @@ import org.ackmark.bench.session.BlockProbe;
 import org.ackmark.bench.session.ReplicaHosts;
 import org.ackmark.bench.session.SessionOptions;
 import org.ackmark.bench.session.UsageException;
-import org.ackmark.results.Observation;
+import org.ackmark.results.answer.Finalists;
 import org.ackmark.results.summary.Groups;
 import org.ackmark.wal.spi.LogProvider;
 
@@ -74,6 +74,12 @@ public record RunPlan(
     Map<String, LogProvider> foreign = providers(variants, foreignLogs, read);
     List<String> named = new ArrayList<>(variants); // none for all
     named.addAll(variants.isEmpty() ? List.of() : foreignLogs);
+    if (read.race().finalists() > 0) {
+      List.copyOf(named).stream()
+          .filter(foreign::containsKey)
+          .flatMap(log -> foreign.get(log).tunings().stream())
+          .forEach(tuning -> named.add(tuning.name()));
+    }
     Profile asked = withForeign(read, foreign).onlyVariants(named);
     Profile profile = seed.isPresent() ? asked.withSeed(seed.getAsLong()) : asked;
     for (String log : foreignLogs) {
@@ -87,6 +93,11 @@ public record RunPlan(
     if (profile.points().isEmpty()) {
       throw new UsageException(
           "profile '" + profile.name() + "' leaves nothing to run with these variants");
+    }
+    if (profile.race().openLoadPercent() > 0 && foreign.isEmpty()) {
+      throw new UsageException(
+          "the open load takes its rate from another log, and none is measured; name one with"
+              + " --log, or add -p openLoadPercent=0");
     }
     profile.points().forEach(point -> ReplicaHosts.require(point.replication(), session.hosts()));
     List<RunArm> arms = choice.arms();
@@ -120,17 +131,12 @@ public record RunPlan(
     return new Estimate(expected, timeNs, Estimate.of(profile, schedule, cost).maxBytes());
   }
 
-  /** Returns the observations of the logs that are still in the race; without one, all. */
-  public List<Observation> withoutDropouts(List<Observation> observations) {
-    return finalists().withoutDropouts(observations);
-  }
-
   Finalists finalists() {
     return new Finalists(profile.race().finalists(), rivals());
   }
 
   /** Returns the labels of the foreign logs, without those that only check the measurement. */
-  public Set<String> rivals() {
+  private Set<String> rivals() {
     return foreign.keySet().stream()
         .filter(label -> !foreign.get(label).isControl())
         .collect(Collectors.toUnmodifiableSet());
@@ -140,7 +146,8 @@ public record RunPlan(
   private Schedule expectedSchedule() {
     List<List<Point>> blocks = new ArrayList<>();
     for (List<ObservedLog> block : Groups.by(subjects(), ObservedLog::block).values()) {
-      List<ObservedLog> kept = blocks.isEmpty() ? block : finalists().expected(block);
+      List<ObservedLog> kept =
+          blocks.isEmpty() ? block : finalists().expected(block, ObservedLog::resultPoint);
       blocks.add(kept.stream().map(ObservedLog::point).toList());
     }
     return new Schedule(schedule.seed(), blocks, schedule.arms());

@@ -27,6 +27,7 @@ import org.ackmark.results.Arm;
 import org.ackmark.results.Observation;
 import org.ackmark.results.ProbePoint;
 import org.ackmark.results.Quantities;
+import org.ackmark.results.answer.Finalists;
 
 /**
  * Measures the points of a profile, block by block, each observation in a fresh JVM. For one
@@ -132,8 +133,15 @@ public final class RunSession implements Experiment {
   /** Returns how many observations these blocks will have; it is known only for the first. */
   private int observationsLeft(List<List<ObservedLog>> blocks) {
     Finalists finalists = plan.finalists();
-    int next = blocks.isEmpty() ? 0 : finalists.of(blocks.getFirst(), observations()).size();
-    return next + blocks.stream().skip(1).mapToInt(later -> finalists.expected(later).size()).sum();
+    int next =
+        blocks.isEmpty()
+            ? 0
+            : finalists.of(blocks.getFirst(), ObservedLog::resultPoint, observations()).size();
+    return next
+        + blocks.stream()
+            .skip(1)
+            .mapToInt(later -> finalists.expected(later, ObservedLog::resultPoint).size())
+            .sum();
   }
 
   private static Set<Integer> probedBlocks(Recording recording) {
@@ -159,7 +167,8 @@ public final class RunSession implements Experiment {
       throws IOException, InterruptedException {
     for (int i = 0; i < blocks.size(); i++) {
       int number = blocks.get(i).getFirst().block();
-      List<ObservedLog> block = plan.finalists().of(blocks.get(i), observations());
+      List<ObservedLog> block =
+          plan.finalists().of(blocks.get(i), ObservedLog::resultPoint, observations());
       progress.expect(observationsLeft(blocks.subList(i, blocks.size())));
       if (!probe.isFresh(number)) {
         progress.pause("probing the device");

@@ -13,6 +13,7 @@ import org.ackmark.bench.profile.ProfileReader;
 import org.ackmark.bench.profile.Schedule;
 import org.ackmark.results.Cost;
 import org.ackmark.results.Observation;
+import org.ackmark.results.answer.Finalists;
 import org.junit.jupiter.api.Test;
 
 /** Three variants stand for foreign logs here, and {@code group} for Ackmark's own. */
@@ -75,17 +76,18 @@ class FinalistsTest {
 
   @Test
   void shouldKeepTheFastestOtherLogOfEachLoadAndEveryOwnOne() {
-    assertEquals(block(0), ONE.of(block(0), List.of()));
+    assertEquals(block(0), ONE.of(block(0), ObservedLog::resultPoint, List.of()));
     assertEquals(
         Set.of("group 1", "sync 1", "group 64", "direct 64"),
-        names(ONE.of(block(1), measured(block(0)))));
-    assertEquals(4, ONE.expected(block(1)).size());
-    assertEquals(4, ONE.withoutDropouts(measured(block(0))).size());
+        names(ONE.of(block(1), ObservedLog::resultPoint, measured(block(0)))));
+    assertEquals(4, ONE.expected(block(1), ObservedLog::resultPoint).size());
   }
 
   @Test
   void shouldDropNobodyUnlessAsked() {
-    assertEquals(block(1), new Finalists(0, ONE.foreign()).of(block(1), measured(block(0))));
+    assertEquals(
+        block(1),
+        new Finalists(0, ONE.foreign()).of(block(1), ObservedLog::resultPoint, measured(block(0))));
   }
 
   @Test
@@ -93,17 +95,17 @@ class FinalistsTest {
     List<Observation> observed = measured(block(0));
     observed.replaceAll(o -> o.point().variant().equals("dsync") ? o.disturbed("busy") : o);
 
-    List<ObservedLog> second = ONE.of(block(1), observed);
+    List<ObservedLog> second = ONE.of(block(1), ObservedLog::resultPoint, observed);
     observed.addAll(measured(second).stream().map(o -> o.disturbed("busy")).toList());
 
     assertEquals(6, second.size());
-    assertEquals(4, ONE.of(block(2), observed).size());
+    assertEquals(4, ONE.of(block(2), ObservedLog::resultPoint, observed).size());
   }
 
   @Test
   void shouldNotTakeABlockOfFinalistsForAStoppedOne() {
     List<Observation> observed = measured(block(0));
-    observed.addAll(measured(ONE.of(block(1), observed)));
+    observed.addAll(measured(ONE.of(block(1), ObservedLog::resultPoint, observed)));
 
     assertEquals(
         List.of(block(2)), RemainingBlocks.rest(PLANNED, observed, Set.of(0, 1, 2), ONE).blocks());

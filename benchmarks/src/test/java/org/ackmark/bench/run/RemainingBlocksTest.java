@@ -13,6 +13,7 @@ import org.ackmark.bench.profile.Schedule;
 import org.ackmark.results.Cost;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Status;
+import org.ackmark.results.answer.Finalists;
 import org.junit.jupiter.api.Test;
 
 class RemainingBlocksTest {

@@ -5,11 +5,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Parameters;
 import org.ackmark.results.Quantities;
+import org.ackmark.results.Run;
 import org.ackmark.results.answer.Contender.LoadLevel;
 import org.ackmark.results.crash.Losses;
 import org.ackmark.results.summary.Groups;
@@ -27,8 +30,12 @@ public final class Rivals {
   /** The knobs of an observation of another log: what its provider says of it. */
   public static final String VERSION = "version";
 
+  public static final String RIVAL = "rival";
   public static final String SETTINGS = "settings";
   public static final String ADAPTER_WORK = "adapterWork";
+
+  public static final String TITLE =
+      "The fastest other log, and how many times as fast Ackmark's is";
 
   private static final String UNCLEAR = "?";
 
@@ -61,11 +68,25 @@ public final class Rivals {
   }
 
   /**
+   * Finds them in a run. Leaves out the logs that dropped out of a race, whose one block must not
+   * be compared with a median.
+   */
+  public static Rivals of(Run run, List<Observation> observations, Losses losses) {
+    Set<String> others =
+        observations.stream()
+            .filter(each -> each.knobs().value(RIVAL).equals(Optional.of(true)))
+            .map(each -> each.point().variant())
+            .collect(Collectors.toSet());
+    Finalists finalists = new Finalists(run.profile().path("finalists").asInt(), others);
+    return of(finalists.of(observations, Observation::point, observations), others, losses);
+  }
+
+  /**
    * Finds them among the observations of a run.
    *
    * @param others the names of the logs of other projects; none of them if it is empty
    */
-  public static Rivals of(List<Observation> observations, Set<String> others, Losses losses) {
+  static Rivals of(List<Observation> observations, Set<String> others, Losses losses) {
     List<Pair> pairs = new ArrayList<>();
     for (List<Contender> all : Groups.by(Contender.of(observations), Contender::load).values()) {
       List<Contender> sound = all.stream().filter(Contender::sound).toList();
@@ -107,44 +128,58 @@ public final class Rivals {
                     .collect(Collectors.toUnmodifiableSet())));
   }
 
+  public boolean isEmpty() {
+    return pairs.isEmpty();
+  }
+
+  public Columns<?> columns() {
+    return Columns.of(pairs)
+        .text("writers", Pair::writers)
+        .text("other", pair -> pair.other.variant())
+        .number("commits/s", pair -> Quantities.rate(pair.other.perSecond()))
+        .text("Ackmark", pair -> pair.own.variant())
+        .number("commits/s", pair -> Quantities.rate(pair.own.perSecond()))
+        .number("times", Pair::times);
+  }
+
+  /** Returns what explains the mark in the table; empty if it has none. */
+  public Optional<String> legend() {
+    return pairs.stream().anyMatch(pair -> pair.times().startsWith(UNCLEAR))
+        ? Optional.of(
+            UNCLEAR
+                + " Not clear: under 5 %, or the blocks overlap, are disturbed, or are too few.")
+        : Optional.empty();
+  }
+
   /** Returns a table for a terminal; nothing if the run has no such pair. */
   public String render(TableStyle style) {
-    if (pairs.isEmpty()) {
+    if (isEmpty()) {
       return "";
     }
     Paragraphs text = new Paragraphs(style);
-    text.table(
-        Columns.of(pairs)
-            .text("writers", Pair::writers)
-            .text("other", pair -> pair.other.variant())
-            .number("commits/s", pair -> Quantities.rate(pair.other.perSecond()))
-            .text("Ackmark", pair -> pair.own.variant())
-            .number("commits/s", pair -> Quantities.rate(pair.own.perSecond()))
-            .number("times", Pair::times));
-    if (pairs.stream().anyMatch(pair -> pair.times().startsWith(UNCLEAR))) {
-      text.beside(
-          UNCLEAR + " ",
-          "Not clear: under 5 %, or the blocks overlap, are disturbed, or are too few.");
-    }
-    Groups.by(pairs, pair -> pair.other.variant())
-        .forEach(
-            (name, won) -> describe(name, won.getFirst().other.all().getFirst().knobs(), text));
-    return "\n"
-        + style.strong("The fastest other log, and how many times as fast Ackmark's is")
-        + "\n"
-        + text.shown();
+    text.table(columns());
+    legend().ifPresent(text::paragraph);
+    describe(pairs.stream().map(pair -> pair.other.all().getFirst()).toList())
+        .forEach((name, said) -> text.beside("  ", name + ": " + said));
+    return "\n" + style.strong(TITLE) + "\n" + text.shown();
   }
 
-  private static void describe(String name, Parameters knobs, Paragraphs text) {
-    String said =
-        Stream.of(
-                knobs.value(VERSION).map(String::valueOf),
-                knobs.value(SETTINGS).map(String::valueOf),
-                knobs.value(ADAPTER_WORK).map(work -> "adapter: " + work))
-            .flatMap(Optional::stream)
-            .collect(Collectors.joining("; "));
-    if (!said.isEmpty()) {
-      text.beside("  ", name + ": " + said);
+  /** Returns version, settings and adapter of the logs whose providers name any, by label. */
+  public static SortedMap<String, String> describe(List<Observation> observations) {
+    SortedMap<String, String> described = new TreeMap<>();
+    for (Observation observation : observations) {
+      Parameters knobs = observation.knobs();
+      String said =
+          Stream.of(
+                  knobs.value(VERSION).map(String::valueOf),
+                  knobs.value(SETTINGS).map(String::valueOf),
+                  knobs.value(ADAPTER_WORK).map(work -> "adapter: " + work))
+              .flatMap(Optional::stream)
+              .collect(Collectors.joining("; "));
+      if (!said.isEmpty()) {
+        described.put(observation.point().variant(), said);
+      }
     }
+    return described;
   }
 }

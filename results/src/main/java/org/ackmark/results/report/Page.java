@@ -58,6 +58,9 @@ public final class Page {
     boolean figures = runs.stream().allMatch(run -> run.run().claimsFigures());
     List<Element> shown = new ArrayList<>();
     if (figures) {
+      if (runs.size() == 1) {
+        RivalsSection.of(runs.getFirst()).ifPresent(shown::add);
+      }
       shown.addAll(runs.size() == 1 ? rankings() : List.of(pairOfRankings()));
       int tables = shown.size();
       Charts.of(runs).forEach(chart -> ChartSection.of(chart, runs).ifPresent(shown::add));

@@ -1,10 +1,11 @@
-package org.ackmark.bench.run;
+package org.ackmark.results.answer;
 
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Point;
 import org.ackmark.results.Status;
@@ -19,31 +20,23 @@ import org.ackmark.results.summary.Summary;
  * @param count how many go on under each load; 0 for all
  * @param foreign the labels of the foreign logs
  */
-record Finalists(int count, Set<String> foreign) {
+public record Finalists(int count, Set<String> foreign) {
   /** A log whose first observation was disturbed or failed gets another. */
   private static final int MAX_TRIALS = 2;
 
   /** Returns the subjects of a block that are still measured after these observations. */
-  List<ObservedLog> of(List<ObservedLog> block, List<Observation> earlier) {
+  public <T> List<T> of(List<T> block, Function<T, Point> point, List<Observation> earlier) {
     Map<Point, List<Observation>> trials = Groups.by(earlier, Observation::point);
-    return block.stream().filter(subject -> !isOut(subject.resultPoint(), trials)).toList();
-  }
-
-  /**
-   * Leaves out the logs that have dropped out, whose one block must not be compared with a median.
-   */
-  List<Observation> withoutDropouts(List<Observation> all) {
-    Map<Point, List<Observation>> trials = Groups.by(all, Observation::point);
-    return all.stream().filter(each -> !isOut(each.point(), trials)).toList();
+    return block.stream().filter(subject -> !isOut(point.apply(subject), trials)).toList();
   }
 
   /** Returns as many subjects of a later block as will go on, without knowing which. */
-  List<ObservedLog> expected(List<ObservedLog> block) {
+  public <T> List<T> expected(List<T> block, Function<T, Point> point) {
     Map<List<?>, Integer> seen = new HashMap<>();
     return block.stream()
         .filter(subject ->
-            !competes(subject.resultPoint())
-                || seen.merge(field(subject.resultPoint()), 1, Integer::sum) <= count)
+            !competes(point.apply(subject))
+                || seen.merge(field(point.apply(subject)), 1, Integer::sum) <= count)
         .toList();
   }
 

@@ -1,0 +1,26 @@
+package org.ackmark.results.report;
+
+import java.util.Optional;
+import org.ackmark.results.answer.Rivals;
+import org.ackmark.results.table.Columns;
+
+/** Ackmark's logs beside the fastest other one under each load, and how the others were run. */
+final class RivalsSection {
+  private RivalsSection() {}
+
+  /** Returns the section; empty if the run measured no other log beside Ackmark's. */
+  static Optional<Element> of(RunView run) {
+    Rivals rivals = Rivals.of(run.run(), run.observations(), run.losses());
+    if (rivals.isEmpty()) {
+      return Optional.empty();
+    }
+    Columns<?> columns = rivals.columns();
+    Element section =
+        Html.section("rivals", "Beside other logs", Rivals.TITLE)
+            .add(Html.table(columns.heads(), columns.cells(), "Medians over the blocks"));
+    rivals.legend().ifPresent(legend -> section.add(Html.text("p", "quiet", legend)));
+    Element facts = Html.facts();
+    Rivals.describe(run.observations()).forEach((name, said) -> Html.fact(facts, name, said));
+    return Optional.of(section.add(facts));
+  }
+}
