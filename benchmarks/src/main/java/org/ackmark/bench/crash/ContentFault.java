@@ -14,6 +14,6 @@ public enum ContentFault {
   PHANTOM,
   /** The log returns bytes that were never written. */
   WRONG_BYTES,
-  /** The log returns a half-written record, but after all acknowledged ones, which are right. */
+  /** The log returns a part of a write, but after all acknowledged ones, which are right. */
   TORN_TAIL
 }

@@ -54,7 +54,7 @@ final class RecordCheck implements RecordVisitor {
   @Override
   public void visit(long lsn, ByteBuffer record) throws FaultException {
     if (lsn != lastLsn + 1) {
-      throw new FaultException(ContentFault.HOLE, "lsn=" + lsn + " follows " + lastLsn);
+      throw new FaultException(ContentFault.HOLE, "lsn=" + lsn + RecoveryFinding.FOLLOWS + lastLsn);
     }
     if (!record.equals(script.record(lsn))) {
       throw fault(lsn, record);

@@ -11,6 +11,9 @@ import java.util.function.Supplier;
  * @param recoveryNs how long opening took
  */
 public record RecoveryFinding(long lsn, ContentFault fault, String detail, long recoveryNs) {
+  /** Stands in the detail of a hole that lies between two records of one replay. */
+  static final String FOLLOWS = " follows ";
+
   static RecoveryFinding sound(long lsn, long recoveryNs) {
     return new RecoveryFinding(lsn, ContentFault.NONE, "", recoveryNs);
   }
@@ -27,6 +30,16 @@ public record RecoveryFinding(long lsn, ContentFault fault, String detail, long 
   /** Calls wrong bytes a torn tail if all records up to {@code acknowledgedLsn} are right. */
   public RecoveryFinding after(long acknowledgedLsn) {
     return fault == ContentFault.WRONG_BYTES && lsn >= acknowledgedLsn
+        ? new RecoveryFinding(lsn, ContentFault.TORN_TAIL, detail, recoveryNs)
+        : this;
+  }
+
+  /**
+   * Calls a gap between records a torn tail if all up to {@code neededLsn} are right. A journal
+   * that keeps records by their keys promises no order among those that it has not acknowledged.
+   */
+  public RecoveryFinding withGapAfter(long neededLsn) {
+    return fault == ContentFault.HOLE && detail.contains(FOLLOWS) && lsn >= neededLsn
         ? new RecoveryFinding(lsn, ContentFault.TORN_TAIL, detail, recoveryNs)
         : this;
   }

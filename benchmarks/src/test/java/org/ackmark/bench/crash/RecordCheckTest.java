@@ -15,6 +15,21 @@ class RecordCheckTest {
     assertEquals(ContentFault.WRONG_BYTES, found.after(3).fault());
   }
 
+  @Test
+  void shouldNotCallAGapAmongAcknowledgedRecordsATornTail() {
+    RecoveryFinding found = Inspection.of(this::skipSecondRecord, script);
+    assertEquals(ContentFault.TORN_TAIL, found.withGapAfter(1).fault());
+    assertEquals(ContentFault.HOLE, found.withGapAfter(2).fault());
+    assertEquals(ContentFault.HOLE, found.withHole("it forgot one").withGapAfter(1).fault());
+  }
+
+  private OpenedLog skipSecondRecord() throws FaultException {
+    RecordCheck check = new RecordCheck(script, 1);
+    check.visit(1, script.record(1));
+    check.visit(3, script.record(3));
+    throw new AssertionError("the gap went unnoticed");
+  }
+
   private OpenedLog readWrongThirdRecord() throws FaultException {
     RecordCheck check = new RecordCheck(script, 1);
     check.visit(1, script.record(1));

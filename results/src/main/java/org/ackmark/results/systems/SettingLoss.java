@@ -171,7 +171,7 @@ public record SettingLoss(
     addPart(parts, "was damaged", RunLoss::wrong);
     addPart(parts, "did not start", run -> run.refused() - run.late());
     addPart(parts, "did not recover in time", RunLoss::late);
-    addPart(parts, "returned a torn commit that it had not acknowledged", RunLoss::torn);
+    addPart(parts, "returned a part of a write that it had not acknowledged", RunLoss::torn);
     return String.join(", and ", parts) + " of " + Quantities.count(runs.size(), "run");
   }
 

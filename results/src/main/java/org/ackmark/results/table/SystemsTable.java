@@ -247,7 +247,8 @@ public final class SystemsTable {
     defineIfShown(
         legend,
         SettingLoss.TORN,
-        "All that was acknowledged was there, but so was half a commit that was not.");
+        "All that was acknowledged was there, but so was a part of a write that was not: half a"
+            + " commit, or commits behind a gap.");
     defineIfShown(legend, SettingLoss.TOO_SLOW, "It did not recover within the time limit.");
     defineIfShown(legend, SettingLoss.NO_START, "It refused its files; a repair was not tried.");
     defineIfShown(legend, SettingLoss.DAMAGED, "It held what was never written, or had gaps.");

@@ -23,6 +23,9 @@ record StateVerdict(CrashClass crashClass, RecoveryFinding found, long ackedLsn,
                 "it ends at lsn=%s, but an earlier recovery had shown lsn=%s"
                     .formatted(found.lsn(), servedLsn));
     long ackedLsn = run.lives().ackedLsn(atNs);
+    if (!run.subject().isOurs()) { // ours promise a prefix
+      judged = judged.withGapAfter(Math.max(ackedLsn, servedLsn));
+    }
     return new StateVerdict(
         state.crashClass(),
         judged.after(ackedLsn),
