@@ -54,7 +54,8 @@ final class RecordCheck implements RecordVisitor {
   @Override
   public void visit(long lsn, ByteBuffer record) throws FaultException {
     if (lsn != lastLsn + 1) {
-      throw new FaultException(ContentFault.HOLE, "lsn=" + lsn + RecoveryFinding.FOLLOWS + lastLsn);
+      throw new FaultException(
+          ContentFault.HOLE, lastLsn, "lsn=" + lsn + RecoveryFinding.FOLLOWS + lastLsn);
     }
     if (!record.equals(script.record(lsn))) {
       throw fault(lsn, record);
