@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Timeout;
 class PreparedSparesTest {
   private static final int SEGMENT_BYTES = 512 << 10; // two steps
   private static final long IDLE_NS = 20_000_000;
+  private static final String UNFINISHED_SPARE = "new-000000000000";
   private static final int SPARES = 4;
 
   private final SimDisk disk = new SimDisk("prepared");
@@ -49,10 +50,11 @@ class PreparedSparesTest {
   @Test
   void shouldGrowIntoTheSparesThatItMadeWhileItOpened() throws Exception {
     try (Wal log = open(Preallocation.PREPARED)) {
-      assertTrue(files("spare-").size() >= SPARES - 1, "the next segment may have taken one");
+      assertTrue(files("prepared-").size() >= SPARES - 1, "the next segment may have taken one");
       AtomicLong created = new AtomicLong();
       disk.hook(operation -> {
-        if (operation.kind() == Operation.Kind.CREATE && operation.name().startsWith("new-0")) {
+        if (operation.kind() == Operation.Kind.CREATE
+            && !operation.name().equals(UNFINISHED_SPARE)) {
           created.incrementAndGet();
         }
       });
@@ -67,7 +69,7 @@ class PreparedSparesTest {
   @Test
   void shouldMakeNoSparesUnlessTold() throws Exception {
     try (Wal _ = open(Preallocation.RECYCLED)) {
-      assertEquals(List.of(), files("spare-"));
+      assertEquals(List.of(), files("prepared-"));
     }
   }
 
@@ -76,9 +78,9 @@ class PreparedSparesTest {
     try (Wal log = open(Preallocation.PREPARED)) {
       grow(log, SPARES + 2);
       Harness.await("the next segment", () -> files("segment-").size() == SPARES + 4);
-      Harness.await("new spares", () -> files("spare-").size() == SPARES);
+      Harness.await("new spares", () -> files("prepared-").size() == SPARES);
 
-      for (String spare : files("spare-")) {
+      for (String spare : files("prepared-")) {
         assertEquals(SEGMENT_BYTES, disk.contents(spare).length);
       }
     }
@@ -90,7 +92,7 @@ class PreparedSparesTest {
     try (Wal log = open(Preallocation.PREPARED)) {
       List<Long> stepsNs = new CopyOnWriteArrayList<>();
       disk.hook(operation -> {
-        if (operation.kind() == Operation.Kind.WRITE && operation.name().startsWith("new-9")) {
+        if (operation.kind() == Operation.Kind.WRITE && operation.name().equals(UNFINISHED_SPARE)) {
           stepsNs.add(System.nanoTime());
           commitOne(log);
         }
@@ -124,6 +126,29 @@ class PreparedSparesTest {
     assertTrue(written < 3 * SEGMENT_BYTES, "written=" + written);
   }
 
+  /** An opening numbers its segments above all spares that were segments, and these never were. */
+  @Test
+  void shouldNotGiveASegmentTheNumberOfASpareThatItMade() throws Exception {
+    open(Preallocation.PREPARED).close();
+
+    try (Wal log = open(Preallocation.PREPARED)) {
+      grow(log, 2 * SPARES);
+      log.truncateBefore(log.durableLsn());
+      grow(log, 3 * SPARES);
+
+      assertTrue(files("segment-").getLast().compareTo("segment-000000000100") < 0);
+    }
+  }
+
+  @Test
+  void shouldDeleteItsSparesWhenItIsOpenedWithoutAny() throws Exception {
+    open(Preallocation.PREPARED).close();
+
+    try (Wal _ = open(Preallocation.ZERO_FILLED)) {
+      assertEquals(List.of(), files("prepared-"));
+    }
+  }
+
   @Test
   void shouldKeepAtMostTwiceAsManyAfterCleaning() throws Exception {
     try (Wal log = open(Preallocation.PREPARED)) {
@@ -131,7 +156,7 @@ class PreparedSparesTest {
       log.truncateBefore(log.durableLsn());
     }
 
-    int spares = files("spare-").size();
+    int spares = files("spare-").size() + files("prepared-").size();
     assertTrue(spares > SPARES && spares <= 2 * SPARES + 1, "spares=" + spares);
   }
 

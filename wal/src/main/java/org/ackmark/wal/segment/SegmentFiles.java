@@ -6,6 +6,7 @@ import java.lang.foreign.MemorySegment;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
+import java.util.Set;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Preallocation;
 import org.ackmark.wal.WalOptions;
@@ -29,9 +30,6 @@ final class SegmentFiles {
   /** Size of a step of {@link #fill}. A commit may have to wait for one. */
   static final int STEP_BYTES = 256 << 10;
 
-  /** Spares that never were segments have numbers that no segment reaches. */
-  static final long FIRST_MADE_SPARE = 900_000_000_000L;
-
   private static final MemorySegment ZEROS = Arena.global().allocate(1 << 20, SegmentHeader.BYTES);
 
   final Disk disk;
@@ -45,7 +43,6 @@ final class SegmentFiles {
   final boolean copiesOnWrite; // asked once, because the answer takes a look at all mounts
   private final Deque<String> spares = new ArrayDeque<>(); // guarded by this, as are the next
   private long reservations;
-  private long nextSpareNumber = FIRST_MADE_SPARE;
   private String begun; // the unfinished file of the next segment, or null
 
   /** Each write, the first entry and the end are at multiples of {@code runAlignmentBytes}. */
@@ -275,6 +272,10 @@ final class SegmentFiles {
         disk.delete(name);
       } else if (SegmentName.spareNumber(name).isPresent()) {
         adopt(name, names);
+      } else if (SpareMaker.hasMade(name) && wanted(name)) {
+        spares.add(name);
+      } else if (SpareMaker.hasMade(name)) {
+        disk.delete(name);
       }
     }
     if (!spares.isEmpty()) {
@@ -293,7 +294,7 @@ final class SegmentFiles {
       disk.rename(spare, old);
       disk.rename(old, spare);
     }
-    addSpare(spare);
+    spares.add(spare);
   }
 
   /** Whether the options ask for spares that are made beforehand. */
@@ -305,15 +306,19 @@ final class SegmentFiles {
     return spares.size() < minSpares;
   }
 
-  /** Returns a name that no spare has. */
-  synchronized String nextSpareName() {
-    return SegmentName.spare(nextSpareNumber);
+  /** Returns a name that no spare has: the prefix and a number. */
+  synchronized String freeSpareName(String prefix) {
+    Set<String> taken = Set.copyOf(spares);
+    int number = 1;
+    while (taken.contains(prefix + number)) {
+      number++;
+    }
+    return prefix + number;
   }
 
-  /** Takes a whole file whose name is that of a spare. */
+  /** Takes a whole file that was made beforehand. */
   synchronized void addSpare(String name) {
     spares.add(name);
-    nextSpareNumber = Math.max(nextSpareNumber, SegmentName.spareNumber(name).orElseThrow() + 1);
   }
 
   private boolean wanted(String name) throws IOException {

@@ -1,6 +1,7 @@
 package org.ackmark.wal.segment;
 
 import java.io.IOException;
+import java.util.regex.Pattern;
 import org.ackmark.wal.Preallocation;
 import org.ackmark.wal.format.SegmentName;
 import org.ackmark.wal.io.FileMethod;
@@ -13,13 +14,23 @@ import org.ackmark.wal.io.WholeFile;
  * name only when its blocks are durable. Blocks for the device. For one thread.
  */
 final class SpareMaker {
-  private static final String UNFINISHED = SegmentName.unfinished(SegmentFiles.FIRST_MADE_SPARE);
+  /** No segment has this number. */
+  private static final String UNFINISHED = SegmentName.unfinished(0);
+
+  // Not the names of retired segments, whose numbers decide those of later segments.
+  private static final String PREFIX = "prepared-";
+  private static final Pattern NAME = Pattern.compile(PREFIX + "\\d{1,9}");
 
   private final SegmentFiles files;
   private boolean begun;
 
   SpareMaker(SegmentFiles files) {
     this.files = files;
+  }
+
+  /** Whether this is the name of a spare that was made beforehand. */
+  static boolean hasMade(String name) {
+    return NAME.matcher(name).matches();
   }
 
   /** Makes all missing spares, or as many as the disk holds. */
@@ -60,7 +71,7 @@ final class SpareMaker {
   }
 
   private void finish() throws IOException {
-    String name = files.nextSpareName();
+    String name = files.freeSpareName(PREFIX);
     WholeFile.finish(
         files.disk, UNFINISHED, name, file -> files.allocate(file, files.segmentBytes()));
     files.addSpare(name);

@@ -31,9 +31,9 @@
  *       over a spare. Reserved blocks read as zeros until they are written; reading them into the
  *       page cache changes nothing. The device's zeros are durable with the sync of the header,
  *       before the file has its name.
- *   <li><b>Make a spare.</b> It is filled as {@code new-n}, which the next opening deletes. It is
- *       synced, renamed, and the directory is synced before it is used. Its number is above that of
- *       every segment, so no retired segment replaces it, and no opening gives it a segment's name.
+ *   <li><b>Make a spare.</b> It is filled as {@code new-0}, which the next opening deletes. It is
+ *       synced, renamed to {@code prepared-n}, and the directory is synced before it is used. If
+ *       that name comes back after it was taken, no record was written to the file yet.
  *   <li><b>Name a segment.</b> The header is synced before the rename, the directory after it. So a
  *       new segment is whole, and a bad header under a final name is damage.
  *   <li><b>Append a group.</b> Any of its sectors are old or new. The torn record is e, D is below
