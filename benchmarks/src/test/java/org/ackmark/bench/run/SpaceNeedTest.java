@@ -33,7 +33,7 @@ class SpaceNeedTest {
     try (DiskFolder folder = new DiskFolder()) {
       long without = neededBytes(folder, List.of());
       long with = neededBytes(folder, List.of(PlainFileProvider.NAME));
-      assertEquals(5 * MIB, with - without, "4 MiB measured, a quarter of that to warm up");
+      assertEquals(5 * MIB * 5 / 4, with - without, "4 MiB measured, 1 MiB to warm up, padding");
     }
   }
 

@@ -28,7 +28,7 @@ class RankedTableTest {
             "570 KiB12.4 µs",
             "writes 549 times what it logs",
             "none simulated",
-            "100 KiB simulated")) {
+            "unbounded simulated")) {
       assertTrue(table.contains(part), part + " is not in " + table);
     }
     assertEquals(table.indexOf("what it logs"), table.lastIndexOf("what it logs"), table);
