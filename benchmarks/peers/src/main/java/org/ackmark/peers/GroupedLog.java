@@ -1,10 +1,10 @@
 package org.ackmark.peers;
 
-import java.util.function.BooleanSupplier;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import org.ackmark.wal.AckListener;
 import org.ackmark.wal.RecordVisitor;
 import org.ackmark.wal.spi.ForeignLog;
@@ -12,12 +12,12 @@ import org.ackmark.wal.spi.ForeignLog;
 /**
  * Group commit for a log that can only write and sync. One thread at a time has the turn: it gives
  * the log all records that have come in, and acknowledges them. A blocking caller that finds the
- * log idle takes the turn itself, so a lone one never waits for another thread. So does the last of several
- * that returns. For listeners, and when writers are late, a thread of this class has it.
+ * log idle takes the turn itself, so a lone one never waits for another thread. So does the last of
+ * several that returns. For listeners, and when writers are late, a thread of this class has it.
  *
- * <p>That thread waits as the one of Ackmark's {@code group} does, as long as it pays. It spins before
- * it sleeps, and gives the writers that it has just acknowledged up to one write to join the next
- * group. They would else form two halves that take turns.
+ * <p>That thread waits as the one of Ackmark's {@code group} does, as long as it pays. It spins
+ * before it sleeps, and gives the writers that it has just acknowledged up to one write to join the
+ * next group. They would else form two halves that take turns.
  */
 public final class GroupedLog implements ReceiptedLog {
   /** What this class does for a log, for {@code LogProvider.adapterWork}. */

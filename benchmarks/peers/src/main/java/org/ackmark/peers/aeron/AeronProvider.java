@@ -53,8 +53,9 @@ public final class AeronProvider implements LogProvider {
 
   @Override
   public Optional<String> adapterWork() {
-    return Optional.of("wakes the recorder for each record; calls brief listeners on its thread, others on a"
- + " thread of their own");
+    return Optional.of(
+        "wakes the recorder for each record; calls brief listeners on its thread, others on a"
+            + " thread of their own");
   }
 
   @Override

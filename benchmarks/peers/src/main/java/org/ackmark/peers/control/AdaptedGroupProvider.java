@@ -1,11 +1,11 @@
 package org.ackmark.peers.control;
 
-import java.util.List;
-import org.ackmark.peers.GroupedLog;
-import org.ackmark.peers.OtherSetting;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import org.ackmark.peers.GroupedLog;
+import org.ackmark.peers.OtherSetting;
 import org.ackmark.peers.Preallocation;
 import org.ackmark.wal.Guarantee;
 import org.ackmark.wal.Variant;
