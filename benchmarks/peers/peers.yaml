@@ -3,7 +3,7 @@ blocks: 2
 observation:
   time: 1500ms
   bytes: 448MiB
-  warmUp: 3s # the others have more code to compile, which takes one of two processors for 2.5 s
+  warmUp: 4s # the others have more code to compile; on two processors H2 needs even longer
   warmUpBytes: 576MiB
 finalists: 3
 openLoadPercent: 50
@@ -16,4 +16,4 @@ variants:
   - {variant: group, label: group-growing, log: {preallocation: zero-filled}} # grows, and is not told
 workloads:
   - {benchmark: commit, threadKind: [event-loop, virtual], writers: [1, 8, 64, 256], recordBytes: 1KiB}
-  - {benchmark: commit, threadKind: [platform, callbacks], writers: 64, recordBytes: 1KiB}
+  - {benchmark: commit, threadKind: platform, writers: 64, recordBytes: 1KiB}

@@ -48,7 +48,10 @@ record JmhFork(ArmHost host, Path resultFile, Path outputFile, long likelyBytes)
     List<String> words = new ArrayList<>(BenchmarkChoice.of(point).words(point));
     words.addAll(List.of("-p", "variant=" + assignment.label()));
     words.addAll(List.of("-p", "recordBytes=" + assignment.log().recordBytes()));
-    words.addAll(List.of("-f", "1", "-si", "false", "-foe", "true", "-to", LONGEST));
+    words.addAll(List.of("-f", "1", "-foe", "true", "-to", LONGEST));
+    // Else JMH's clock runs while the log opens, and one that prepares files gets no warm-up.
+    // Arms that take turns open alike, and the turn table has the clock.
+    words.addAll(List.of("-si", Boolean.toString(assignment.turns() == null)));
     words.addAll(List.of("-prof", MeterProfiler.class.getName()));
     words.addAll(List.of("-rf", "json", "-rff", resultFile.toString()));
     words.addAll(List.of("-o", outputFile.toString()));

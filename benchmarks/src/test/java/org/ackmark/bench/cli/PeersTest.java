@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class PeersTest {
   @Test
   void shouldCompareEachKindOfLogUnderEachLoad() {
-    List<String> loads = new ArrayList<>(List.of("platform-64", "callbacks-64"));
+    List<String> loads = new ArrayList<>(List.of("platform-64"));
     for (int writers : List.of(1, 8, 64, 256)) {
       loads.addAll(List.of("event-loop-" + writers, "virtual-" + writers));
     }
