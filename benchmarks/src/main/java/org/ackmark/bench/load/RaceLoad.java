@@ -11,6 +11,7 @@ import org.ackmark.bench.session.SessionOptions;
 import org.ackmark.results.Run;
 import org.ackmark.results.ThreadKind;
 import org.ackmark.results.answer.Rivals;
+import org.ackmark.results.json.Redactor;
 
 /** Plans the open load that follows the blocks of a race. It is a run of its own. */
 public final class RaceLoad {
@@ -37,7 +38,7 @@ public final class RaceLoad {
     return run.profile().path("benchmark").asText().equals(LoadFigures.BENCHMARK);
   }
 
-  private static LoadPlan plan(RunPlan race, Rivals.Peak peak, int percent, Path results) {
+  static LoadPlan plan(RunPlan race, Rivals.Peak peak, int percent, Path results) {
     List<LogSetup> logs =
         race.profile().variants().stream()
             .filter(variant -> peak.logs().contains(variant.label()))
@@ -53,7 +54,7 @@ public final class RaceLoad {
     }
     Limits limits = race.profile().limits();
     return new LoadPlan(
-        inFolder(race.session(), results.resolve(FOLDER)),
+        inFolder(race.session(), results),
         inTurn,
         List.of(),
         Arrival.POISSON,
@@ -69,14 +70,17 @@ public final class RaceLoad {
   }
 
   /** The disk may still be busy with the files that the race has just deleted. */
-  private static SessionOptions inFolder(SessionOptions race, Path out) {
+  private static SessionOptions inFolder(SessionOptions race, Path results) {
+    // The new run would hide only its own folder, and the command names that of the race.
+    Redactor redactor =
+        results.isAbsolute() ? Redactor.none().hiding(results, "out") : Redactor.none();
     return new SessionOptions(
         race.directory(),
-        Optional.of(out),
+        Optional.of(results.resolve(FOLDER)),
         Optional.empty(),
         Optional.empty(),
         /* strict= */ false,
         /* allowBusy= */ true,
-        race.command());
+        race.command().stream().map(redactor::redact).toList());
   }
 }
