@@ -73,7 +73,7 @@ public final class RaceLoad {
   private static SessionOptions inFolder(SessionOptions race, Path results) {
     // The new run would hide only its own folder, and the command names that of the race.
     Redactor redactor =
-        results.isAbsolute() ? Redactor.none().hiding(results, "out") : Redactor.none();
+        results.isAbsolute() ? Redactor.standard().hiding(results, "out") : Redactor.none();
     return new SessionOptions(
         race.directory(),
         Optional.of(results.resolve(FOLDER)),
