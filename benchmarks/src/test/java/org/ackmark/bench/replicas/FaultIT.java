@@ -290,11 +290,12 @@ class FaultIT {
   /** The link's time is the least that a payload of that size can take. */
   @Test
   void shouldForeseeWhatABoundOfTheBandwidthCosts() throws Exception {
-    try (Fleet fleet = inNamespaces(4 << 20)) {
+    try (Fleet fleet = inNamespaces(2 << 20)) {
       fleet.open(false);
       Forecast forecast =
           new Forecaster(fleet.nodes(), fleet.nodes().network(), null, 64 << 10).forecast(2);
-      assertTrue(forecast.networkP50Ns() > 10_000_000, forecast::toString); // 64 KiB : 4 MiB/s
+      // 64 KiB take 31 ms, less the time between two messages, in which the token bucket refills.
+      assertTrue(forecast.networkP50Ns() > 10_000_000, forecast::toString);
       assertTrue(forecast.p99Ns() > forecast.p50Ns(), () -> "seen but once: " + forecast);
     }
   }
