@@ -144,7 +144,7 @@ record ObservationRunner(
 
   /**
    * Returns how far a log that makes its own files beforehand can grow if each writer waits for a
-   * sync. Files beyond that would take time, and the device may still be busy with them.
+   * sync. Files beyond that would only cost time and wear.
    */
   private long reachableBytes(ObservedLog subject, Floors floors) {
     Point point = subject.point();
