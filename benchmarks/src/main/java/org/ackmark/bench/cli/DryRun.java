@@ -31,7 +31,7 @@ final class DryRun {
   static String text(RunPlan plan, boolean all) {
     List<PlannedObservation> planned = plan.schedule().observations();
     List<String> lines = new ArrayList<>(List.of(plan.estimate().summary()));
-    lines.addAll(plan.profile().notes());
+    lines.addAll(plan.notes());
     if (!all && planned.size() > SCREEN) {
       lines.add("--list shows every observation");
     } else {

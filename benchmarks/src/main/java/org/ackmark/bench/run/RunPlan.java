@@ -94,11 +94,6 @@ public record RunPlan(
       throw new UsageException(
           "profile '" + profile.name() + "' leaves nothing to run with these variants");
     }
-    if (profile.race().openLoadPercent() > 0 && foreign.isEmpty()) {
-      throw new UsageException(
-          "the open load takes its rate from another log, and none is measured; name one with"
-              + " --log, or add -p openLoadPercent=0");
-    }
     profile.points().forEach(point -> ReplicaHosts.require(point.replication(), session.hosts()));
     List<RunArm> arms = choice.arms();
     Schedule schedule =
@@ -129,6 +124,15 @@ public record RunPlan(
     Schedule expected = expectedSchedule();
     long timeNs = Estimate.of(profile, expected, cost).timeNs() + laterStagesNs();
     return new Estimate(expected, timeNs, Estimate.of(profile, schedule, cost).maxBytes());
+  }
+
+  /** Returns a sentence for each part of the profile that is left out. */
+  public List<String> notes() {
+    List<String> notes = new ArrayList<>(profile.notes());
+    if (profile.race().openLoadPercent() > 0 && rivals().isEmpty()) {
+      notes.add("the open load is left out: no other log is measured to set its rate");
+    }
+    return notes;
   }
 
   Finalists finalists() {

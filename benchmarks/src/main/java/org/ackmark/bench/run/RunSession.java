@@ -70,7 +70,7 @@ public final class RunSession implements Experiment {
   public List<String> announcement() {
     return Stream.of(
             Stream.of(plan.estimate().summary()),
-            plan.profile().notes().stream(),
+            plan.notes().stream(),
             PortableVariants.sentence().stream())
         .flatMap(Function.identity())
         .toList();

@@ -2,14 +2,19 @@ package org.ackmark.bench.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.profile.ProfileReader;
+import org.ackmark.bench.run.ArmChoice;
+import org.ackmark.bench.run.RunPlan;
+import org.ackmark.bench.session.SessionOptions;
 import org.junit.jupiter.api.Test;
 
 class PeersTest {
@@ -35,6 +40,23 @@ class PeersTest {
     List<String> options = List.of("workloads.threadKind=virtual", "workloads.writers=64");
 
     assertEquals(3, ProfileReader.read("peers/peers.yaml", options).points().size());
+  }
+
+  @Test
+  void shouldNotRefuseOurOwnVariantsAlone() {
+    RunPlan plan =
+        RunPlan.of(
+            SessionOptions.in(Path.of("data")),
+            "peers/peers.yaml",
+            List.of("group"),
+            List.of(),
+            List.of(),
+            new ArmChoice(Optional.empty(), List.of(), false),
+            OptionalLong.empty());
+
+    assertEquals(
+        List.of("the open load is left out: no other log is measured to set its rate"),
+        plan.notes());
   }
 
   @Test
