@@ -46,6 +46,7 @@
     <!-- A gate that is tested must not write into the summary of the job that tests it. -->
     <ackmark.hidden-from-tests>GITHUB_ACTIONS,GITHUB_STEP_SUMMARY</ackmark.hidden-from-tests>
 
+    <archunit.version>1.5.0</archunit.version>
     <chronicle-bytes.version>2026.4</chronicle-bytes.version>
     <commons-statistics.version>1.2</commons-statistics.version>
     <fray.version>0.9.2</fray.version>
@@ -205,6 +206,11 @@
         <groupId>com.networknt</groupId>
         <artifactId>json-schema-validator</artifactId>
         <version>${json-schema-validator.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.tngtech.archunit</groupId>
+        <artifactId>archunit</artifactId>
+        <version>${archunit.version}</version>
       </dependency>
       <dependency>
         <groupId>org.hdrhistogram</groupId>

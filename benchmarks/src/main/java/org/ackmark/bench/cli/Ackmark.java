@@ -6,15 +6,36 @@ import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
-import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
-import org.ackmark.bench.env.TerminalWidth;
-import org.ackmark.bench.session.Checkout;
-import picocli.CommandLine;
+import org.ackmark.bench.analysis.BaselineCommand;
+import org.ackmark.bench.analysis.CompareCommand;
+import org.ackmark.bench.analysis.ExportCommand;
+import org.ackmark.bench.analysis.GateCommand;
+import org.ackmark.bench.analysis.HistoryCommand;
+import org.ackmark.bench.analysis.MachinesCommand;
+import org.ackmark.bench.analysis.ReportCommand;
+import org.ackmark.bench.command.CommandGroup;
+import org.ackmark.bench.command.CommandLines;
+import org.ackmark.bench.command.ExitCode;
+import org.ackmark.bench.command.Terminal;
+import org.ackmark.bench.crash.CrashCommand;
+import org.ackmark.bench.dump.DumpCommand;
+import org.ackmark.bench.floor.ProbeCommand;
+import org.ackmark.bench.load.LoadCommand;
+import org.ackmark.bench.packing.PackageCommand;
+import org.ackmark.bench.process.Checkout;
+import org.ackmark.bench.quorum.QuorumCommand;
+import org.ackmark.bench.run.CalibrateCommand;
+import org.ackmark.bench.run.DoctorCommand;
+import org.ackmark.bench.run.JmhCommand;
+import org.ackmark.bench.run.RunCommand;
+import org.ackmark.bench.systems.DiskCheckCommand;
+import org.ackmark.bench.systems.ExplainCommand;
+import org.ackmark.bench.systems.SystemsCommand;
+import org.ackmark.bench.tune.TuneCommand;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.IFactory;
 import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.Option;
 
@@ -99,51 +120,19 @@ public final class Ackmark extends CommandGroup {
     return code == ExitCode.OK.code() ? ExitCode.USAGE.code() : code;
   }
 
-  static CommandLine commandLine(Terminal terminal) {
-    CommandLine line = new CommandLine(new Ackmark(), new Commands(terminal));
-    line.setExpandAtFiles(false);
-    VariantHelp.addTo(
-        line.getSubcommands().get(RunCommand.NAME).getCommandSpec().usageMessage(),
-        terminal.words().contains("--help") || terminal.words().contains("-h"));
-    Converters.addTo(line);
-    line.setOut(writer(terminal.out()));
-    line.setErr(writer(terminal.err()));
-    line.setUsageHelpWidth(TerminalWidth.columns());
-    ErrorPrinter errors = new ErrorPrinter(terminal);
-    line.setParameterExceptionHandler(errors);
-    line.setExecutionExceptionHandler(errors);
-    return line;
-  }
-
   private static int runCommand(Terminal terminal, String... args) {
     try {
-      return commandLine(terminal).execute(args);
+      return new CommandLines(Ackmark.class, terminal).create().execute(args);
     } catch (Error e) {
       terminal.error("the JVM failed: " + e);
       return ExitCode.FAILED.code();
     }
   }
 
-  private static PrintWriter writer(PrintStream stream) {
-    return new PrintWriter(stream, true, StandardCharsets.UTF_8);
-  }
-
   static final class Version implements IVersionProvider {
     @Override
     public String[] getVersion() {
       return new String[] {"ackmark " + Checkout.versionAndCommit()};
-    }
-  }
-
-  /** Creates the commands, and gives each the terminal. */
-  record Commands(Terminal terminal) implements IFactory {
-    @Override
-    public <K> K create(Class<K> type) throws Exception {
-      K created = CommandLine.defaultFactory().create(type);
-      if (created instanceof AckmarkCommand command) {
-        command.terminal = terminal;
-      }
-      return created;
     }
   }
 

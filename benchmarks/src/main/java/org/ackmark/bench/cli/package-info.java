@@ -1,5 +1,2 @@
-/**
- * The command line: the options and exit codes of each command. A command parses its options, calls
- * one package of the bench, and prints the result; each mistake of the user becomes one sentence.
- */
+/** The entry point, which lists the commands of all features. Nothing depends on this package. */
 package org.ackmark.bench.cli;

@@ -2,7 +2,8 @@ package org.ackmark.bench.jmh;
 
 import java.util.function.LongSupplier;
 import org.ackmark.bench.profile.DeviceAllowance;
-import org.ackmark.bench.profile.Replication;
+import org.ackmark.bench.replicas.Replication;
+import org.ackmark.bench.subject.MeasuredLog;
 
 /**
  * The numbers of bytes at which an iteration ends, over all replicas. Immutable.

@@ -4,6 +4,7 @@ import com.sun.management.ThreadMXBean;
 import java.lang.management.ManagementFactory;
 import java.time.Instant;
 import java.util.concurrent.locks.LockSupport;
+import org.ackmark.bench.subject.HelperThread;
 
 /**
  * Watches a running iteration from its own thread. Closes the meter at the iteration's size limit
@@ -18,7 +19,7 @@ final class IterationWatch {
   private static final int LOOKS_PER_DEVICE_COUNT = 4;
 
   /** With more writers, taking their times would disturb them, so they get a single interval. */
-  private static final int MOST_WRITERS_FOR_SERIES = 16;
+  private static final int MAX_WRITERS_FOR_SERIES = 16;
 
   private static final ThreadMXBean THREADS =
       ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
@@ -48,7 +49,7 @@ final class IterationWatch {
       }
       if (intervalNs > 0
           && System.nanoTime() - startNs >= intervalNs
-          && meter.writerCount() <= MOST_WRITERS_FOR_SERIES) {
+          && meter.writerCount() <= MAX_WRITERS_FOR_SERIES) {
         meter.takeInterval(startedAt);
         startedAt = Instant.now();
         startNs = System.nanoTime();

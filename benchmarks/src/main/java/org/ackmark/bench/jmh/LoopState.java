@@ -1,7 +1,7 @@
 package org.ackmark.bench.jmh;
 
 import java.util.List;
-import org.ackmark.bench.profile.Replication;
+import org.ackmark.bench.replicas.Replication;
 import org.openjdk.jmh.annotations.Level;
 import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;

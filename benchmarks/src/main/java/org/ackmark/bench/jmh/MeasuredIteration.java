@@ -4,7 +4,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
-import org.ackmark.bench.env.Usage;
+import org.ackmark.bench.machine.Usage;
 import org.ackmark.bench.replicas.Forecast;
 import org.ackmark.bench.replicas.Outage;
 import org.ackmark.results.Latency;

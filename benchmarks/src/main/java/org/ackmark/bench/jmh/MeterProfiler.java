@@ -3,7 +3,7 @@ package org.ackmark.bench.jmh;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import org.ackmark.bench.jvm.JvmAssignment;
+import org.ackmark.bench.process.JvmAssignment;
 import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.infra.IterationParams;
 import org.openjdk.jmh.profile.InternalProfiler;

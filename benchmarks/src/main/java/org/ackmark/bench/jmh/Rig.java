@@ -12,12 +12,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import org.ackmark.bench.env.FlushCounter;
-import org.ackmark.bench.env.MeasuredDirectory;
-import org.ackmark.bench.profile.Fault;
-import org.ackmark.bench.profile.Replication;
+import org.ackmark.bench.machine.FlushCounter;
+import org.ackmark.bench.machine.MeasuredDirectory;
+import org.ackmark.bench.replicas.Fault;
 import org.ackmark.bench.replicas.Outage;
 import org.ackmark.bench.replicas.Replicas;
+import org.ackmark.bench.replicas.Replication;
+import org.ackmark.bench.subject.HelperThread;
+import org.ackmark.bench.subject.Logs;
+import org.ackmark.bench.subject.MeasuredLog;
+import org.ackmark.bench.subject.OpenedLog;
+import org.ackmark.bench.subject.Recycler;
 import org.ackmark.wal.Preallocation;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.WalCounters;
@@ -31,7 +36,7 @@ import org.openjdk.jmh.runner.IterationType;
  * the thread that recycles its segments, and the background writer. For one thread.
  */
 final class Rig implements AutoCloseable {
-  private static final int MOST_PROBED_BYTES = 1 << 20;
+  private static final int MAX_PROBED_BYTES = 1 << 20;
   private static final long INTERVAL_NS = 1_000_000_000;
 
   /** Shorter than usual, to show for how long nothing is acknowledged after a fault. */
@@ -194,7 +199,7 @@ final class Rig implements AutoCloseable {
       long bytes = (long) assignment.log().recordBytes() * assignment.writers();
       opened
           .replicas()
-          .forecast((int) Math.min(bytes, MOST_PROBED_BYTES))
+          .forecast((int) Math.min(bytes, MAX_PROBED_BYTES))
           .ifPresent(meter::foreseen);
     }
   }

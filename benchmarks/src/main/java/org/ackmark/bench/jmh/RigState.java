@@ -5,10 +5,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Function;
-import org.ackmark.bench.files.Folders;
-import org.ackmark.bench.jvm.JvmAssignment;
-import org.ackmark.bench.turns.TurnTaker;
-import org.ackmark.bench.turns.TurnTaker.Slices;
+import org.ackmark.bench.jmh.TurnTaker.Slices;
+import org.ackmark.bench.process.Folders;
+import org.ackmark.bench.process.JvmAssignment;
 import org.openjdk.jmh.infra.IterationParams;
 import org.openjdk.jmh.runner.IterationType;
 

@@ -4,12 +4,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
-import org.ackmark.bench.env.MeasuredDirectory;
-import org.ackmark.bench.env.Usage;
-import org.ackmark.bench.env.UsageCounter;
-import org.ackmark.bench.files.Folders;
-import org.ackmark.bench.profile.Placement;
-import org.ackmark.bench.profile.Replication;
+import org.ackmark.bench.machine.MeasuredDirectory;
+import org.ackmark.bench.machine.Usage;
+import org.ackmark.bench.machine.UsageCounter;
+import org.ackmark.bench.process.Folders;
+import org.ackmark.bench.replicas.Placement;
+import org.ackmark.bench.replicas.Replication;
+import org.ackmark.bench.subject.MeasuredLog;
 import org.ackmark.wal.Level;
 
 /**

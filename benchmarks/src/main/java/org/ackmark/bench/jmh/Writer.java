@@ -2,6 +2,7 @@ package org.ackmark.bench.jmh;
 
 import java.nio.ByteBuffer;
 import java.util.SplittableRandom;
+import org.ackmark.bench.subject.Handicap;
 import org.ackmark.results.latency.LatencyRecorder;
 import org.ackmark.wal.store.Bytes;
 

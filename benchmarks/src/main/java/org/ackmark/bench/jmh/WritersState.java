@@ -2,7 +2,7 @@ package org.ackmark.bench.jmh;
 
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
-import org.ackmark.bench.profile.Replication;
+import org.ackmark.bench.replicas.Replication;
 import org.openjdk.jmh.annotations.Level;
 import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;

@@ -10,7 +10,25 @@
  *
  * <p>The JVM receives its task as an {@link org.ackmark.bench.jmh.Assignment}. It returns the
  * figures as JMH's secondary results ({@link org.ackmark.bench.jmh.MeterProfiler}) and as histogram
- * files. Latency is never taken from JMH's own samples. Depends on the log, the store, the results
- * model and {@code bench.env}; everything here runs in JMH's forks.
+ * files. Latency is never taken from JMH's own samples. Benchmarks run in JMH's forks.
+ *
+ * <h2>Turns</h2>
+ *
+ * <p>A run that compares builds measures several logs in alternation, each in its own JVM, in
+ * slices of 100 ms. If the speed of a device varies from second to second, each log gets the same
+ * share of fast and slow moments. Their ratio can then be separated from the noise with far fewer
+ * blocks than if they ran one after another.
+ *
+ * <pre>
+ *   TurnTable (the run)  &lt;--ready--  TurnTaker (a fork, warm and at rest)
+ *                        --begin--&gt;                  to all, when all are ready
+ *                        ---go----&gt;  Slices.begin    one at a time, in mirrored and shifted order
+ *                        &lt;--done---  Slices.end
+ * </pre>
+ *
+ * <p>They exchange lines of text over a Unix domain socket. Alternating short slices is the idea of
+ * paired ("duet") benchmarking: Bulej and others, "Duet Benchmarking: Improving Measurement
+ * Accuracy in the Cloud" (ICPE 2020). Here the logs take turns instead of running at the same time,
+ * because they would queue behind each other on the device.
  */
 package org.ackmark.bench.jmh;

@@ -2,7 +2,7 @@ package org.ackmark.bench.load;
 
 import java.util.SplittableRandom;
 import java.util.function.LongSupplier;
-import org.ackmark.bench.profile.Label;
+import org.ackmark.bench.input.Label;
 
 /** How the times between records are distributed. */
 public enum Arrival implements Label {

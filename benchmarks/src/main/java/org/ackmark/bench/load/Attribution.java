@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.ackmark.bench.limit.SlowCommits;
-import org.ackmark.bench.limit.Span;
-import org.ackmark.bench.limit.Wait;
+import org.ackmark.bench.machine.limit.SlowCommits;
+import org.ackmark.bench.machine.limit.Span;
+import org.ackmark.bench.machine.limit.Wait;
 
 /**
  * Finds out what slow commits waited for. A cause applies if it covers at least half of the time

@@ -8,9 +8,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.ackmark.bench.jvm.JavaCommand;
-import org.ackmark.bench.jvm.JvmAssignment;
-import org.ackmark.bench.run.ForkFailure;
+import org.ackmark.bench.process.ForkFailure;
+import org.ackmark.bench.process.JavaCommand;
+import org.ackmark.bench.process.JvmAssignment;
 
 /**
  * Runs a load in a new JVM with the options and class path of this one. The caller's folder

@@ -3,7 +3,7 @@ package org.ackmark.bench.load;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.SplittableRandom;
-import org.ackmark.bench.limit.LongestSpans;
+import org.ackmark.bench.machine.limit.LongestSpans;
 import org.ackmark.results.ThreadKind;
 import org.ackmark.results.latency.LatencyHistogram;
 import org.ackmark.results.latency.LatencyRecorder;
@@ -24,7 +24,7 @@ final class InFlight implements OpenLoop.Target, AutoCloseable {
   static final long LONGEST_WAIT_NS = 60_000_000_000L;
 
   private static final long LOOK_NS = 50_000;
-  private static final int MOST_SLOW = 20_000;
+  private static final int MAX_SLOW = 20_000;
 
   private final Ticker ticker;
   private final int bound;
@@ -39,7 +39,7 @@ final class InFlight implements OpenLoop.Target, AutoCloseable {
   // guarded by this; read without the lock only while no record is under way
   private final LatencyRecorder service = new LatencyRecorder();
   private final LatencyRecorder response = new LatencyRecorder();
-  private final LongestSpans slowest = new LongestSpans(MOST_SLOW);
+  private final LongestSpans slowest = new LongestSpans(MAX_SLOW);
   private long acknowledgedInTime;
 
   private volatile long acknowledged; // written under this

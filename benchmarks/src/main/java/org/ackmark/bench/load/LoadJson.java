@@ -2,16 +2,16 @@ package org.ackmark.bench.load;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
-import org.ackmark.bench.profile.Replication;
-import org.ackmark.bench.run.LogSetup;
+import org.ackmark.bench.replicas.Replication;
+import org.ackmark.bench.subject.LogSetup;
 import org.ackmark.results.json.JsonText;
 
 /** Renders the outcome of a load as JSON. Pure. */
-public final class LoadJson {
+final class LoadJson {
   private LoadJson() {}
 
   /** Returns one object with the status, the answers, and all observations as in the results. */
-  public static String text(LoadOutcome outcome) {
+  static String text(LoadOutcome outcome) {
     Map<String, Object> tree = new LinkedHashMap<>();
     tree.put("status", outcome.status());
     tree.put("results", outcome.results().toString());
@@ -34,7 +34,7 @@ public final class LoadJson {
     return tree;
   }
 
-  public static String dryRun(LoadPlan plan) {
+  static String dryRun(LoadPlan plan) {
     Map<String, Object> tree = new LinkedHashMap<>(plan.resolvedTree());
     tree.put("seed", plan.seed());
     tree.put("timeNs", plan.timeNs());

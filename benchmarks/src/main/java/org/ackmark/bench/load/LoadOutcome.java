@@ -14,7 +14,7 @@ import org.ackmark.results.RunStatus;
  * @param status whether it is complete
  * @param results folder of the results
  */
-public record LoadOutcome(
+record LoadOutcome(
     LoadPlan plan,
     RunStatus status,
     Path results,
@@ -22,18 +22,18 @@ public record LoadOutcome(
     List<Observation> observations) {
 
   /** Returns whether the log missed a rate that the user had given. */
-  public boolean missedGivenRate() {
+  boolean missedGivenRate() {
     return !plan.needsCapacity() && variants.stream().anyMatch(VariantOutcome::missed);
   }
 
-  public List<Objective> objectives() {
+  List<Objective> objectives() {
     return variants.stream().flatMap(variant -> variant.objective().stream()).toList();
   }
 
   /**
    * Returns whether every variant meets the objective. Inconclusive if a variant was not measured.
    */
-  public Outcome objective() {
+  Outcome objective() {
     boolean allTried = plan.slo().isEmpty() || variants.size() == plan.subjects().size();
     Outcome ofRest = allTried ? Outcome.MET : Outcome.INCONCLUSIVE;
     return Outcome.ofAll(

@@ -6,20 +6,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import org.ackmark.bench.jmh.Logs;
-import org.ackmark.bench.profile.Fault;
-import org.ackmark.bench.profile.Hosts;
+import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.objective.Slo;
 import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.profile.Profile;
 import org.ackmark.bench.profile.ProfileReader;
-import org.ackmark.bench.profile.Replication;
-import org.ackmark.bench.profile.VariantSetup;
-import org.ackmark.bench.run.LogSetup;
-import org.ackmark.bench.run.SpaceNeed;
+import org.ackmark.bench.replicas.Fault;
+import org.ackmark.bench.replicas.Hosts;
+import org.ackmark.bench.replicas.ReplicaHosts;
+import org.ackmark.bench.replicas.Replication;
 import org.ackmark.bench.session.Disturbance;
-import org.ackmark.bench.session.ReplicaHosts;
 import org.ackmark.bench.session.SessionOptions;
-import org.ackmark.bench.session.UsageException;
+import org.ackmark.bench.subject.LogSetup;
+import org.ackmark.bench.subject.Logs;
+import org.ackmark.bench.subject.SpaceNeed;
+import org.ackmark.bench.subject.VariantSetup;
+import org.ackmark.results.Run;
 import org.ackmark.results.ThreadKind;
 import org.ackmark.wal.Preallocation;
 import org.ackmark.wal.spi.LogProvider;
@@ -68,7 +70,7 @@ public record LoadPlan(
   private static final int SEARCH_LENGTH = 8;
 
   /** A rate is measured for at most this many times the given duration. */
-  private static final int MOST_WINDOWS = 6;
+  private static final int MAX_WINDOWS = 6;
 
   /** Header of a record in the log, and padding. */
   private static final int BESIDE_RECORD_BYTES = 48;
@@ -81,7 +83,7 @@ public record LoadPlan(
    * @param replication how to replicate the variants, as keys of a profile's workloads, each {@code
    *     key=value}; empty for single logs
    * @param foreignLogs names of providers of foreign logs, which may also be among the variants
-   * @throws org.ackmark.bench.profile.ProfileException if a variant or a setting is wrong
+   * @throws org.ackmark.bench.input.ProfileException if a variant or a setting is wrong
    * @throws UsageException if a key is no setting of a log, or the replicas can't be loaded like
    *     this
    */
@@ -147,7 +149,7 @@ public record LoadPlan(
     }
   }
 
-  boolean grows(LogSetup log) {
+  public boolean grows(LogSetup log) {
     return !cleansAll && log.options().preallocation() != Preallocation.RECYCLED;
   }
 
@@ -190,7 +192,7 @@ public record LoadPlan(
   long windowNs(long ratePerSecond) {
     long values = slo.map(Slo::leastCount).orElse(0L);
     long neededNs = (long) (1.1e9 * values / ratePerSecond);
-    return Math.clamp(neededNs, windowNs, MOST_WINDOWS * windowNs);
+    return Math.clamp(neededNs, windowNs, MAX_WINDOWS * windowNs);
   }
 
   long logBytes(double records) {
@@ -254,5 +256,10 @@ public record LoadPlan(
     tree.put("overrides", overrides);
     tree.put("disturbedAbovePercent", Disturbance.GREATEST_PERCENT);
     return tree;
+  }
+
+  /** Returns whether a stored run is an open load. */
+  public static boolean isLoad(Run run) {
+    return run.profile().path("benchmark").asText().equals(LoadFigures.BENCHMARK);
   }
 }

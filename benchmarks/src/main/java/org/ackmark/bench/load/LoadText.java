@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.ackmark.bench.run.LogSetup;
+import org.ackmark.bench.subject.LogSetup;
 import org.ackmark.results.Cost;
 import org.ackmark.results.Limit;
 import org.ackmark.results.Observation;
@@ -20,10 +20,10 @@ import org.ackmark.results.table.Paragraphs;
 import org.ackmark.results.table.TableStyle;
 
 /** Renders a load as text. Pure. */
-public final class LoadText {
+final class LoadText {
   private LoadText() {}
 
-  public static String announcement(LoadPlan plan) {
+  static String announcement(LoadPlan plan) {
     int rates = plan.ratesPerVariant();
     boolean open = plan.ratesPerSecond().isEmpty();
     return "open loop: %s, %s%s for %s%s, about %s%s"
@@ -41,7 +41,7 @@ public final class LoadText {
                 : "");
   }
 
-  public static String dryRun(LoadPlan plan) {
+  static String dryRun(LoadPlan plan) {
     StringBuilder text = new StringBuilder();
     for (LogSetup subject : plan.subjects()) {
       text.append(subject.label()).append(": ").append(rates(plan)).append(System.lineSeparator());
@@ -68,7 +68,7 @@ public final class LoadText {
         plan.bound());
   }
 
-  public static String render(LoadOutcome outcome, TableStyle style) {
+  static String render(LoadOutcome outcome, TableStyle style) {
     StringBuilder text = new StringBuilder();
     for (VariantOutcome variant : outcome.variants()) {
       text.append(new VariantText(outcome.plan(), variant, style).render());

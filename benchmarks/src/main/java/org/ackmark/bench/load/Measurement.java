@@ -11,17 +11,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.LongSupplier;
-import org.ackmark.bench.env.FlushCounter;
-import org.ackmark.bench.env.MeasuredDirectory;
-import org.ackmark.bench.jmh.HelperThread;
-import org.ackmark.bench.jmh.Logs;
-import org.ackmark.bench.jmh.MeasuredLog;
-import org.ackmark.bench.jmh.OpenedLog;
-import org.ackmark.bench.jmh.Recycler;
-import org.ackmark.bench.limit.MachineWatch;
-import org.ackmark.bench.limit.SlowCommits;
-import org.ackmark.bench.limit.Span;
-import org.ackmark.bench.limit.Wait;
+import org.ackmark.bench.machine.FlushCounter;
+import org.ackmark.bench.machine.MeasuredDirectory;
+import org.ackmark.bench.machine.limit.MachineWatch;
+import org.ackmark.bench.machine.limit.SlowCommits;
+import org.ackmark.bench.machine.limit.Span;
+import org.ackmark.bench.machine.limit.Wait;
+import org.ackmark.bench.objective.Slo;
+import org.ackmark.bench.subject.HelperThread;
+import org.ackmark.bench.subject.Logs;
+import org.ackmark.bench.subject.MeasuredLog;
+import org.ackmark.bench.subject.OpenedLog;
+import org.ackmark.bench.subject.Recycler;
 import org.ackmark.results.Latency;
 import org.ackmark.results.ThreadKind;
 import org.ackmark.results.latency.LatencyHistogram;
@@ -186,7 +187,7 @@ final class Measurement {
   private static final class LoadSeconds {
     private static final long SECOND_NS = 1_000_000_000;
     private static final long LOOK_NS = 50_000_000; // how often to check whether to stop
-    private static final int MOST_INTERVALS = 300; // two histograms each, of 270 kB
+    private static final int MAX_INTERVALS = 300; // two histograms each, of 270 kB
 
     private final InFlight inFlight;
     private final Ticker ticker;
@@ -199,7 +200,7 @@ final class Measurement {
     LoadSeconds(InFlight inFlight, Ticker ticker, long windowNs) {
       this.inFlight = inFlight;
       this.ticker = ticker;
-      this.secondsPerInterval = (int) (windowNs / SECOND_NS / MOST_INTERVALS) + 1;
+      this.secondsPerInterval = (int) (windowNs / SECOND_NS / MAX_INTERVALS) + 1;
       this.thread = new HelperThread("ackmark-series", this::work).start();
     }
 

@@ -3,7 +3,7 @@ package org.ackmark.bench.load;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
-import org.ackmark.bench.run.LogSetup;
+import org.ackmark.bench.subject.LogSetup;
 import org.ackmark.results.Observation;
 
 /**

@@ -16,19 +16,19 @@ import org.ackmark.results.stats.ChangePoints;
  * @param secondPerSecond acknowledgements per second after the change
  * @param changeAtSeconds time of the change since the start of the window, in seconds
  */
-public record Plateaus(double firstPerSecond, double secondPerSecond, int changeAtSeconds) {
+record Plateaus(double firstPerSecond, double secondPerSecond, int changeAtSeconds) {
   /** A shorter level is a stall. */
-  private static final int LEAST_SECONDS = 10;
+  private static final int MIN_SECONDS = 10;
 
   /** Smaller steps are not reported. */
-  private static final double LEAST_STEP = 0.10;
+  private static final double MIN_STEP = 0.10;
 
   /** A level that begins in a second of the window. */
   private record Level(int from, double perSecond) {}
 
   /** Finds the largest step between two levels of a rate that was taken each second. */
   static Optional<Plateaus> in(List<Double> perSecond) {
-    if (perSecond.size() < 2 * LEAST_SECONDS) {
+    if (perSecond.size() < 2 * MIN_SECONDS) {
       return Optional.empty();
     }
     List<Level> levels = levels(perSecond.stream().mapToDouble(Double::doubleValue).toArray());
@@ -39,7 +39,7 @@ public record Plateaus(double firstPerSecond, double secondPerSecond, int change
       steps.add(new Plateaus(before.perSecond(), after.perSecond(), after.from()));
     }
     return steps.stream()
-        .filter(step -> step.step() >= LEAST_STEP)
+        .filter(step -> step.step() >= MIN_STEP)
         .max(Comparator.comparingDouble(Plateaus::step));
   }
 
@@ -47,7 +47,7 @@ public record Plateaus(double firstPerSecond, double secondPerSecond, int change
   private static List<Level> levels(double[] series) {
     List<Integer> bounds = new ArrayList<>();
     bounds.add(0);
-    ChangePoints.of(series, ChangePoints.WINDOW, ChangePoints.MAX_P_VALUE, LEAST_STEP).stream()
+    ChangePoints.of(series, ChangePoints.WINDOW, ChangePoints.MAX_P_VALUE, MIN_STEP).stream()
         .map(ChangePoint::index)
         .forEach(bounds::add);
     bounds.add(series.length);
@@ -55,7 +55,7 @@ public record Plateaus(double firstPerSecond, double secondPerSecond, int change
     for (int i = 1; i < bounds.size(); i++) {
       int from = bounds.get(i - 1);
       int to = bounds.get(i);
-      if (to - from >= LEAST_SECONDS) {
+      if (to - from >= MIN_SECONDS) {
         levels.add(new Level(from, Arrays.stream(series, from, to).average().orElseThrow()));
       }
     }

@@ -1,5 +1,6 @@
 package org.ackmark.bench.load;
 
+import org.ackmark.bench.objective.Slo;
 import org.ackmark.bench.session.UsualConditions;
 import org.ackmark.results.Latency;
 import org.ackmark.results.Objective.Outcome;

@@ -3,7 +3,7 @@ package org.ackmark.bench.load;
 import java.util.OptionalLong;
 
 /** Chooses the rates to try, one after another. For one thread. */
-public interface Rates {
+interface Rates {
   /** Returns the next rate in records per second; empty if there are no more. */
   OptionalLong next();
 

@@ -16,7 +16,7 @@ public final class Search implements Rates {
   /** The search ends at rates this many times below or above the first guess. */
   private static final long WIDEST = 256;
 
-  private static final int MOST_STEPS_DOWN = 6;
+  private static final int MAX_STEPS_DOWN = 6;
   private static final int PASSES_NEEDED = 2;
 
   private final long firstGuess;
@@ -100,7 +100,7 @@ public final class Search implements Rates {
     passes = 0;
     stepsDown++;
     long lower = rounded(rate / RESOLUTION);
-    ended = stepsDown > MOST_STEPS_DOWN || lower == rate;
+    ended = stepsDown > MAX_STEPS_DOWN || lower == rate;
     rate = lower;
   }
 

@@ -5,8 +5,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
-import org.ackmark.bench.run.LogSetup;
+import org.ackmark.bench.objective.Slo;
 import org.ackmark.bench.session.UsualConditions;
+import org.ackmark.bench.subject.LogSetup;
 import org.ackmark.results.Objective;
 import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.Status;
@@ -19,7 +20,7 @@ import org.ackmark.results.Status;
  * @param foundPerSecond the highest rate that was kept and that meets the objective, if there is
  *     one; empty if there is none, or it is not known yet
  */
-public record VariantOutcome(
+record VariantOutcome(
     LogSetup subject,
     long capacityPerSecond,
     List<RateTrial> trials,
@@ -48,7 +49,7 @@ public record VariantOutcome(
     return sure && !metOnce ? Outcome.NOT_MET : Outcome.INCONCLUSIVE;
   }
 
-  public Optional<Objective> objective() {
+  Optional<Objective> objective() {
     return slo.map(bounds ->
         new Objective(
             subject.label(),
@@ -98,7 +99,7 @@ public record VariantOutcome(
     return reasons.isEmpty() ? "the load failed" : String.join(", ", reasons);
   }
 
-  public boolean missed() {
+  boolean missed() {
     return trials.stream().anyMatch(trial -> trial.observation().status() == Status.MISSED);
   }
 

@@ -12,7 +12,6 @@
  *
  * <p>This avoids coordinated omission (G. Tene, wrk2): a loop that waits for a stalled log sends
  * nothing meanwhile, and so hardly measures the stall. Here every record that was due during the
- * stall counts with the time that it waited. Depends on the log, the results model, the doctor, the
- * probe and {@code bench.run}'s handling of files, but not on the command line.
+ * stall counts with the time that it waited.
  */
 package org.ackmark.bench.load;

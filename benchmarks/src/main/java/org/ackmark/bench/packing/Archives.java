@@ -9,10 +9,10 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
-import org.ackmark.bench.files.Folders;
-import org.ackmark.bench.session.BuildStep;
-import org.ackmark.bench.session.Checkout;
-import org.ackmark.bench.session.UsageException;
+import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.process.BuildStep;
+import org.ackmark.bench.process.Checkout;
+import org.ackmark.bench.process.Folders;
 
 /**
  * The archives of this program.
@@ -20,7 +20,7 @@ import org.ackmark.bench.session.UsageException;
  * @param withRuntime for this platform, with a Java runtime
  * @param withoutRuntime for every platform with a Java 25 of its own
  */
-public record Archives(Path withRuntime, Path withoutRuntime) {
+record Archives(Path withRuntime, Path withoutRuntime) {
   private static final Path TARGET = Path.of("target", "package");
 
   /**
@@ -28,7 +28,7 @@ public record Archives(Path withRuntime, Path withoutRuntime) {
    *
    * @throws UsageException if there is no checkout to build from, or the build fails
    */
-  public static Archives make() throws IOException, InterruptedException {
+  static Archives make() throws IOException, InterruptedException {
     Path root =
         Checkout.root()
             .orElseThrow(() ->
@@ -54,7 +54,7 @@ public record Archives(Path withRuntime, Path withoutRuntime) {
   }
 
   /** Copies the archives to a folder, each with a file for {@code sha256sum -c} beside it. */
-  public Archives copyTo(Path folder) throws IOException {
+  Archives copyTo(Path folder) throws IOException {
     Files.createDirectories(folder);
     for (Path archive : List.of(withRuntime, withoutRuntime)) {
       Path copy = folder.resolve(archive.getFileName());

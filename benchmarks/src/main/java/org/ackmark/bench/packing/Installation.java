@@ -11,9 +11,9 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
-import org.ackmark.bench.files.Folders;
-import org.ackmark.bench.session.BuildStep;
-import org.ackmark.bench.session.UsageException;
+import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.process.BuildStep;
+import org.ackmark.bench.process.Folders;
 
 /**
  * This program below a prefix such as {@code ~/.local}: each version in a folder of its own in
@@ -21,12 +21,12 @@ import org.ackmark.bench.session.UsageException;
  *
  * @param prefix an absolute path
  */
-public record Installation(Path prefix) {
+record Installation(Path prefix) {
   private static final String PLUGINS = "plugins";
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH-mm-ss.SSSSSS", Locale.ROOT);
 
-  public Path command() {
+  Path command() {
     return prefix.resolve("bin").resolve("ackmark");
   }
 
@@ -41,7 +41,7 @@ public record Installation(Path prefix) {
    *
    * @throws UsageException if {@link #command} exists and is not a link that this class made
    */
-  public void install(Path archive) throws IOException, InterruptedException {
+  void install(Path archive) throws IOException, InterruptedException {
     requireOwnCommand();
     Path replaced = Files.exists(command()) ? command().toRealPath().getParent() : null;
     Path version = versions().resolve(LocalDateTime.now(ZoneId.systemDefault()).format(TIME));
@@ -69,7 +69,7 @@ public record Installation(Path prefix) {
    *
    * @throws UsageException if nothing is installed here
    */
-  public void remove() throws IOException {
+  void remove() throws IOException {
     requireOwnCommand();
     if (!Files.exists(versions())) {
       throw new UsageException("ackmark is not installed in " + prefix);

@@ -4,6 +4,8 @@ import java.math.BigInteger;
 import java.util.Collection;
 import java.util.Locale;
 import java.util.stream.Stream;
+import org.ackmark.bench.input.Place;
+import org.ackmark.bench.input.ProfileException;
 
 /**
  * Limits how many observations a profile can ask for, before any are created: a file of a few lines
@@ -11,7 +13,7 @@ import java.util.stream.Stream;
  */
 final class Axes {
   /** More than a day at one second each. */
-  private static final long MOST_OBSERVATIONS = 100_000;
+  private static final long MAX_OBSERVATIONS = 100_000;
 
   private Axes() {}
 
@@ -23,7 +25,7 @@ final class Axes {
 
   static void require(BigInteger points, int blocks, Place place) {
     BigInteger observations = points.multiply(BigInteger.valueOf(blocks));
-    if (observations.compareTo(BigInteger.valueOf(MOST_OBSERVATIONS)) > 0) {
+    if (observations.compareTo(BigInteger.valueOf(MAX_OBSERVATIONS)) > 0) {
       throw new ProfileException(
           place,
           String.format(
@@ -33,7 +35,7 @@ final class Axes {
               points,
               blocks,
               observations,
-              MOST_OBSERVATIONS));
+              MAX_OBSERVATIONS));
     }
   }
 }

@@ -3,6 +3,8 @@ package org.ackmark.bench.profile;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import org.ackmark.bench.input.Label;
+import org.ackmark.bench.replicas.Protocol;
 import org.ackmark.results.ThreadKind;
 
 /** The operation that a workload repeats. Decides which keys of the workload apply. */

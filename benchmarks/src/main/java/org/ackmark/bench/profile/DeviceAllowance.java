@@ -1,5 +1,6 @@
 package org.ackmark.bench.profile;
 
+import org.ackmark.bench.subject.VariantSetup;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Preallocation;
 import org.ackmark.wal.Variant;
@@ -7,7 +8,7 @@ import org.ackmark.wal.WalOptions;
 
 /**
  * How many bytes an observation may write to the device, as multiples of its {@link Limits}. The
- * measuring JVM ends an iteration there, and {@link Estimate} adds them up. Immutable.
+ * measuring JVM ends an iteration there, and {@code Estimate} adds them up. Immutable.
  *
  * @param measuredFactor multiple of {@link Limits#bytes}
  * @param warmUpFactor multiple of {@link Limits#warmUpBytes}
@@ -41,7 +42,7 @@ public record DeviceAllowance(double measuredFactor, double warmUpFactor) {
     return new DeviceAllowance(copies, copies * Math.min(MAX_WARM_UP_FACTOR, 1 + overhead));
   }
 
-  static DeviceAllowance of(Point point) {
+  public static DeviceAllowance of(Point point) {
     VariantSetup setup = point.variant();
     return of(
         setup.options(),

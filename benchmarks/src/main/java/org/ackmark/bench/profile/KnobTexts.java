@@ -2,6 +2,7 @@ package org.ackmark.bench.profile;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.ackmark.bench.input.Quantity;
 import org.ackmark.wal.WalOptions;
 
 /** Writes the settings of a log as texts, with keys and values as {@code -p} takes them. Pure. */

@@ -4,10 +4,14 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import org.ackmark.bench.profile.YamlNode.Entry;
-import org.ackmark.bench.profile.YamlNode.Mapping;
-import org.ackmark.bench.profile.YamlNode.Scalar;
-import org.ackmark.bench.profile.YamlNode.Sequence;
+import org.ackmark.bench.input.NearestName;
+import org.ackmark.bench.input.Place;
+import org.ackmark.bench.input.ProfileException;
+import org.ackmark.bench.input.YamlNode;
+import org.ackmark.bench.input.YamlNode.Entry;
+import org.ackmark.bench.input.YamlNode.Mapping;
+import org.ackmark.bench.input.YamlNode.Scalar;
+import org.ackmark.bench.input.YamlNode.Sequence;
 
 /**
  * Applies {@code -p key=value} options to a profile. The key of a workload changes each workload

@@ -3,6 +3,9 @@ package org.ackmark.bench.profile;
 import java.util.List;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
+import org.ackmark.bench.input.Fields;
+import org.ackmark.bench.input.Quantity;
+import org.ackmark.bench.input.Rule;
 import org.ackmark.wal.WalOptions;
 
 /**

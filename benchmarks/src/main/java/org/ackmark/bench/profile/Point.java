@@ -4,6 +4,8 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import org.ackmark.bench.replicas.Replication;
+import org.ackmark.bench.subject.VariantSetup;
 import org.ackmark.results.ThreadKind;
 
 /**

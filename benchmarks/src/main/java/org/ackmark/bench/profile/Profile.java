@@ -6,6 +6,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.ackmark.bench.input.NearestName;
+import org.ackmark.bench.input.ProfileException;
+import org.ackmark.bench.replicas.Replication;
+import org.ackmark.bench.subject.VariantSetup;
 import org.ackmark.results.ThreadKind;
 
 /**
@@ -44,7 +48,7 @@ public record Profile(
     return workloads.stream().flatMap(w -> w.points(variants).stream()).toList();
   }
 
-  /** Returns a copy with a seed, which makes its {@link Schedule} repeatable. */
+  /** Returns a copy with a seed, which makes its {@code Schedule} repeatable. */
   public Profile withSeed(long chosen) {
     return new Profile(
         name,

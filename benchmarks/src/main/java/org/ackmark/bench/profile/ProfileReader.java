@@ -11,7 +11,13 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.ackmark.bench.profile.YamlNode.Mapping;
+import org.ackmark.bench.input.Fields;
+import org.ackmark.bench.input.Place;
+import org.ackmark.bench.input.ProfileException;
+import org.ackmark.bench.input.Rule;
+import org.ackmark.bench.input.YamlNode;
+import org.ackmark.bench.input.YamlNode.Mapping;
+import org.ackmark.bench.subject.VariantSetup;
 
 /**
  * Reads a profile and those that it extends. Each error is a {@link ProfileException} that names
@@ -63,7 +69,7 @@ public final class ProfileReader {
   }
 
   private static Mapping merged(ProfileSource source, List<ProfileSource> extending) {
-    Mapping own = YamlReader.read(source);
+    Mapping own = source.read();
     Fields fields = new Fields(own, keys());
     if (fields.node(EXTENDS).isEmpty()) {
       return own;

@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.ackmark.bench.replicas.Replication;
+import org.ackmark.bench.subject.VariantSetup;
 import org.ackmark.results.ThreadKind;
 
 /**

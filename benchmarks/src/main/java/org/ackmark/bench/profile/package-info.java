@@ -9,7 +9,7 @@
  *   Profile: variants × workloads            strict keys, units, ranges  ProfileReader
  *                    │
  *                    ▼
- *   Points ── seed ──▶ Schedule ── cost ──▶ Estimate
+ *   Points
  * </pre>
  *
  * <p>A profile is embedded ({@code smoke}, {@code quick}, {@code quorum}, {@code quorum-ratis},
@@ -18,7 +18,5 @@
  * {@code .yml}.
  *
  * <p>{@code benchmarks/PROFILES.md} describes each key; a test compares it with the readers.
- *
- * <p>Depends on the terms of {@code org.ackmark.wal}, and on SnakeYAML for lines and columns.
  */
 package org.ackmark.bench.profile;

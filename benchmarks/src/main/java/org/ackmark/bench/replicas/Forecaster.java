@@ -12,8 +12,6 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.ToLongFunction;
-import org.ackmark.bench.node.ControlMessage;
-import org.ackmark.bench.node.SyncProbe;
 import org.ackmark.quorum.net.Message;
 import org.ackmark.quorum.net.Network;
 import org.ackmark.quorum.net.NodeId;
@@ -30,8 +28,8 @@ final class Forecaster {
 
   private static final long COLD_NS = 500_000_000; // on a slow link, compilation does not matter
 
-  private static final int MOST_ROUNDS = 500;
-  private static final int LEAST_ROUNDS = 10;
+  private static final int MAX_ROUNDS = 500;
+  private static final int MIN_ROUNDS = 10;
   private static final long TIME_NS = 1_000_000_000;
   private static final long PATIENCE_S = 10;
 
@@ -62,7 +60,7 @@ final class Forecaster {
   Forecast forecast(int w) throws IOException, InterruptedException {
     rounds(1, COLD_ROUNDS, COLD_NS);
     answers.values().forEach(List::clear);
-    rounds(LEAST_ROUNDS, MOST_ROUNDS, TIME_NS);
+    rounds(MIN_ROUNDS, MAX_ROUNDS, TIME_NS);
     OrderStatistic whole = statistic(w, Answer::wholeNs);
     return new Forecast(
         whole.percentileNs(50),

@@ -12,13 +12,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import org.ackmark.bench.files.Folders;
-import org.ackmark.bench.node.Closing;
-import org.ackmark.bench.node.ControlMessage;
-import org.ackmark.bench.node.Names;
-import org.ackmark.bench.node.NodeOptions;
-import org.ackmark.bench.profile.Hosts;
-import org.ackmark.bench.profile.Hosts.Host;
+import org.ackmark.bench.process.Folders;
+import org.ackmark.bench.replicas.Hosts.Host;
 import org.ackmark.quorum.net.NodeId;
 import org.ackmark.quorum.tcp.Secret;
 import org.ackmark.quorum.tcp.TcpOptions;
@@ -28,7 +23,7 @@ import org.ackmark.quorum.tcp.Tls;
  * The nodes of a run. Starts those that have to be started, asks them for their description, and
  * ends those that it has started. For one thread.
  */
-public final class HostList implements AutoCloseable {
+final class HostList implements AutoCloseable {
   /** Never asks for a password, and gives up on unreachable hosts. */
   private static final List<String> SSH =
       List.of("ssh", "-o", "BatchMode=yes", "-o", "ConnectTimeout=20");
@@ -44,11 +39,11 @@ public final class HostList implements AutoCloseable {
    * @param clockAheadNs by how much its clock is ahead of this machine's, accurate to half of the
    *     round trip
    */
-  public record Described(
+  record Described(
       NodeId node, ControlMessage.Description description, long clockAheadNs, long roundTripNs) {}
 
   /** Starts the nodes that have to be started by ssh. */
-  public static HostList start(Hosts hosts) throws IOException {
+  static HostList start(Hosts hosts) throws IOException {
     return start(hosts, SSH);
   }
 
@@ -83,7 +78,7 @@ public final class HostList implements AutoCloseable {
   }
 
   /** Asks all nodes for their descriptions. Blocks until they have answered. */
-  public static List<Described> describe(Hosts hosts) throws IOException, InterruptedException {
+  static List<Described> describe(Hosts hosts) throws IOException, InterruptedException {
     List<Described> described = new ArrayList<>();
     try (RemoteNodes nodes = connect(hosts, hosts.hosts(), ReplicaStarter.newSession())) {
       for (NodeId node : nodes.elsewhere()) {

@@ -3,7 +3,6 @@ package org.ackmark.bench.replicas;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import org.ackmark.bench.node.ControlMessage;
 import org.ackmark.results.ProbePoint;
 
 /** Measures the network between this process and a node that it starts on this machine. */

@@ -6,7 +6,7 @@ import java.util.stream.Collectors;
 import org.ackmark.quorum.net.NodeId;
 
 /** A node did not do what was requested. The message says in one sentence which, and why. */
-public final class NodeException extends IOException {
+final class NodeException extends IOException {
   private static final long serialVersionUID = 1L;
 
   NodeException(String sentence) {

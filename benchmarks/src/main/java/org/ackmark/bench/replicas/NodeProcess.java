@@ -9,11 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
-import org.ackmark.bench.jvm.JavaCommand;
-import org.ackmark.bench.node.HeldPort;
-import org.ackmark.bench.node.Names;
-import org.ackmark.bench.node.NodeOptions;
-import org.ackmark.bench.profile.Hosts;
+import org.ackmark.bench.process.JavaCommand;
 import org.ackmark.quorum.net.NodeId;
 
 /**

@@ -2,7 +2,6 @@ package org.ackmark.bench.replicas;
 
 import java.io.IOException;
 import java.util.List;
-import org.ackmark.bench.node.ReplicaPart;
 import org.ackmark.quorum.log.Workers;
 import org.ackmark.quorum.net.Network;
 import org.ackmark.quorum.net.NodeId;

@@ -3,7 +3,6 @@ package org.ackmark.bench.replicas;
 import java.io.IOException;
 import java.util.OptionalLong;
 import java.util.concurrent.locks.LockSupport;
-import org.ackmark.bench.profile.Fault;
 import org.ackmark.quorum.net.NodeId;
 
 /**

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.ackmark.bench.node.Closing;
 import org.ackmark.quorum.net.NodeId;
 
 /**

@@ -6,9 +6,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import org.ackmark.bench.nic.NicProbe;
-import org.ackmark.bench.node.ControlMessage;
-import org.ackmark.bench.node.SyncProbe;
 
 /**
  * Measures the least cost of a group of records that all replicas must receive and sync: F, the

@@ -1,17 +1,17 @@
 /**
- * Replicas in any place, for benchmarks and for recorded clients.
+ * Replicas in this process, in other processes, or on other hosts.
  *
  * <pre>
- *   benchmarks ──┐                        ┌── a log and a folder for each
- *                ├──▶ Replicas ───────────┤
- *   RecordedClients ─┘   as a log or a store  └── LocalNetwork, LocalTimer
- *        │
- *        └──▶ History ──▶ checkers
+ *   Replication (Protocol, Placement, Link, Fault, Hedge), Hosts      what to start, and where
+ *   Replicas ── Nodes ─┬─ LocalNodes ─────────────────────────────┬── RunningReplica
+ *                      └─ RemoteNodes ══ TCP ══ NodeServer ── NodeSession
+ *   RecordedClients, ChangingLeaders      record a history for the checkers of the module quorum
+ *   StaleRegisters                        counts reads that miss a write
+ *   NicProbe, QuorumFloor                 measure the network, and a round trip with syncs
  * </pre>
  *
- * <p>{@link org.ackmark.bench.replicas.StaleRegisters} instead is a client outside of the replicas,
- * which counts the reads that miss its writes.
- *
- * <p>Depends on the quorum module and on the terms of {@code bench.profile}.
+ * <p>A node is the process {@code ackmark quorum node}. It takes part in any number of sessions,
+ * and each is one measured log or store. It has no settings of its own: the coordinator sends them
+ * in a {@code ControlMessage}.
  */
 package org.ackmark.bench.replicas;

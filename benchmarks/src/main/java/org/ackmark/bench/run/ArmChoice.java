@@ -3,8 +3,8 @@ package org.ackmark.bench.run;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.ackmark.bench.jmh.Handicap;
-import org.ackmark.bench.session.UsageException;
+import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.subject.Handicap;
 import org.ackmark.results.Arm;
 
 /**
@@ -14,9 +14,9 @@ import org.ackmark.results.Arm;
  * @param handicaps slowed copies of this build, each {@code name:handicap}
  * @param again whether to measure this build twice, to see how much it differs from itself
  */
-public record ArmChoice(Optional<String> against, List<String> handicaps, boolean again) {
+record ArmChoice(Optional<String> against, List<String> handicaps, boolean again) {
   /** Measures only this build, once. */
-  public static final ArmChoice ONE = new ArmChoice(Optional.empty(), List.of(), false);
+  static final ArmChoice ONE = new ArmChoice(Optional.empty(), List.of(), false);
 
   static final String BASE = "base";
   static final String CANDIDATE = "candidate";

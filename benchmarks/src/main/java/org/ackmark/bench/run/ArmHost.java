@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.ackmark.bench.jvm.JavaCommand;
+import org.ackmark.bench.process.JavaCommand;
 
 /**
  * The JVM in which JMH runs for one arm. JMH's forks inherit its class path and flags, so each

@@ -7,12 +7,12 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.ackmark.bench.jmh.Handicap;
-import org.ackmark.bench.jvm.ClassPath;
-import org.ackmark.bench.session.BuildStep;
-import org.ackmark.bench.session.Checkout;
+import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.process.BuildStep;
+import org.ackmark.bench.process.Checkout;
+import org.ackmark.bench.process.ClassPath;
 import org.ackmark.bench.session.RunConsole;
-import org.ackmark.bench.session.UsageException;
+import org.ackmark.bench.subject.Handicap;
 import org.ackmark.results.Arm;
 import org.ackmark.results.Run;
 

@@ -1,11 +1,10 @@
 package org.ackmark.bench.run;
 
-import java.nio.file.Path;
 import java.time.ZoneOffset;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.ackmark.bench.session.Checkout;
+import org.ackmark.bench.process.Checkout;
 import org.ackmark.results.Run;
 import org.ackmark.results.calibration.Calibration;
 import org.ackmark.results.calibration.CalibrationFile;
@@ -14,17 +13,13 @@ import org.ackmark.results.compare.Rules;
 import org.ackmark.results.environment.Environment;
 
 /** Predicts which differences a comparison can detect. */
-public final class Expectation {
+final class Expectation {
   private Expectation() {}
-
-  public static Path calibrations() {
-    return Checkout.runs().resolveSibling("calibrations");
-  }
 
   /** Returns the prediction for a run with this many blocks, as a sentence. */
   static String of(Run run, Environment environment, int blocks) {
     Optional<Calibration> found =
-        new CalibrationFile(calibrations()).of(environment.fingerprint(), run);
+        new CalibrationFile(Checkout.calibrations()).of(environment.fingerprint(), run);
     return found
         .map(calibration -> calibrated(calibration, blocks))
         .orElseGet(() ->

@@ -13,16 +13,16 @@ import java.util.regex.Pattern;
 import org.ackmark.bench.jmh.Assignment;
 import org.ackmark.bench.jmh.Figure;
 import org.ackmark.bench.jmh.LogBenchmark;
-import org.ackmark.bench.jmh.Logs;
 import org.ackmark.bench.jmh.LoopBenchmark;
 import org.ackmark.bench.jmh.MeterProfiler;
 import org.ackmark.bench.jmh.RecoveryBenchmark;
 import org.ackmark.bench.jmh.SnapshotBenchmark;
 import org.ackmark.bench.jmh.StoreBenchmark;
-import org.ackmark.bench.jvm.JvmAssignment;
+import org.ackmark.bench.process.JvmAssignment;
 import org.ackmark.bench.profile.Limits;
 import org.ackmark.bench.profile.Parameter;
 import org.ackmark.bench.profile.Point;
+import org.ackmark.bench.subject.Logs;
 import org.ackmark.results.ThreadKind;
 import org.ackmark.results.jmh.JmhResults;
 

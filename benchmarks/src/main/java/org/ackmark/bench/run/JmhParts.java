@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
-import org.ackmark.bench.files.Folders;
+import org.ackmark.bench.process.Folders;
 import org.ackmark.results.files.RunDirectory;
 
 /**

@@ -4,12 +4,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.ackmark.bench.probe.ProbeMethod;
-import org.ackmark.bench.probe.Setting;
+import org.ackmark.bench.machine.probe.ProbeMethod;
+import org.ackmark.bench.machine.probe.Setting;
 import org.ackmark.bench.profile.Benchmark;
-import org.ackmark.bench.profile.PlannedObservation;
 import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.session.Disturbance;
+import org.ackmark.bench.subject.LogSetup;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.Observation;
 import org.ackmark.results.ObservationBuilder;
@@ -25,7 +25,7 @@ import org.ackmark.wal.spi.LogProvider;
  * @param foreign the foreign log; empty for a variant
  */
 record ObservedLog(PlannedObservation planned, Optional<LogProvider> foreign) {
-  private static final long MOST_PROBED_BYTES = 16L << 20;
+  private static final long MAX_PROBED_BYTES = 16L << 20;
   private static final int DIRECT_BLOCK_BYTES = 4096;
 
   Point point() {
@@ -68,7 +68,7 @@ record ObservedLog(PlannedObservation planned, Optional<LogProvider> foreign) {
     long groupBytes = point().writers() * point().recordBytes();
     boolean synced = log().guarantee() == Guarantee.POWER_LOSS;
     boolean commits = point().benchmark() == Benchmark.COMMIT && point().replication().isEmpty();
-    if (!synced || !commits || groupBytes > MOST_PROBED_BYTES || log().fileMethod().isEmpty()) {
+    if (!synced || !commits || groupBytes > MAX_PROBED_BYTES || log().fileMethod().isEmpty()) {
       return Optional.empty();
     }
     FileMethod method = log().fileMethod().get();

@@ -7,11 +7,11 @@ import org.ackmark.wal.Variant;
 import org.ackmark.wal.io.ForeignFunctions;
 
 /** Which variants work where the log can't make system calls of its own. */
-public final class PortableVariants {
+final class PortableVariants {
   private PortableVariants() {}
 
   /** Names them and says why there are no others; empty where all variants work. */
-  public static Optional<String> sentence() {
+  static Optional<String> sentence() {
     return ForeignFunctions.missing().map(PortableVariants::sentence);
   }
 

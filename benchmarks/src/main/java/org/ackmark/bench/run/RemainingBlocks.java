@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.ackmark.bench.profile.PlannedObservation;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Status;
 import org.ackmark.results.answer.Finalists;

@@ -1,7 +1,7 @@
 package org.ackmark.bench.run;
 
 import java.util.Optional;
-import org.ackmark.bench.jmh.Handicap;
+import org.ackmark.bench.subject.Handicap;
 import org.ackmark.results.Arm;
 
 /**
@@ -10,4 +10,4 @@ import org.ackmark.results.Arm;
  * @param against the build, as a jar or a git reference; null for this one
  * @param handicap what slows it on purpose
  */
-public record RunArm(String name, Arm.Role role, String against, Optional<Handicap> handicap) {}
+record RunArm(String name, Arm.Role role, String against, Optional<Handicap> handicap) {}

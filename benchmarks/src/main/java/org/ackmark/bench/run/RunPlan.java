@@ -7,23 +7,22 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Collectors;
-import org.ackmark.bench.jmh.Logs;
-import org.ackmark.bench.probe.Setting;
-import org.ackmark.bench.profile.Estimate;
-import org.ackmark.bench.profile.Estimate.CostModel;
-import org.ackmark.bench.profile.NearestName;
+import org.ackmark.bench.input.NearestName;
+import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.machine.probe.Setting;
 import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.profile.Profile;
 import org.ackmark.bench.profile.ProfileReader;
-import org.ackmark.bench.profile.Schedule;
-import org.ackmark.bench.profile.VariantSetup;
 import org.ackmark.bench.profile.Workload;
+import org.ackmark.bench.replicas.ReplicaHosts;
+import org.ackmark.bench.run.Estimate.CostModel;
 import org.ackmark.bench.session.BlockProbe;
-import org.ackmark.bench.session.ReplicaHosts;
 import org.ackmark.bench.session.SessionOptions;
-import org.ackmark.bench.session.UsageException;
+import org.ackmark.bench.subject.LogSetup;
+import org.ackmark.bench.subject.Logs;
+import org.ackmark.bench.subject.SpaceNeed;
+import org.ackmark.bench.subject.VariantSetup;
 import org.ackmark.results.answer.Finalists;
 import org.ackmark.results.summary.Groups;
 import org.ackmark.wal.spi.LogProvider;
@@ -35,7 +34,7 @@ import org.ackmark.wal.spi.LogProvider;
  * @param foreign the foreign logs, by their variant label in the profile
  * @param arms the builds to measure side by side; empty if this is the only one
  */
-public record RunPlan(
+record RunPlan(
     SessionOptions session,
     Profile profile,
     Schedule schedule,
@@ -59,10 +58,10 @@ public record RunPlan(
    * @param overrides changes to the profile, each {@code key=value}
    * @param foreignLogs names of foreign logs to measure too
    * @param seed seed of the order; empty for the profile's own, or a random one
-   * @throws org.ackmark.bench.profile.ProfileException if profile, variant or key is wrong
+   * @throws org.ackmark.bench.input.ProfileException if profile, variant or key is wrong
    * @throws UsageException if there is no such foreign log, or nothing is left to measure
    */
-  public static RunPlan of(
+  static RunPlan of(
       SessionOptions session,
       String name,
       List<String> variants,
@@ -97,14 +96,10 @@ public record RunPlan(
     profile.points().forEach(point -> ReplicaHosts.require(point.replication(), session.hosts()));
     List<RunArm> arms = choice.arms();
     Schedule schedule =
-        Schedule.of(profile, newSeed()).withArms(arms.stream().map(RunArm::name).toList());
+        Schedule.of(profile, SessionOptions.newSeed())
+            .withArms(arms.stream().map(RunArm::name).toList());
     arms.forEach(arm -> requireReached(arm, profile));
     return new RunPlan(session, profile, schedule, foreign, arms);
-  }
-
-  /** Returns a random seed of 53 bits, because JavaScript tools would round larger numbers. */
-  public static long newSeed() {
-    return ThreadLocalRandom.current().nextLong(1L << 53);
   }
 
   private static void requireReached(RunArm arm, Profile profile) {
@@ -118,7 +113,7 @@ public record RunPlan(
   }
 
   /** Returns the estimate for the observations and the simulated power cuts. */
-  public Estimate estimate() {
+  Estimate estimate() {
     long probeBytes = new BlockProbe(session.directory(), floors()).writtenBytes();
     CostModel cost = CostModel.TYPICAL.withProbeBytes(probeBytes);
     Schedule expected = expectedSchedule();
@@ -127,7 +122,7 @@ public record RunPlan(
   }
 
   /** Returns a sentence for each part of the profile that is left out. */
-  public List<String> notes() {
+  List<String> notes() {
     List<String> notes = new ArrayList<>(profile.notes());
     if (profile.race().openLoadPercent() > 0 && rivals().isEmpty()) {
       notes.add("the open load is left out: no other log is measured to set its rate");
@@ -178,7 +173,7 @@ public record RunPlan(
    * Returns the variants whose power cuts are simulated: Ackmark's own single logs that have files.
    * A run that compares builds has none, because only this build can be simulated.
    */
-  public List<VariantSetup> powerCutVariants() {
+  List<VariantSetup> powerCutVariants() {
     if (profile.powerCutsNs() == 0 || !arms.isEmpty()) {
       return List.of();
     }
@@ -188,6 +183,13 @@ public record RunPlan(
         .filter(setup -> !foreign.containsKey(setup.label()))
         .filter(setup -> setup.variant().fileMethod() != null)
         .distinct()
+        .toList();
+  }
+
+  /** Returns the logs of the profile, each without replication. */
+  List<LogSetup> logs() {
+    return profile.variants().stream()
+        .map(it -> new LogSetup(it, Optional.empty(), Optional.ofNullable(foreign.get(it.label()))))
         .toList();
   }
 
@@ -204,7 +206,7 @@ public record RunPlan(
     return subjects().stream().flatMap(subject -> subject.floor().stream()).distinct().toList();
   }
 
-  public long neededBytes() {
+  long neededBytes() {
     SpaceNeed need = new SpaceNeed();
     subjects().forEach(each -> ObservationRunner.addNeed(each, profile.limits(), need));
     return need.bytes(new BlockProbe(session.directory(), floors()).occupiedBytes());

@@ -10,10 +10,9 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.ackmark.bench.env.MeasuredDirectory;
-import org.ackmark.bench.env.Usage;
-import org.ackmark.bench.env.UsageCounter;
-import org.ackmark.bench.profile.Estimate;
+import org.ackmark.bench.machine.MeasuredDirectory;
+import org.ackmark.bench.machine.Usage;
+import org.ackmark.bench.machine.UsageCounter;
 import org.ackmark.bench.session.BlockProbe;
 import org.ackmark.bench.session.BlockRecord;
 import org.ackmark.bench.session.Disturbance;
@@ -33,7 +32,7 @@ import org.ackmark.results.answer.Finalists;
  * Measures the points of a profile, block by block, each observation in a fresh JVM. For one
  * thread, once.
  */
-public final class RunSession implements Experiment {
+final class RunSession implements Experiment {
   private static final int METHOD_VERSION = 3;
 
   private final RunPlan plan;
@@ -42,7 +41,7 @@ public final class RunSession implements Experiment {
   private ArmHosts hosts; // null until the doctor has accepted the machine
   private BlockRecord record; // null until the first observation can start
 
-  public RunSession(RunPlan plan) {
+  RunSession(RunPlan plan) {
     this.plan = plan;
     this.subjects = plan.subjects();
     this.probe = new BlockProbe(plan.session().directory(), plan.floors());

@@ -8,11 +8,11 @@ import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import org.ackmark.bench.env.MeasuredDirectory;
-import org.ackmark.bench.probe.Probe;
-import org.ackmark.bench.probe.ProbeMethod;
-import org.ackmark.bench.probe.ProbePlan;
-import org.ackmark.bench.probe.Setting;
+import org.ackmark.bench.machine.MeasuredDirectory;
+import org.ackmark.bench.machine.probe.Probe;
+import org.ackmark.bench.machine.probe.ProbeMethod;
+import org.ackmark.bench.machine.probe.ProbePlan;
+import org.ackmark.bench.machine.probe.Setting;
 import org.ackmark.results.ProbePoint;
 
 /**

@@ -2,8 +2,8 @@ package org.ackmark.bench.session;
 
 import java.io.IOException;
 import java.util.List;
-import org.ackmark.bench.doctor.Diagnosis;
-import org.ackmark.bench.doctor.DoctorText;
+import org.ackmark.bench.machine.doctor.Diagnosis;
+import org.ackmark.bench.machine.doctor.DoctorText;
 import org.ackmark.results.Arm;
 import org.ackmark.results.Observation;
 

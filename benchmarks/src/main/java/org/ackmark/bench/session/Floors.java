@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.OptionalDouble;
 import java.util.stream.Stream;
-import org.ackmark.bench.probe.ProbeMethod;
+import org.ackmark.bench.machine.probe.ProbeMethod;
 import org.ackmark.results.ProbePoint;
 import org.ackmark.wal.io.FileMethod;
 

@@ -8,12 +8,16 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.ackmark.bench.doctor.Diagnosis;
-import org.ackmark.bench.doctor.Doctor;
-import org.ackmark.bench.doctor.DoctorOptions;
-import org.ackmark.bench.doctor.WorkDirectory;
-import org.ackmark.bench.env.KernelFiles;
-import org.ackmark.bench.env.Surroundings;
+import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.machine.KernelFiles;
+import org.ackmark.bench.machine.Surroundings;
+import org.ackmark.bench.machine.doctor.Diagnosis;
+import org.ackmark.bench.machine.doctor.Doctor;
+import org.ackmark.bench.machine.doctor.DoctorOptions;
+import org.ackmark.bench.machine.doctor.WorkDirectory;
+import org.ackmark.bench.process.Checkout;
+import org.ackmark.bench.process.Interruption;
+import org.ackmark.bench.replicas.ReplicaHosts;
 import org.ackmark.results.Arm;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Run;
@@ -55,7 +59,7 @@ public final class RecordedSession {
    *
    * @param interruption the caller closes it after reporting how the run ended
    * @return the result; empty if the doctor refused, and nothing was recorded
-   * @throws org.ackmark.bench.env.DirectoryException if the directory can't be used
+   * @throws org.ackmark.bench.machine.DirectoryException if the directory can't be used
    * @throws org.ackmark.results.ResultsException if the results can't be written
    * @throws UsageException if the run to continue has another identity
    * @throws InterruptedException if it was stopped before it had files; nothing is kept

@@ -3,7 +3,8 @@ package org.ackmark.bench.session;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import org.ackmark.bench.profile.Hosts;
+import java.util.concurrent.ThreadLocalRandom;
+import org.ackmark.bench.replicas.Hosts;
 
 /**
  * Where a run is recorded, and under which conditions it may start. Immutable.
@@ -30,5 +31,10 @@ public record SessionOptions(
   public static SessionOptions in(Path directory) {
     return new SessionOptions(
         directory, Optional.empty(), Optional.empty(), Optional.empty(), false, false, List.of());
+  }
+
+  /** Returns a random seed of 53 bits, because JavaScript tools would round larger numbers. */
+  public static long newSeed() {
+    return ThreadLocalRandom.current().nextLong(1L << 53);
   }
 }

@@ -6,11 +6,11 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import org.ackmark.bench.env.BlockDevice;
-import org.ackmark.bench.env.DeviceCounters;
-import org.ackmark.bench.env.DiskWait;
-import org.ackmark.bench.env.MeasuredDirectory;
-import org.ackmark.bench.files.Folders;
+import org.ackmark.bench.machine.BlockDevice;
+import org.ackmark.bench.machine.DeviceCounters;
+import org.ackmark.bench.machine.DiskWait;
+import org.ackmark.bench.machine.MeasuredDirectory;
+import org.ackmark.bench.process.Folders;
 
 /** Waits until earlier writes no longer disturb a measurement. */
 public final class SettledDisk {

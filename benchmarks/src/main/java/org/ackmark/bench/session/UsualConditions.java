@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalDouble;
 import java.util.stream.Stream;
-import org.ackmark.bench.probe.Quartiles;
+import org.ackmark.bench.machine.probe.Quartiles;
 import org.ackmark.results.Conditions;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.Observation;
@@ -32,10 +32,10 @@ import org.ackmark.results.Status;
  * show what is usual, so they mark nothing. Immutable.
  */
 public final class UsualConditions {
-  private static final int LEAST_VALUES = 8;
+  private static final int MIN_VALUES = 8;
   private static final int FAR_OUT = 3; // Tukey's outer fence
-  private static final double LEAST_LOST_POINTS = 5;
-  private static final double LEAST_FOREIGN_SYNCS = 20; // for 100 of its own
+  private static final double MIN_LOST_POINTS = 5;
+  private static final double MIN_FOREIGN_SYNCS = 20; // for 100 of its own
 
   private final Range disk; // logarithms of nanoseconds
   private final Range lostCpu; // percent
@@ -52,7 +52,7 @@ public final class UsualConditions {
   private record Range(double least, double most) {
     static Range of(Stream<Double> values, double leastDistance) {
       double[] all = values.mapToDouble(Double::doubleValue).toArray();
-      if (all.length < LEAST_VALUES) {
+      if (all.length < MIN_VALUES) {
         return new Range(Double.NEGATIVE_INFINITY, Double.POSITIVE_INFINITY);
       }
       Quartiles quartiles = Quartiles.of(all);
@@ -75,14 +75,13 @@ public final class UsualConditions {
             all.stream().flatMap(UsualConditions::diskNs).map(Math::log),
             Math.log(1 + Disturbance.GREATEST_PERCENT / 100.0)),
         Range.of(
-            all.stream().map(Conditions::lostCpuPercent).filter(Objects::nonNull),
-            LEAST_LOST_POINTS),
+            all.stream().map(Conditions::lostCpuPercent).filter(Objects::nonNull), MIN_LOST_POINTS),
         foreignSyncs,
         Range.of(
             observations.stream()
                 .map(foreignSyncs::percent)
                 .flatMap(percent -> percent.stream().boxed()),
-            LEAST_FOREIGN_SYNCS));
+            MIN_FOREIGN_SYNCS));
   }
 
   private static Stream<Long> diskNs(Conditions conditions) {

@@ -7,7 +7,6 @@
  *      └── Experiment.measure(Recording) ── BlockProbe, BlockRecord
  * </pre>
  *
- * <p>What is measured is an {@link org.ackmark.bench.session.Experiment}. Depends on the doctor,
- * the probe and the results; knows no benchmark and no command line.
+ * <p>What is measured is an {@link org.ackmark.bench.session.Experiment}.
  */
 package org.ackmark.bench.session;

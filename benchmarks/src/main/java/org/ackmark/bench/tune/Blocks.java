@@ -2,7 +2,7 @@ package org.ackmark.bench.tune;
 
 import java.util.List;
 import java.util.function.ToDoubleFunction;
-import org.ackmark.bench.load.Slo;
+import org.ackmark.bench.objective.Slo;
 import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.stats.Interval;
 import org.ackmark.results.stats.SignedRank;

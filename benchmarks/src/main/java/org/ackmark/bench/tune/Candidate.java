@@ -4,10 +4,13 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.ackmark.bench.crash.TestedLog;
+import org.ackmark.bench.crash.lab.TestedLog;
+import org.ackmark.bench.objective.CrashKind;
+import org.ackmark.bench.objective.LossBound;
+import org.ackmark.bench.objective.Requirement;
 import org.ackmark.bench.profile.KnobTexts;
-import org.ackmark.bench.profile.Replication;
-import org.ackmark.bench.profile.VariantSetup;
+import org.ackmark.bench.replicas.Replication;
+import org.ackmark.bench.subject.VariantSetup;
 import org.ackmark.quorum.Quorum;
 import org.ackmark.results.Metric;
 import org.ackmark.wal.Level;
@@ -43,6 +46,17 @@ record Candidate(
 
   TestedLog log() {
     return foreign.map(log -> TestedLog.foreign(log.name())).orElseGet(() -> TestedLog.of(options));
+  }
+
+  /** Returns the most that it promises to lose in the crash that the requirement names. */
+  LossBound promisedLoss(Requirement requirement) {
+    CrashKind crash = requirement.crash();
+    if (replication.isEmpty()) {
+      return LossBound.promisedBy(log(), crash);
+    }
+    return requirement.replicas().orElseThrow().keeps(replication.get(), variant(), crash)
+        ? LossBound.NOTHING
+        : LossBound.ANYTHING;
   }
 
   /** Returns the log for measurements. */

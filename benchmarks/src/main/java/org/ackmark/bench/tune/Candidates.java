@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.ackmark.bench.profile.Replication;
+import org.ackmark.bench.objective.LossBound;
+import org.ackmark.bench.objective.ReplicaTerms;
+import org.ackmark.bench.objective.Requirement;
+import org.ackmark.bench.replicas.Replication;
 import org.ackmark.results.Quantities;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Variant;
@@ -202,7 +205,7 @@ record Candidates(
     if (CONTROLS.contains(variant)) {
       return "never recommended: it is there to be compared with";
     }
-    LossBound promised = requirement.promisedBy(idea);
+    LossBound promised = idea.promisedLoss(requirement);
     if (!promised.within(requirement.mostLost())) {
       return "may lose " + promised.inWords() + " when " + requirement.happens();
     }

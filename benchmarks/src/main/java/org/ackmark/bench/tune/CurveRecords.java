@@ -5,7 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.ackmark.bench.load.Slo;
+import org.ackmark.bench.objective.Slo;
 import org.ackmark.results.tune.KnobCurve;
 import org.ackmark.wal.WalOptions;
 

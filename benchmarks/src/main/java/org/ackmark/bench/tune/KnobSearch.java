@@ -6,7 +6,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
-import org.ackmark.bench.load.Slo;
+import org.ackmark.bench.objective.Slo;
 import org.ackmark.results.Quantities;
 import org.ackmark.wal.Level;
 

@@ -6,7 +6,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import org.ackmark.bench.load.Search;
-import org.ackmark.bench.load.Slo;
+import org.ackmark.bench.objective.Slo;
 import org.ackmark.results.Quantities;
 import org.ackmark.wal.Variant;
 

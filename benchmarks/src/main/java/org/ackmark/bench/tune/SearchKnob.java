@@ -1,7 +1,7 @@
 package org.ackmark.bench.tune;
 
 import java.util.Locale;
-import org.ackmark.bench.profile.Quantity;
+import org.ackmark.bench.input.Quantity;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Preallocation;
 import org.ackmark.wal.Variant.Policy;

@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.Objects;
 import java.util.Optional;
 import org.ackmark.bench.load.RateTrial;
-import org.ackmark.bench.load.Slo;
+import org.ackmark.bench.objective.Slo;
 import org.ackmark.results.Latency;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Status;

@@ -1,7 +1,8 @@
 package org.ackmark.bench.tune;
 
-import org.ackmark.bench.load.Slo;
-import org.ackmark.bench.profile.Placement;
+import org.ackmark.bench.objective.Requirement;
+import org.ackmark.bench.objective.Slo;
+import org.ackmark.bench.replicas.Placement;
 import org.ackmark.bench.tune.SettingTrials.Stage;
 import org.ackmark.results.latency.Quantile;
 

@@ -5,12 +5,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.ackmark.bench.input.Quantity;
+import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.load.Arrival;
 import org.ackmark.bench.load.LoadPlan;
-import org.ackmark.bench.profile.Quantity;
-import org.ackmark.bench.run.LogSetup;
+import org.ackmark.bench.objective.Requirement;
 import org.ackmark.bench.session.SessionOptions;
-import org.ackmark.bench.session.UsageException;
+import org.ackmark.bench.subject.LogSetup;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.ThreadKind;
 import org.ackmark.results.json.JsonText;
@@ -25,7 +26,7 @@ import org.ackmark.wal.spi.LogProvider;
  * @param inUse the setting in use today; empty if it was not named
  * @param seed seed of the arrivals
  */
-public record TunePlan(
+record TunePlan(
     SessionOptions session,
     Requirement requirement,
     long budgetNs,
@@ -40,7 +41,7 @@ public record TunePlan(
    *
    * @throws UsageException if there is no objective, or too little time
    */
-  public void requirePossible() {
+  void requirePossible() {
     if (requirement.slo().isEmpty() && requirement.ratePerSecond().isEmpty()) {
       throw new UsageException(
           "there is nothing to be met: name a bound such as --slo 'p99<2ms', a rate such as --rate"
@@ -91,7 +92,7 @@ public record TunePlan(
   }
 
   /** All of it, as maps, lists, texts and numbers, for storing with results. */
-  public Map<String, Object> tree() {
+  Map<String, Object> tree() {
     Map<String, Object> tree = new LinkedHashMap<>();
     tree.put("requirement", requirement.toString());
     requirement
@@ -129,7 +130,7 @@ public record TunePlan(
   }
 
   /** Returns the summary, every setting, and why the others need no trial. */
-  public String text() {
+  String text() {
     List<String> lines = new ArrayList<>(summary());
     for (Candidate each : candidates().tried()) {
       lines.add("  " + each.title() + (each.inUse() ? ", in use" : ""));
@@ -143,7 +144,7 @@ public record TunePlan(
     return String.join(System.lineSeparator(), lines) + System.lineSeparator();
   }
 
-  public String json() {
+  String json() {
     Map<String, Object> tree = tree();
     tree.put("seed", seed);
     tree.put("timeNs", budgetNs);

@@ -5,8 +5,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import org.ackmark.bench.load.Slo;
-import org.ackmark.bench.profile.Replication;
+import org.ackmark.bench.objective.LossBound;
+import org.ackmark.bench.objective.Requirement;
+import org.ackmark.bench.objective.Slo;
+import org.ackmark.bench.replicas.Replication;
 import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.crash.CrashClass;
@@ -134,7 +136,7 @@ final class TuneRecords {
       Long ratePerSecond,
       Long p99Ns,
       VerifiedSetting verified) {
-    LossBound loss = requirement.promisedBy(candidate);
+    LossBound loss = candidate.promisedLoss(requirement);
     Interval ns = verified == null ? Interval.unbounded() : verified.p99RangeNs();
     boolean ranged = ns.bounded() && ns.high() <= LatencyHistogram.LONGEST_NS;
     int loads = verified != null ? verified.blocks().size() : p99Ns != null ? 1 : 0;

@@ -8,19 +8,23 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.LongSupplier;
-import org.ackmark.bench.doctor.BriefDiagnosis;
-import org.ackmark.bench.doctor.Diagnosis;
-import org.ackmark.bench.files.Folders;
+import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.load.RateObserver;
-import org.ackmark.bench.probe.ProbeMethod;
+import org.ackmark.bench.machine.doctor.BriefDiagnosis;
+import org.ackmark.bench.machine.doctor.Diagnosis;
+import org.ackmark.bench.machine.probe.ProbeMethod;
+import org.ackmark.bench.objective.CrashKind;
+import org.ackmark.bench.objective.LossBound;
+import org.ackmark.bench.objective.ReplicaTerms.Failures;
+import org.ackmark.bench.objective.Requirement;
+import org.ackmark.bench.process.Folders;
+import org.ackmark.bench.profile.TunedFile;
 import org.ackmark.bench.session.BlockProbe;
 import org.ackmark.bench.session.Experiment;
 import org.ackmark.bench.session.ExperimentEnd;
 import org.ackmark.bench.session.Floors;
 import org.ackmark.bench.session.ProgressLine;
 import org.ackmark.bench.session.Recording;
-import org.ackmark.bench.session.UsageException;
-import org.ackmark.bench.tune.ReplicaTerms.Failures;
 import org.ackmark.results.Finding;
 import org.ackmark.results.Objective;
 import org.ackmark.results.Objective.Outcome;
@@ -30,7 +34,7 @@ import org.ackmark.results.tune.TuneResult;
 import org.ackmark.results.tune.TuneWords;
 
 /** Seeks a setting on this machine, and keeps what it has seen. For one thread, once. */
-public final class TuneSession implements Experiment {
+final class TuneSession implements Experiment {
   private static final int METHOD_VERSION = 2;
   private static final String PROFILE = "tune";
   private static final int GROUP_BYTES = 4096;
@@ -45,14 +49,14 @@ public final class TuneSession implements Experiment {
   private TuneResult result; // null until it is found
 
   /** Creates a search. The clock says how much of the budget the command has used. */
-  public TuneSession(TunePlan plan, LongSupplier elapsedNs) {
+  TuneSession(TunePlan plan, LongSupplier elapsedNs) {
     this.elapsedNs = elapsedNs;
     this.plan = plan;
     this.probe = BlockProbe.ofReferences(plan.session().directory());
   }
 
   /** Returns what the search has found; empty if it did not get so far. */
-  public Optional<TuneResult> result() {
+  Optional<TuneResult> result() {
     return Optional.ofNullable(result);
   }
 

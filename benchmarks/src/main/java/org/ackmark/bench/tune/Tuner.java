@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.ackmark.bench.objective.Requirement;
 import org.ackmark.bench.tune.SettingTrials.Stage;
 
 /**

@@ -4,7 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.ackmark.bench.load.Slo;
+import org.ackmark.bench.objective.Slo;
 import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.stats.Interval;
 

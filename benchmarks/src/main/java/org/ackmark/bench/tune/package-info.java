@@ -16,6 +16,5 @@
  * <p>What short trials find best is as likely lucky as good, so only the verification decides: new
  * processes, new files, mirrored order (TUNA, EuroSys 2025, tells how often tuners pick lucky
  * runs). The tuner itself knows no log, no disk and no clock, and is tested with simulated ones.
- * Depends on the open load, the crash lab and the frame of recorded runs; knows no command line.
  */
 package org.ackmark.bench.tune;

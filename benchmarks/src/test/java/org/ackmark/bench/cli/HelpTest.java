@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.ackmark.bench.command.CommandLines;
+import org.ackmark.bench.command.Terminal;
 import org.ackmark.wal.Variant;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
@@ -22,7 +24,7 @@ class HelpTest {
   @Test
   void shouldExplainEachOptionByItself() {
     List<String> torn = new ArrayList<>();
-    commands(new CommandLine(new Ackmark(), new Ackmark.Commands(TERMINAL)))
+    commands(new CommandLines(Ackmark.class, TERMINAL).create())
         .forEach(command ->
             command.getCommandSpec().options().stream()
                 .filter(option -> !isWhole(String.join(" ", option.description())))
@@ -37,7 +39,7 @@ class HelpTest {
 
   @Test
   void shouldBeginEachCommandWithAWholeSentence() {
-    commands(new CommandLine(new Ackmark(), new Ackmark.Commands(TERMINAL)))
+    commands(new CommandLines(Ackmark.class, TERMINAL).create())
         .map(line -> line.getCommandSpec().usageMessage().description()[0])
         .forEach(first -> assertTrue(first.matches(".*[.?]"), first));
   }
@@ -46,7 +48,7 @@ class HelpTest {
   void shouldKeepExamplesAndListsOfAHelpWithin80Columns() {
     assertEquals(
         List.of(),
-        commands(new CommandLine(new Ackmark(), new Ackmark.Commands(TERMINAL)))
+        commands(new CommandLines(Ackmark.class, TERMINAL).create())
             .flatMap(line -> Stream.of(line.getCommandSpec().usageMessage().footer()))
             .filter(line -> line.startsWith(" ") || line.startsWith("Example:"))
             .filter(line -> line.length() > 80)
@@ -58,10 +60,7 @@ class HelpTest {
     List<String> help = Invocation.of("run", "--help").out().lines().toList();
     for (Variant variant : Variant.values()) {
       assertTrue(
-          help.stream()
-              .anyMatch(line ->
-                  line.startsWith("  " + variant.label() + " ")
-                      && line.endsWith(VariantHelp.line(variant))),
+          help.stream().anyMatch(line -> line.matches("  " + variant.label() + " +\\S.+: \\S.+")),
           variant.label());
     }
     assertEquals(List.of(), help.stream().filter(line -> line.length() > 80).toList());

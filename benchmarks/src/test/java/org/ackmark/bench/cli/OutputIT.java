@@ -10,6 +10,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import org.ackmark.bench.command.ExitCode;
 import org.junit.jupiter.api.Test;
 
 class OutputIT {

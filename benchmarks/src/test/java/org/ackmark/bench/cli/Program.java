@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** The program in a JVM of its own, which can be stopped and killed. */
-final class Program {
+public final class Program {
   /** A JVM that finds options in one of these variables says so among the program's lines. */
   private static final Set<String> ANNOUNCED =
       Set.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
@@ -24,7 +24,7 @@ final class Program {
 
   private Program() {}
 
-  static Process start(String... words) throws IOException {
+  public static Process start(String... words) throws IOException {
     return start(Map.of(), words);
   }
 
@@ -66,7 +66,7 @@ final class Program {
   }
 
   /** Reads until a line begins so. */
-  static void awaitLine(Process process, String beginning) throws IOException {
+  public static void awaitLine(Process process, String beginning) throws IOException {
     StringBuilder said = new StringBuilder();
     BufferedReader output = process.inputReader(StandardCharsets.UTF_8);
     String line = output.readLine();
@@ -78,7 +78,7 @@ final class Program {
   }
 
   /** To its end, that is to the process's. */
-  static String rest(Process process) {
+  public static String rest(Process process) {
     return process
         .inputReader(StandardCharsets.UTF_8)
         .lines()

@@ -24,8 +24,8 @@ import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.json.Redactor;
 
 /** The files of a run that ended a while ago, for the commands that read runs. */
-final class RecordedRun {
-  static final Instant START = Instant.parse("2026-01-31T12:00:00Z");
+public final class RecordedRun {
+  public static final Instant START = Instant.parse("2026-01-31T12:00:00Z");
   private static final Point GROUP =
       new Point(
           "commit",
@@ -55,15 +55,15 @@ final class RecordedRun {
     directory.write(environment(kernel));
   }
 
-  static RecordedRun at(Path path) {
+  public static RecordedRun at(Path path) {
     return new RecordedRun(path, 1, "6.1");
   }
 
-  static RecordedRun at(Path path, int methodVersion, String kernel) {
+  public static RecordedRun at(Path path, int methodVersion, String kernel) {
     return new RecordedRun(path, methodVersion, kernel);
   }
 
-  static ObservationBuilder measured(String arm, int block) {
+  public static ObservationBuilder measured(String arm, int block) {
     long commits = 80_000 + 100L * block;
     return Observation.of(GROUP, block, 0)
         .arm(arm)
@@ -72,11 +72,11 @@ final class RecordedRun {
         .latency(new Latency(1_000_000L, 2_000_000L, 3_000_000L, 9_000_000L, null));
   }
 
-  static Observation failed(int block) {
+  public static Observation failed(int block) {
     return Observation.of(GROUP, block, 0).time(START, 0).failed("threw");
   }
 
-  RecordedRun with(Observation... observations) {
+  public RecordedRun with(Observation... observations) {
     try (ObservationLog log = directory.observationLog()) {
       for (Observation observation : observations) {
         log.append(observation);
@@ -85,7 +85,7 @@ final class RecordedRun {
     return this;
   }
 
-  String path() {
+  public String path() {
     return directory.path().toString();
   }
 

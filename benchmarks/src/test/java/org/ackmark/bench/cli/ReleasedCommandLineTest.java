@@ -12,9 +12,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.ackmark.bench.command.CommandLines;
+import org.ackmark.bench.command.ExitCode;
+import org.ackmark.bench.command.Terminal;
 import org.ackmark.bench.profile.ProfileReader;
 import org.junit.jupiter.api.Test;
-import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -86,8 +88,7 @@ class ReleasedCommandLineTest {
   private static Set<String> present() {
     Set<String> lines = new TreeSet<>();
     Terminal terminal = new Terminal(System.out, System.err, List.of());
-    describe(
-        new CommandLine(new Ackmark(), new Ackmark.Commands(terminal)).getCommandSpec(), lines);
+    describe(new CommandLines(Ackmark.class, terminal).create().getCommandSpec(), lines);
     for (ExitCode code : ExitCode.values()) {
       lines.add("exit code %s says %s".formatted(code.code(), code));
     }

@@ -6,23 +6,24 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.ackmark.bench.node.Closing;
-import org.ackmark.bench.node.Names;
-import org.ackmark.bench.node.NodeOptions;
-import org.ackmark.bench.node.NodeServer;
-import org.ackmark.bench.session.Checkout;
+import org.ackmark.bench.process.Checkout;
+import org.ackmark.bench.replicas.Closing;
+import org.ackmark.bench.replicas.Names;
+import org.ackmark.bench.replicas.NodeOptions;
+import org.ackmark.bench.replicas.NodeServer;
 import org.ackmark.quorum.tcp.Secret;
 import org.ackmark.quorum.tcp.TcpOptions;
 
 /** The nodes 1 and 2 as {@code ackmark quorum node} would start them, in this JVM. */
-record TwoNodes(NodeServer first, NodeServer second) implements AutoCloseable {
+public record TwoNodes(NodeServer first, NodeServer second) implements AutoCloseable {
 
   /**
    * Starts them, each with a directory of its own.
    *
    * @param secret null for none
    */
-  static TwoNodes start(Path directory, Path otherDirectory, String secret) throws Exception {
+  public static TwoNodes start(Path directory, Path otherDirectory, String secret)
+      throws Exception {
     NodeServer first = node(1, directory, secret, Checkout.version());
     try {
       return new TwoNodes(first, node(2, otherDirectory, secret, Checkout.version()));
@@ -33,7 +34,7 @@ record TwoNodes(NodeServer first, NodeServer second) implements AutoCloseable {
     }
   }
 
-  static NodeServer node(int number, Path directory, String secret, String version)
+  public static NodeServer node(int number, Path directory, String secret, String version)
       throws Exception {
     TcpOptions tcp = TcpOptions.of(NodeOptions.CLUSTER);
     InetSocketAddress any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
@@ -48,11 +49,11 @@ record TwoNodes(NodeServer first, NodeServer second) implements AutoCloseable {
   }
 
   /** Writes what {@code --hosts} reads. */
-  Path hosts(Path file, Path secretFile) throws IOException {
+  public Path hosts(Path file, Path secretFile) throws IOException {
     return hosts(file, secretFile, first.address().getPort(), second.address().getPort());
   }
 
-  static Path hosts(Path file, Path secretFile, int... ports) throws IOException {
+  public static Path hosts(Path file, Path secretFile, int... ports) throws IOException {
     StringBuilder text = new StringBuilder("patience: 1s\n");
     if (secretFile != null) {
       text.append("secretFile: ").append(secretFile).append('\n');

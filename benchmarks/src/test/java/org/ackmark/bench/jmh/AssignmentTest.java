@@ -7,7 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.util.Map;
-import org.ackmark.bench.jvm.JvmAssignment;
+import org.ackmark.bench.process.JvmAssignment;
+import org.ackmark.bench.subject.MeasuredLog;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
 import org.junit.jupiter.api.Test;

@@ -8,7 +8,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.ackmark.bench.jvm.JavaCommand;
+import org.ackmark.bench.process.JavaCommand;
+import org.ackmark.bench.subject.Handicap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

@@ -6,7 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.util.OptionalLong;
-import org.ackmark.bench.env.Usage;
+import org.ackmark.bench.machine.Usage;
+import org.ackmark.bench.subject.MeasuredLog;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
 import org.junit.jupiter.api.Test;

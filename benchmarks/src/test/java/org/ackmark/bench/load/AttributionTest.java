@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
-import org.ackmark.bench.limit.Span;
-import org.ackmark.bench.limit.Wait;
+import org.ackmark.bench.machine.limit.Span;
+import org.ackmark.bench.machine.limit.Wait;
 import org.junit.jupiter.api.Test;
 
 class AttributionTest {

@@ -4,10 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.Map;
 import java.util.Optional;
-import org.ackmark.bench.limit.LogUse;
-import org.ackmark.bench.limit.MachineUse;
-import org.ackmark.bench.limit.SlowCommits;
-import org.ackmark.bench.limit.Wait;
+import org.ackmark.bench.machine.limit.LogUse;
+import org.ackmark.bench.machine.limit.MachineUse;
+import org.ackmark.bench.machine.limit.SlowCommits;
+import org.ackmark.bench.machine.limit.Wait;
+import org.ackmark.bench.objective.Slo;
 import org.ackmark.results.Latency;
 import org.ackmark.results.Limit.Cause;
 import org.junit.jupiter.api.Test;

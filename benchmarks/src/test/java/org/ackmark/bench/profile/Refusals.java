@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.ackmark.bench.input.ProfileException;
 import org.junit.jupiter.params.provider.Arguments;
 
 /** What a person reads who made a mistake: the whole sentence, with the place. */

@@ -18,7 +18,6 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.ackmark.bench.node.ControlMessage;
 import org.ackmark.quorum.Quorum;
 import org.ackmark.quorum.check.History;
 import org.ackmark.quorum.check.MissingWrites;

@@ -5,12 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
-import org.ackmark.bench.profile.Fault;
-import org.ackmark.bench.profile.Link;
-import org.ackmark.bench.profile.Placement;
-import org.ackmark.bench.profile.Protocol;
-import org.ackmark.bench.profile.RatisWays;
-import org.ackmark.bench.profile.Replication;
 import org.ackmark.bench.run.DiskFolder;
 import org.ackmark.quorum.Quorum;
 import org.ackmark.quorum.check.History;

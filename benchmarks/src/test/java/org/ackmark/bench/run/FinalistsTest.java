@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.ackmark.bench.profile.ProfileReader;
-import org.ackmark.bench.profile.Schedule;
 import org.ackmark.results.Cost;
 import org.ackmark.results.Observation;
 import org.ackmark.results.answer.Finalists;

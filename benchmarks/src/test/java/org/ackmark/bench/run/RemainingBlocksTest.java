@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.Set;
 import org.ackmark.bench.profile.Profile;
 import org.ackmark.bench.profile.ProfileReader;
-import org.ackmark.bench.profile.Schedule;
 import org.ackmark.results.Cost;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Status;

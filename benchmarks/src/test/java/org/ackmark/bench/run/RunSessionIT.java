@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
-import org.ackmark.bench.session.Interruption;
+import org.ackmark.bench.process.Interruption;
 import org.ackmark.bench.session.RecordedSession;
 import org.ackmark.bench.session.RecordedSession.Recorded;
 import org.ackmark.bench.session.RunConsole;

@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.ackmark.bench.session.SessionOptions;
+import org.ackmark.bench.subject.SegmentStock;
+import org.ackmark.bench.subject.SpaceNeed;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
 import org.junit.jupiter.api.Test;

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
+import org.ackmark.bench.objective.Requirement;
 import org.ackmark.results.Objective.Outcome;
 import org.ackmark.wal.Preallocation;
 import org.ackmark.wal.Variant;

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.LongPredicate;
 import java.util.function.ToDoubleFunction;
+import org.ackmark.bench.objective.Requirement;
 import org.ackmark.results.Latency;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;

@@ -3,6 +3,7 @@ package org.ackmark.bench.tune;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.ackmark.bench.objective.Requirement;
 import org.ackmark.bench.tune.SettingTrials.Stage;
 import org.junit.jupiter.api.Test;
 

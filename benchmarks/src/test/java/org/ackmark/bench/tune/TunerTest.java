@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.ackmark.bench.objective.Requirement;
 import org.ackmark.results.Objective.Outcome;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;

@@ -39,7 +39,7 @@ final class EmbeddedArchive implements AutoCloseable {
   private static final int RECORDS = 1; // these two are streams
   private static final int REPLAYED = 2;
   private static final String CHECKSUM = "CRC-32C";
-  private static final int MOST_FRAGMENTS = 1000; // in one poll
+  private static final int MAX_FRAGMENTS = 1000; // in one poll
   private static final long LONGEST_WAIT_NS = TimeUnit.SECONDS.toNanos(30);
 
   private final ArchivingMediaDriver driver;
@@ -201,7 +201,7 @@ final class EmbeddedArchive implements AutoCloseable {
           continue;
         }
         Image image = records.imageAtIndex(0);
-        if (image.poll(assembler, MOST_FRAGMENTS) == 0) {
+        if (image.poll(assembler, MAX_FRAGMENTS) == 0) {
           wait.idle();
         } else {
           wait = new Wait("recording " + which);

@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
-import org.ackmark.bench.crash.ContentFault;
-import org.ackmark.bench.crash.Loss;
-import org.ackmark.bench.crash.RecoveryFinding;
+import org.ackmark.bench.crash.lab.ContentFault;
+import org.ackmark.bench.crash.lab.Loss;
+import org.ackmark.bench.crash.lab.RecoveryFinding;
 
 /**
  * Finds out which operations are there after a crash. For one thread, once.

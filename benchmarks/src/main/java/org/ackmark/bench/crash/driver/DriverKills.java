@@ -7,11 +7,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
-import org.ackmark.bench.crash.CrashNotes;
-import org.ackmark.bench.crash.CrashTally;
-import org.ackmark.bench.crash.Lab;
-import org.ackmark.bench.crash.StateBudget;
-import org.ackmark.bench.files.Folders;
+import org.ackmark.bench.crash.lab.CrashNotes;
+import org.ackmark.bench.crash.lab.CrashTally;
+import org.ackmark.bench.crash.lab.Lab;
+import org.ackmark.bench.crash.lab.StateBudget;
+import org.ackmark.bench.process.Folders;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashRow;
 import org.ackmark.results.crash.FailingState;
@@ -24,9 +24,9 @@ import org.ackmark.results.crash.FailingState;
  */
 public record DriverKills(Path folder, String fileSystem, long seed, StateBudget effort)
     implements Lab<Driver> {
-  private static final int MOST_OPERATIONS = 200; // before a kill
+  private static final int MAX_OPERATIONS = 200; // before a kill
   private static final long LONGEST_NS = 500_000_000; // until the kill, from the first one
-  private static final int MOST_FAILURES = 3;
+  private static final int MAX_FAILURES = 3;
 
   @Override
   public void run(List<Driver> drivers, CrashNotes notebook)
@@ -56,7 +56,7 @@ public record DriverKills(Path folder, String fileSystem, long seed, StateBudget
       notebook.progress("killed processes: " + tally.tried());
       OperationHistory history = new OperationHistory(held);
       RunLength length =
-          new RunLength(random.nextInt(1, MOST_OPERATIONS), 0, random.nextLong(LONGEST_NS));
+          new RunLength(random.nextInt(1, MAX_OPERATIONS), 0, random.nextLong(LONGEST_NS));
       driver.run(folder, history, length, () -> {});
       long killedNs = System.nanoTime();
       CheckedContent content = driver.check(folder);
@@ -68,7 +68,7 @@ public record DriverKills(Path folder, String fileSystem, long seed, StateBudget
         failures.add(failing(driver, judged, history));
         held = begin(driver);
       }
-    } while (!effort.spent(tally, startNs) && failures.size() < MOST_FAILURES);
+    } while (!effort.spent(tally, startNs) && failures.size() < MAX_FAILURES);
   }
 
   private Map<String, String> begin(Driver driver) throws IOException, InterruptedException {

@@ -1,8 +1,8 @@
 package org.ackmark.bench.crash.driver;
 
 import java.util.Map;
-import org.ackmark.bench.profile.NearestName;
-import org.ackmark.bench.profile.Quantity;
+import org.ackmark.bench.input.NearestName;
+import org.ackmark.bench.input.Quantity;
 import org.ackmark.results.Guarantee;
 
 /**
@@ -17,7 +17,7 @@ public record DriverPromise(Guarantee guarantee, long windowNs, boolean ordered)
   public static final DriverPromise POWER = new DriverPromise(Guarantee.POWER_LOSS, 0, false);
 
   private static final String ORDER = "order";
-  private static final long MOST_NS = 10_000_000_000L; // a run must last several times as long
+  private static final long MAX_NS = 10_000_000_000L; // a run must last several times as long
   private static final Map<String, Guarantee> LEVELS =
       Map.of(
           "nothing",
@@ -76,7 +76,7 @@ public record DriverPromise(Guarantee guarantee, long windowNs, boolean ordered)
 
   private static long windowNs(String text) {
     long ns = Quantity.ns(text);
-    if (ns < 1 || ns > MOST_NS) {
+    if (ns < 1 || ns > MAX_NS) {
       throw new IllegalArgumentException("has '%s', must be from 1ns to 10s".formatted(text));
     }
     return ns;

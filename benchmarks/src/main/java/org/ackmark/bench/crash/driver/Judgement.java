@@ -1,8 +1,8 @@
 package org.ackmark.bench.crash.driver;
 
-import org.ackmark.bench.crash.ContentFault;
-import org.ackmark.bench.crash.Loss;
-import org.ackmark.bench.crash.RecoveryFinding;
+import org.ackmark.bench.crash.lab.ContentFault;
+import org.ackmark.bench.crash.lab.Loss;
+import org.ackmark.bench.crash.lab.RecoveryFinding;
 
 /**
  * What a driver found after a crash, compared with what it had acknowledged.

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.ackmark.bench.session.UsageException;
+import org.ackmark.bench.input.UsageException;
 import org.ackmark.results.Latency;
 import org.ackmark.results.latency.LatencyHistogram;
 

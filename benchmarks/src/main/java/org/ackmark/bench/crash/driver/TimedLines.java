@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.function.ObjLongConsumer;
-import org.ackmark.bench.session.UsageException;
+import org.ackmark.bench.input.UsageException;
 
 /**
  * Reads the lines that a program prints, each with the time at which it was read. Notices a program
@@ -17,7 +17,7 @@ final class TimedLines {
    */
   private static final int BUFFER_BYTES = 4096;
 
-  private static final int MOST_BYTES = 1 << 20; // more than a pipe holds
+  private static final int MAX_BYTES = 1 << 20; // more than a pipe holds
 
   /** How to print a line at once, in a few languages. */
   static final String HOW_TO_FLUSH =
@@ -40,7 +40,7 @@ final class TimedLines {
    * @throws UsageException if the program collects its lines
    */
   void read(InputStream output) throws IOException {
-    byte[] bytes = new byte[MOST_BYTES];
+    byte[] bytes = new byte[MAX_BYTES];
     for (int count = output.read(bytes); count >= 0; count = output.read(bytes)) {
       add(new String(bytes, 0, count, StandardCharsets.ISO_8859_1), System.nanoTime());
     }

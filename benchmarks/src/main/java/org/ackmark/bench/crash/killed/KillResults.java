@@ -1,17 +1,17 @@
 package org.ackmark.bench.crash.killed;
 
 import java.util.Optional;
-import org.ackmark.bench.crash.CrashTally;
-import org.ackmark.bench.crash.TestedLog;
+import org.ackmark.bench.crash.lab.CrashTally;
+import org.ackmark.bench.crash.lab.TestedLog;
 
 /** The results of killing the logs of one subject. Thread-safe. */
-public final class KillResults {
+final class KillResults {
   private final TestedLog subject;
   private final CrashTally tally = new CrashTally();
   private long count; // guarded by this
   private String refusal; // guarded by this; null if every new log could be opened
 
-  public KillResults(TestedLog subject) {
+  KillResults(TestedLog subject) {
     this.subject = subject;
   }
 
@@ -24,15 +24,15 @@ public final class KillResults {
   }
 
   /** Returns why a new log could not be opened; empty if that never happened. */
-  public synchronized Optional<String> refusal() {
+  synchronized Optional<String> refusal() {
     return Optional.ofNullable(refusal);
   }
 
-  public TestedLog subject() {
+  TestedLog subject() {
     return subject;
   }
 
-  public CrashTally tally() {
+  CrashTally tally() {
     return tally;
   }
 
@@ -40,7 +40,7 @@ public final class KillResults {
    * Returns the number of crashes. One during a recovery is judged together with the crash before
    * it.
    */
-  public synchronized long count() {
+  synchronized long count() {
     return count;
   }
 }

@@ -6,16 +6,16 @@ import java.nio.file.Path;
 import java.util.SplittableRandom;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import org.ackmark.bench.crash.AcknowledgedRecords;
-import org.ackmark.bench.crash.ContentFault;
-import org.ackmark.bench.crash.Contents;
-import org.ackmark.bench.crash.Failures;
-import org.ackmark.bench.crash.Loss;
-import org.ackmark.bench.crash.RecordScript;
-import org.ackmark.bench.crash.RecoveryFinding;
-import org.ackmark.bench.crash.SavedState;
-import org.ackmark.bench.crash.TestedLog;
-import org.ackmark.bench.files.Folders;
+import org.ackmark.bench.crash.lab.AcknowledgedRecords;
+import org.ackmark.bench.crash.lab.ContentFault;
+import org.ackmark.bench.crash.lab.Contents;
+import org.ackmark.bench.crash.lab.Failures;
+import org.ackmark.bench.crash.lab.Loss;
+import org.ackmark.bench.crash.lab.RecordScript;
+import org.ackmark.bench.crash.lab.RecoveryFinding;
+import org.ackmark.bench.crash.lab.SavedState;
+import org.ackmark.bench.crash.lab.TestedLog;
+import org.ackmark.bench.process.Folders;
 import org.ackmark.results.crash.CrashClass;
 
 /**
@@ -32,7 +32,7 @@ final class KilledLog implements VictimListener {
   private static final int VALUE_BYTES = 100;
   private static final int OUTSTANDING = 8;
   private static final int FEWEST_BETWEEN_SNAPSHOTS = 8;
-  private static final int MOST_BETWEEN_SNAPSHOTS = 64;
+  private static final int MAX_BETWEEN_SNAPSHOTS = 64;
   private static final long PATIENCE_S = 60;
 
   private final KillResults kills;
@@ -104,7 +104,7 @@ final class KilledLog implements VictimListener {
     trap = where;
     recovered = new CountDownLatch(1);
     trapped = new CountDownLatch(where == null ? 0 : 1);
-    int snapshotEvery = random.nextInt(FEWEST_BETWEEN_SNAPSHOTS, MOST_BETWEEN_SNAPSHOTS);
+    int snapshotEvery = random.nextInt(FEWEST_BETWEEN_SNAPSHOTS, MAX_BETWEEN_SNAPSHOTS);
     return new VictimTask(
         folder.toString(), subject, script, OUTSTANDING, snapshotEvery, trap, 0, true);
   }

@@ -1,6 +1,6 @@
 package org.ackmark.bench.crash.killed;
 
-import org.ackmark.bench.crash.RecoveryFinding;
+import org.ackmark.bench.crash.lab.RecoveryFinding;
 
 /**
  * Receives the reports about one log in a victim, in order. One thread calls the listeners of all

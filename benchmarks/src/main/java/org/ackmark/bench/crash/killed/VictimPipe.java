@@ -7,7 +7,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
-import org.ackmark.bench.crash.RecoveryFinding;
+import org.ackmark.bench.crash.lab.RecoveryFinding;
 
 /**
  * The messages of a victim to its parent, through a pipe. Each is written by one call. A pipe
@@ -15,7 +15,7 @@ import org.ackmark.bench.crash.RecoveryFinding;
  * and keeps it when the writing process ends.
  */
 final class VictimPipe {
-  private static final int MOST_CHARACTERS = 1000; // of at most 3 bytes each
+  private static final int MAX_CHARACTERS = 1000; // of at most 3 bytes each
 
   private enum Kind {
     ACKNOWLEDGED,
@@ -63,7 +63,7 @@ final class VictimPipe {
   }
 
   private static String cut(String text) {
-    return text.substring(0, Math.min(text.length(), MOST_CHARACTERS));
+    return text.substring(0, Math.min(text.length(), MAX_CHARACTERS));
   }
 
   private void send(Kind kind, int log, Content content) {

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.ackmark.bench.jvm.JavaCommand;
+import org.ackmark.bench.process.JavaCommand;
 import org.ackmark.wal.io.Joining;
 
 /**

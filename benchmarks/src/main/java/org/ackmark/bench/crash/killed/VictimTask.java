@@ -1,7 +1,7 @@
 package org.ackmark.bench.crash.killed;
 
-import org.ackmark.bench.crash.RecordScript;
-import org.ackmark.bench.crash.TestedLog;
+import org.ackmark.bench.crash.lab.RecordScript;
+import org.ackmark.bench.crash.lab.TestedLog;
 
 /**
  * What a victim has to do with one log: recover it, compare it with the script, and write the

@@ -3,11 +3,11 @@ package org.ackmark.bench.crash.power;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.ackmark.bench.crash.AcknowledgedRecords;
-import org.ackmark.bench.crash.Loss;
-import org.ackmark.bench.crash.RecordScript;
-import org.ackmark.bench.crash.RecoveryFinding;
 import org.ackmark.bench.crash.killed.VictimListener;
+import org.ackmark.bench.crash.lab.AcknowledgedRecords;
+import org.ackmark.bench.crash.lab.Loss;
+import org.ackmark.bench.crash.lab.RecordScript;
+import org.ackmark.bench.crash.lab.RecoveryFinding;
 
 /**
  * The records that a log acknowledged while its device was recorded, in one process or several

@@ -12,13 +12,13 @@ import org.ackmark.results.crash.CrashClass;
  * @param cut first event after the crash
  * @param dropped parts of writes that the device lost, in order
  */
-public record CrashState(Shape shape, int from, int cut, List<Fragment> dropped) {
-  public CrashState {
+record CrashState(Shape shape, int from, int cut, List<Fragment> dropped) {
+  CrashState {
     dropped = List.copyOf(dropped);
   }
 
   /** The rules by which a device loses its cache in a power failure. */
-  public enum Shape {
+  enum Shape {
     /** It keeps everything: the kernel crashed, but the power did not fail. */
     KEPT,
     /** It loses everything. */
@@ -39,7 +39,7 @@ public record CrashState(Shape shape, int from, int cut, List<Fragment> dropped)
    * Returns the class of the crash. If the device lost nothing, missing data had never left the
    * kernel.
    */
-  public CrashClass crashClass() {
+  CrashClass crashClass() {
     return shape == Shape.KEPT ? CrashClass.KERNEL : CrashClass.POWER;
   }
 

@@ -3,7 +3,7 @@ package org.ackmark.bench.crash.power;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import org.ackmark.bench.crash.RecoveryFinding;
+import org.ackmark.bench.crash.lab.RecoveryFinding;
 import org.ackmark.results.crash.CrashedLog;
 
 /**

@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
-import org.ackmark.bench.crash.CrashNotes;
-import org.ackmark.bench.crash.RecordScript;
-import org.ackmark.bench.crash.TestedLog;
 import org.ackmark.bench.crash.killed.KillLab;
+import org.ackmark.bench.crash.lab.CrashNotes;
+import org.ackmark.bench.crash.lab.RecordScript;
+import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.crash.power.Recording.Defect;
 
 /**

@@ -4,7 +4,7 @@ package org.ackmark.bench.crash.power;
  * An event of a device. Events are in the device's own order, and contain their time by {@link
  * System#nanoTime}, which is the same for all processes on a machine.
  */
-public sealed interface DeviceEvent {
+sealed interface DeviceEvent {
   /**
    * Returns the time just before the device accepted a write, completed a flush, or lost its power.
    */

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
-import org.ackmark.bench.crash.device.PagedImage;
+import org.ackmark.bench.machine.device.PagedImage;
 
 /**
  * The original content of a device, and all its events until its power was cut. Immutable.
@@ -14,7 +14,7 @@ import org.ackmark.bench.crash.device.PagedImage;
  * <p>A crash can happen before any event: {@code cut} is always the index of the first event after
  * the crash.
  */
-public final class DeviceTape {
+final class DeviceTape {
   private final PagedImage base;
   private final List<DeviceEvent> events;
   private final int[] durable; // number of certainly durable events before each event
@@ -35,11 +35,11 @@ public final class DeviceTape {
     }
   }
 
-  public PagedImage base() {
+  PagedImage base() {
     return base;
   }
 
-  public List<DeviceEvent> events() {
+  List<DeviceEvent> events() {
     return events;
   }
 
@@ -58,7 +58,7 @@ public final class DeviceTape {
     return durable[cut];
   }
 
-  public long atNs(int cut) {
+  long atNs(int cut) {
     return events.get(cut).atNs();
   }
 

@@ -4,12 +4,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.ackmark.bench.crash.Loss;
-import org.ackmark.bench.crash.RecoveryFinding;
 import org.ackmark.bench.crash.driver.Driver;
 import org.ackmark.bench.crash.driver.Judgement;
 import org.ackmark.bench.crash.driver.OperationHistory;
-import org.ackmark.bench.profile.Quantity;
+import org.ackmark.bench.crash.lab.Loss;
+import org.ackmark.bench.crash.lab.RecoveryFinding;
+import org.ackmark.bench.input.Quantity;
 import org.ackmark.results.crash.CrashedLog;
 
 /**
@@ -27,7 +27,7 @@ record DriverRun(
     long lateNs,
     DeviceTape tape)
     implements CrashableRun {
-  private static final long MOST_KEPT_BYTES = 256 << 20; // before it is compressed
+  private static final long MAX_KEPT_BYTES = 256 << 20; // before it is compressed
 
   @Override
   public CrashedLog log() {
@@ -61,7 +61,7 @@ record DriverRun(
   /** Stores the whole recording, so that every state of it can be examined. */
   @Override
   public String keep(CrashState state, StateVerdict verdict, Path file) throws IOException {
-    if (tape.sizeBytes() > MOST_KEPT_BYTES) {
+    if (tape.sizeBytes() > MAX_KEPT_BYTES) {
       String size = Quantity.ofBytes(ground.empty().sizeBytes());
       return "%s --fs %s --size %s"
           .formatted(driver.again(state.crashClass()), ground.type().text(), size);

@@ -8,7 +8,7 @@ import java.util.Map;
 import org.ackmark.bench.crash.driver.Driver;
 import org.ackmark.bench.crash.driver.OperationHistory;
 import org.ackmark.bench.crash.driver.RunLength;
-import org.ackmark.bench.session.UsageException;
+import org.ackmark.bench.input.UsageException;
 import org.ackmark.results.crash.CrashedLog;
 
 /** The runs of a driver. Each begins with the files that it has prepared. For one thread. */
@@ -16,7 +16,7 @@ record DriverRuns(
     Driver driver, Recorder recorder, TestedFileSystem prepared, Map<String, String> held)
     implements PowerTrial.Runs {
   private static final long MAX_OPERATION_NS = 10_000_000; // on average; a slower run ends early
-  private static final long LEAST_FREE_BYTES = 1 << 20;
+  private static final long MIN_FREE_BYTES = 1 << 20;
   private static final String DISK_FULL = "No space left on device"; // as strerror(3) says it
   private static final int WINDOWS = 3; // a run lasts longer than the time that may be lost
 
@@ -45,7 +45,7 @@ record DriverRuns(
       call.run();
     } catch (UsageException e) {
       long freeBytes = Files.getFileStore(directory).getUsableSpace();
-      if (freeBytes < LEAST_FREE_BYTES || e.getMessage().contains(DISK_FULL)) {
+      if (freeBytes < MIN_FREE_BYTES || e.getMessage().contains(DISK_FULL)) {
         throw new UsageException(
             e.getMessage() + "; its disk is full: --size makes a larger one", e);
       }

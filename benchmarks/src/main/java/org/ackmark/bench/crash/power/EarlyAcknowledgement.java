@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.ackmark.bench.crash.RecordScript;
+import org.ackmark.bench.crash.lab.RecordScript;
 
 /**
  * Finds without mounting where a log acknowledged a record too early, before all its parts were

@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
  */
 final class FlushEpoch {
   /** Limit for each shape, because a cache with thousands of writes would use up all states. */
-  private static final int MOST_OF_A_SHAPE = 12;
+  private static final int MAX_OF_A_SHAPE = 12;
 
   private static final int BLOCK_BYTES = 4096;
 
@@ -79,12 +79,12 @@ final class FlushEpoch {
       }
     }
     if (pending.size() > 2) {
-      for (int i = 0; i < Math.min(MOST_OF_A_SHAPE, pending.size()); i++) {
+      for (int i = 0; i < Math.min(MAX_OF_A_SHAPE, pending.size()); i++) {
         states.add(
             state(Shape.SUBSET, pending.stream().filter(e -> random.nextBoolean()).toList()));
       }
     }
-    for (int i = 0; i < Math.min(MOST_OF_A_SHAPE / 2, 1 + pending.size()); i++) {
+    for (int i = 0; i < Math.min(MAX_OF_A_SHAPE / 2, 1 + pending.size()); i++) {
       states.add(torn(Shape.TORN_SECTORS, Fingerprint.SECTOR_BYTES, random));
       states.add(torn(Shape.TORN_BLOCKS, BLOCK_BYTES, random));
     }
@@ -93,10 +93,10 @@ final class FlushEpoch {
   }
 
   private static List<Integer> some(int size, RandomGenerator random) {
-    if (size <= MOST_OF_A_SHAPE) {
+    if (size <= MAX_OF_A_SHAPE) {
       return IntStream.range(0, size).boxed().toList();
     }
-    return random.ints(MOST_OF_A_SHAPE, 0, size).distinct().boxed().toList();
+    return random.ints(MAX_OF_A_SHAPE, 0, size).distinct().boxed().toList();
   }
 
   private CrashState state(Shape shape, List<Integer> dropped) {

@@ -7,4 +7,4 @@ package org.ackmark.bench.crash.power;
  * @param from first byte, relative to the start of the write
  * @param to the byte after the last
  */
-public record Fragment(int event, int from, int to) {}
+record Fragment(int event, int from, int to) {}

@@ -3,10 +3,10 @@ package org.ackmark.bench.crash.power;
 import java.io.IOException;
 import java.util.List;
 import java.util.SplittableRandom;
-import org.ackmark.bench.crash.RecordScript;
-import org.ackmark.bench.crash.RecoveryFinding;
-import org.ackmark.bench.crash.TestedLog;
 import org.ackmark.bench.crash.killed.KillLab;
+import org.ackmark.bench.crash.lab.RecordScript;
+import org.ackmark.bench.crash.lab.RecoveryFinding;
+import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.results.crash.CrashedLog;
 import org.ackmark.wal.Guarantee;
 
@@ -18,7 +18,7 @@ import org.ackmark.wal.Guarantee;
 final class LogRuns implements PowerTrial.Runs {
   private static final int VALUE_BYTES = 200;
   private static final long RECORDS = 600; // about five segments
-  private static final int MOST_OUTSTANDING = 512; // more than the buffer holds
+  private static final int MAX_OUTSTANDING = 512; // more than the buffer holds
   private static final long SNAPSHOT_EVERY = 250;
   private static final long PACE_NS = 250_000; // a log that doesn't wait then takes 150 ms
 
@@ -82,7 +82,7 @@ final class LogRuns implements PowerTrial.Runs {
     int lives = runs % 3 == 2 ? 2 : 1;
     int outstanding = 2 << random.nextInt(4);
     return subject.guarantee() == Guarantee.POWER_LOSS && runs % 2 == 0
-        ? new Recorder.Drive(RECORDS, lives, MOST_OUTSTANDING, SNAPSHOT_EVERY, 0, null)
+        ? new Recorder.Drive(RECORDS, lives, MAX_OUTSTANDING, SNAPSHOT_EVERY, 0, null)
         : new Recorder.Drive(RECORDS, lives, outstanding, SNAPSHOT_EVERY, PACE_NS, null);
   }
 }

@@ -9,20 +9,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
-import org.ackmark.bench.crash.CrashNotes;
-import org.ackmark.bench.crash.CrashSubject;
-import org.ackmark.bench.crash.Lab;
-import org.ackmark.bench.crash.StateBudget;
-import org.ackmark.bench.crash.TestedLog;
-import org.ackmark.bench.crash.device.FileSystemLike;
 import org.ackmark.bench.crash.driver.Driver;
 import org.ackmark.bench.crash.killed.KillLab;
-import org.ackmark.bench.files.Folders;
+import org.ackmark.bench.crash.lab.CrashNotes;
+import org.ackmark.bench.crash.lab.CrashSubject;
+import org.ackmark.bench.crash.lab.Lab;
+import org.ackmark.bench.crash.lab.StateBudget;
+import org.ackmark.bench.crash.lab.TestedLog;
+import org.ackmark.bench.machine.device.FileSystemLike;
+import org.ackmark.bench.process.Folders;
 
 /**
  * Runs logs on a real file system, on a device that loses unflushed data, and recovers the states
  * after crashes of the kernel and losses of power. Needs what {@link
- * org.ackmark.bench.crash.device.LabRequirements} lists.
+ * org.ackmark.bench.machine.device.LabRequirements} lists.
  *
  * @param seed seed for the records and the selection of states; threads may run in another order
  * @param effort effort for each log

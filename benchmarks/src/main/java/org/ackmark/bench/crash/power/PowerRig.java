@@ -2,7 +2,7 @@ package org.ackmark.bench.crash.power;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import org.ackmark.bench.crash.device.FileSystemLike;
+import org.ackmark.bench.machine.device.FileSystemLike;
 
 /**
  * A file system to test, the recorder for its device, and the devices on which its crash states are

@@ -4,11 +4,11 @@ import java.io.IOException;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
-import org.ackmark.bench.crash.CrashNotes;
-import org.ackmark.bench.crash.CrashTally;
-import org.ackmark.bench.crash.LogFailedException;
-import org.ackmark.bench.crash.Loss;
-import org.ackmark.bench.crash.StateBudget;
+import org.ackmark.bench.crash.lab.CrashNotes;
+import org.ackmark.bench.crash.lab.CrashTally;
+import org.ackmark.bench.crash.lab.LogFailedException;
+import org.ackmark.bench.crash.lab.Loss;
+import org.ackmark.bench.crash.lab.StateBudget;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashRow;
 import org.ackmark.results.crash.CrashedLog;
@@ -19,7 +19,7 @@ import org.ackmark.results.crash.CrashedLog;
  */
 final class PowerTrial {
   private static final int RUNS = 4; // at least this many, whatever the number of states
-  private static final int MOST_OF_A_RUN = 500;
+  private static final int MAX_OF_A_RUN = 500;
 
   private final PowerRig rig;
   private final SmallestFailures culprits;
@@ -59,7 +59,7 @@ final class PowerTrial {
       throws IOException, InterruptedException {
     String where = runs.log().variant() + " on " + rig.ground().type().text();
     long startNs = System.nanoTime();
-    int states = Math.clamp(effort.states() / RUNS, 1, MOST_OF_A_RUN);
+    int states = Math.clamp(effort.states() / RUNS, 1, MAX_OF_A_RUN);
     run(
         runs,
         notebook,

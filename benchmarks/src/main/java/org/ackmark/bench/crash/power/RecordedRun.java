@@ -5,8 +5,8 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
-import org.ackmark.bench.crash.RecoveryFinding;
-import org.ackmark.bench.crash.TestedLog;
+import org.ackmark.bench.crash.lab.RecoveryFinding;
+import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.results.crash.CrashedLog;
 import org.ackmark.wal.Guarantee;
 

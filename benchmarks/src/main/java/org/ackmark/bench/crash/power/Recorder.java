@@ -2,13 +2,13 @@ package org.ackmark.bench.crash.power;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import org.ackmark.bench.crash.LogFailedException;
-import org.ackmark.bench.crash.RecordScript;
-import org.ackmark.bench.crash.TestedLog;
-import org.ackmark.bench.crash.device.BlockRig;
-import org.ackmark.bench.crash.device.MountedFileSystem;
 import org.ackmark.bench.crash.killed.VictimProcess;
 import org.ackmark.bench.crash.killed.VictimTask;
+import org.ackmark.bench.crash.lab.LogFailedException;
+import org.ackmark.bench.crash.lab.RecordScript;
+import org.ackmark.bench.crash.lab.TestedLog;
+import org.ackmark.bench.machine.device.BlockRig;
+import org.ackmark.bench.machine.device.MountedFileSystem;
 
 /**
  * Lets a log write on a recorded device in a separate process, and then cuts the power. For one

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
-import org.ackmark.bench.crash.device.BlockImage;
-import org.ackmark.bench.crash.device.PagedImage;
+import org.ackmark.bench.machine.device.BlockImage;
+import org.ackmark.bench.machine.device.PagedImage;
 
 /**
  * A device with a volatile cache that records all events in order.
@@ -19,7 +19,7 @@ import org.ackmark.bench.crash.device.PagedImage;
  * device, and does not cover writes that arrive meanwhile. The device works until a {@link Defect}
  * begins. Thread-safe.
  */
-public final class Recording implements BlockImage {
+final class Recording implements BlockImage {
   /** A fault of a device, or of its file system, without a crash. */
   enum Defect {
     WRITE_FAILS_ONCE(1, 0),
@@ -44,7 +44,7 @@ public final class Recording implements BlockImage {
   }
 
   /** Like a fast device with a cache, and long enough to reveal a log that does not wait for it. */
-  public static final long FLUSH_NS = 200_000;
+  static final long FLUSH_NS = 200_000;
 
   private final PagedImage base;
   private final PagedImage current;
@@ -59,7 +59,7 @@ public final class Recording implements BlockImage {
    *
    * @param flushNs shortest time of a flush
    */
-  public Recording(PagedImage base, long flushNs) {
+  Recording(PagedImage base, long flushNs) {
     this.base = base;
     this.current = base.copy();
     this.flushNs = flushNs;
@@ -147,7 +147,7 @@ public final class Recording implements BlockImage {
    * Ends the recording as if the power were cut now. The device itself continues to work, so that
    * its file system can be unmounted.
    */
-  public synchronized DeviceTape cut() {
+  synchronized DeviceTape cut() {
     if (!cut) {
       events.add(new DeviceEvent.Cut(System.nanoTime()));
       cut = true;

@@ -6,14 +6,14 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.ackmark.bench.crash.ContentFault;
-import org.ackmark.bench.crash.Inspection;
-import org.ackmark.bench.crash.RecordScript;
-import org.ackmark.bench.crash.RecoveryFinding;
-import org.ackmark.bench.crash.TestedLog;
-import org.ackmark.bench.crash.device.MemoryDevice;
-import org.ackmark.bench.crash.device.MountedFileSystem;
-import org.ackmark.bench.crash.device.PagedImage;
+import org.ackmark.bench.crash.lab.ContentFault;
+import org.ackmark.bench.crash.lab.Inspection;
+import org.ackmark.bench.crash.lab.RecordScript;
+import org.ackmark.bench.crash.lab.RecoveryFinding;
+import org.ackmark.bench.crash.lab.TestedLog;
+import org.ackmark.bench.machine.device.MemoryDevice;
+import org.ackmark.bench.machine.device.MountedFileSystem;
+import org.ackmark.bench.machine.device.PagedImage;
 import org.ackmark.wal.Variant;
 
 /**

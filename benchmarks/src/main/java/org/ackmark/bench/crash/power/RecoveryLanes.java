@@ -12,7 +12,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import org.ackmark.bench.crash.device.PagedImage;
+import org.ackmark.bench.machine.device.PagedImage;
 
 /** Several lanes that work in parallel. For one thread. */
 final class RecoveryLanes implements AutoCloseable {

@@ -15,12 +15,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
-import org.ackmark.bench.crash.RecordScript;
-import org.ackmark.bench.crash.RecoveryFinding;
-import org.ackmark.bench.crash.TestedLog;
-import org.ackmark.bench.crash.device.FileSystemType;
-import org.ackmark.bench.crash.device.PagedImage;
 import org.ackmark.bench.crash.driver.Driver;
+import org.ackmark.bench.crash.lab.RecordScript;
+import org.ackmark.bench.crash.lab.RecoveryFinding;
+import org.ackmark.bench.crash.lab.TestedLog;
+import org.ackmark.bench.machine.device.FileSystemType;
+import org.ackmark.bench.machine.device.PagedImage;
 
 /**
  * A crash state in one compressed file: the durable content of the device, the later writes, and

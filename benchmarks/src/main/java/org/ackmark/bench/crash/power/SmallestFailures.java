@@ -9,9 +9,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import org.ackmark.bench.crash.ContentFault;
-import org.ackmark.bench.crash.LogFailedException;
-import org.ackmark.bench.crash.device.PagedImage;
+import org.ackmark.bench.crash.lab.ContentFault;
+import org.ackmark.bench.crash.lab.LogFailedException;
+import org.ackmark.bench.machine.device.PagedImage;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.FailingState;
 
@@ -27,7 +27,7 @@ final class SmallestFailures {
   private static final int SHOWN_PARTS = 3;
 
   private static final int TRIALS = 100; // take a second or two with a log
-  private static final long MOST_NS = 20_000_000_000L; // for all trials of a slow driver
+  private static final long MAX_NS = 20_000_000_000L; // for all trials of a slow driver
 
   private final Path folder;
   private final int most;
@@ -106,7 +106,7 @@ final class SmallestFailures {
             state.dropped(),
             TRIALS,
             dropped ->
-                System.nanoTime() - startNs < MOST_NS
+                System.nanoTime() - startNs < MAX_NS
                     && broken(run, state.dropping(dropped), lane).isPresent()));
   }
 

@@ -14,7 +14,7 @@ import org.ackmark.results.crash.CrashClass;
  * Pure.
  */
 final class StateSelection {
-  private static final int MOST_AFTER_ACKNOWLEDGEMENTS = 8;
+  private static final int MAX_AFTER_ACKNOWLEDGEMENTS = 8;
 
   private StateSelection() {}
 
@@ -68,7 +68,7 @@ final class StateSelection {
       }
       before = acknowledged;
     }
-    int count = Math.min(MOST_AFTER_ACKNOWLEDGEMENTS, after.size());
+    int count = Math.min(MAX_AFTER_ACKNOWLEDGEMENTS, after.size());
     List<CrashState> chosen = new ArrayList<>();
     for (int i = 0; i < count; i++) {
       chosen.add(after.get(after.size() * i / count));

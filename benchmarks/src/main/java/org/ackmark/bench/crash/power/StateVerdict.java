@@ -1,7 +1,7 @@
 package org.ackmark.bench.crash.power;
 
-import org.ackmark.bench.crash.Loss;
-import org.ackmark.bench.crash.RecoveryFinding;
+import org.ackmark.bench.crash.lab.Loss;
+import org.ackmark.bench.crash.lab.RecoveryFinding;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashedLog;
 

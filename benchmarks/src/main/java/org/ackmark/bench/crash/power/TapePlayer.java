@@ -1,7 +1,7 @@
 package org.ackmark.bench.crash.power;
 
 import java.nio.ByteBuffer;
-import org.ackmark.bench.crash.device.PagedImage;
+import org.ackmark.bench.machine.device.PagedImage;
 
 /**
  * Builds crash states from a tape. This is cheap if they are requested in the order of their cuts.

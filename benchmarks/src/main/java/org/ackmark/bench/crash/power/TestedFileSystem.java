@@ -6,11 +6,11 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import org.ackmark.bench.crash.device.FileSystemLike;
-import org.ackmark.bench.crash.device.FileSystemType;
-import org.ackmark.bench.crash.device.MemoryDevice;
-import org.ackmark.bench.crash.device.MountedFileSystem;
-import org.ackmark.bench.crash.device.PagedImage;
+import org.ackmark.bench.machine.device.FileSystemLike;
+import org.ackmark.bench.machine.device.FileSystemType;
+import org.ackmark.bench.machine.device.MemoryDevice;
+import org.ackmark.bench.machine.device.MountedFileSystem;
+import org.ackmark.bench.machine.device.PagedImage;
 
 /**
  * A file system for logs.

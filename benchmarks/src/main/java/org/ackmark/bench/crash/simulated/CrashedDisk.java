@@ -1,7 +1,7 @@
 package org.ackmark.bench.crash.simulated;
 
-import org.ackmark.bench.crash.AcknowledgedRecords;
-import org.ackmark.bench.crash.RecordScript;
+import org.ackmark.bench.crash.lab.AcknowledgedRecords;
+import org.ackmark.bench.crash.lab.RecordScript;
 import org.ackmark.wal.sim.CrashClass;
 import org.ackmark.wal.sim.SimDisk;
 

@@ -20,7 +20,7 @@ final class FailurePlaces {
   private static final int UNUSED = 8; // failures without a place until a new round begins
   private static final int ALONE =
       6; // logs without another writer until a place fails nevertheless
-  private static final int MOST_HANGING_MS = 50;
+  private static final int MAX_HANGING_MS = 50;
   private static final String LOG = "org.ackmark.wal.";
   private static final String DISK = LOG + "sim.";
 
@@ -139,7 +139,7 @@ final class FailurePlaces {
      * loses records that wait for the next sync. Returns whether there was such a thread.
      */
     private static boolean hang(Operation failing, SimDisk disk) {
-      for (int ms = 0; ms < MOST_HANGING_MS && disk.operations() == failing.number(); ms++) {
+      for (int ms = 0; ms < MAX_HANGING_MS && disk.operations() == failing.number(); ms++) {
         LockSupport.parkNanos(1_000_000);
       }
       LockSupport.parkNanos(1_000_000); // until that write has ended

@@ -5,20 +5,20 @@ import java.time.Duration;
 import java.util.SplittableRandom;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import org.ackmark.bench.crash.AcknowledgedRecords;
-import org.ackmark.bench.crash.Inspection;
-import org.ackmark.bench.crash.Loss;
-import org.ackmark.bench.crash.OpenedLog;
-import org.ackmark.bench.crash.RecordScript;
-import org.ackmark.bench.crash.RecoveryFinding;
-import org.ackmark.bench.crash.TestedLog;
+import org.ackmark.bench.crash.lab.AcknowledgedRecords;
+import org.ackmark.bench.crash.lab.Inspection;
+import org.ackmark.bench.crash.lab.Loss;
+import org.ackmark.bench.crash.lab.OpenedLog;
+import org.ackmark.bench.crash.lab.RecordScript;
+import org.ackmark.bench.crash.lab.RecoveryFinding;
+import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.wal.io.Disk;
 
 final class FaultTrial {
-  private static final int MOST_BEFORE = 200; // records
-  private static final int MOST_AFTER = 2_000; // enough to fill all prepared segments
+  private static final int MAX_BEFORE = 200; // records
+  private static final int MAX_AFTER = 2_000; // enough to fill all prepared segments
   private static final int INTERRUPTED = 300;
-  private static final int MOST_OPERATIONS = 12;
+  private static final int MAX_OPERATIONS = 12;
   private static final int VALUE_BYTES = 64;
   private static final int OUTSTANDING = 8;
   private static final int ATTEMPTS = 20; // after the log has failed
@@ -104,12 +104,12 @@ final class FaultTrial {
     Disk found;
     OpenedLog specimen = subject.open(disk.disk());
     try {
-      write(specimen, 1 + random.nextInt(MOST_BEFORE));
-      disk.begin(fault, 1 + random.nextInt(MOST_OPERATIONS));
+      write(specimen, 1 + random.nextInt(MAX_BEFORE));
+      disk.begin(fault, 1 + random.nextInt(MAX_OPERATIONS));
       if (fault == FaultScenario.CALLER_IS_INTERRUPTED) {
         writeInterrupted(specimen);
       } else {
-        write(specimen, fault.ends() ? MOST_AFTER : MOST_BEFORE);
+        write(specimen, fault.ends() ? MAX_AFTER : MAX_BEFORE);
       }
       if (failed) {
         insist(specimen);

@@ -1,8 +1,8 @@
 package org.ackmark.bench.crash.simulated;
 
 import java.util.SplittableRandom;
-import org.ackmark.bench.crash.RecordScript;
-import org.ackmark.bench.crash.TestedLog;
+import org.ackmark.bench.crash.lab.RecordScript;
+import org.ackmark.bench.crash.lab.TestedLog;
 
 /**
  * The sizes and counts of one test: usually small records. Some tests have a few huge records,

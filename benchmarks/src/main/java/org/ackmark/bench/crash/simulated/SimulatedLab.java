@@ -12,13 +12,13 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Function;
-import org.ackmark.bench.crash.CrashNotes;
-import org.ackmark.bench.crash.CrashTally;
-import org.ackmark.bench.crash.Failures;
-import org.ackmark.bench.crash.Lab;
-import org.ackmark.bench.crash.StateBudget;
-import org.ackmark.bench.crash.TestedLog;
 import org.ackmark.bench.crash.killed.KillLab;
+import org.ackmark.bench.crash.lab.CrashNotes;
+import org.ackmark.bench.crash.lab.CrashTally;
+import org.ackmark.bench.crash.lab.Failures;
+import org.ackmark.bench.crash.lab.Lab;
+import org.ackmark.bench.crash.lab.StateBudget;
+import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashControl;
 import org.ackmark.results.crash.CrashOutcome;
@@ -180,7 +180,7 @@ public record SimulatedLab(long seed, StateBudget effort, Path failed) implement
    * machine a log is thus tested about as much as on an idle one. Immutable.
    */
   private static final class ComputingTime {
-    private static final int MOST_TIMES = 4; // the time by the clock may be longer by this factor
+    private static final int MAX_TIMES = 4; // the time by the clock may be longer by this factor
 
     private final long startNs = System.nanoTime();
     private final Duration start = computed();
@@ -196,7 +196,7 @@ public record SimulatedLab(long seed, StateBudget effort, Path failed) implement
         return clockNs;
       }
       long computedNs = computed().minus(start).toNanos() / PROCESSORS;
-      return Math.clamp(computedNs, clockNs / MOST_TIMES, clockNs);
+      return Math.clamp(computedNs, clockNs / MAX_TIMES, clockNs);
     }
   }
 }

@@ -2,9 +2,9 @@ package org.ackmark.bench.crash.simulated;
 
 import java.io.IOException;
 import java.util.SplittableRandom;
-import org.ackmark.bench.crash.AcknowledgedRecords;
-import org.ackmark.bench.crash.RecordScript;
-import org.ackmark.bench.crash.TestedLog;
+import org.ackmark.bench.crash.lab.AcknowledgedRecords;
+import org.ackmark.bench.crash.lab.RecordScript;
+import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.sim.CrashClass;
 import org.ackmark.wal.sim.SimDisk;
@@ -25,8 +25,8 @@ record SnapshotReplica(
     RecordScript script,
     SplittableRandom random,
     SimDisk disk) {
-  private static final int MOST_OWN_RECORDS = 12;
-  private static final int MOST_PART_BYTES = 1 << 16;
+  private static final int MAX_OWN_RECORDS = 12;
+  private static final int MAX_PART_BYTES = 1 << 16;
   private static final int CRASHED_IN = 4; // operations
 
   /**
@@ -41,7 +41,7 @@ record SnapshotReplica(
       return;
     }
     try (Wal log = Wal.open(disk, subject.options())) {
-      write(log, random(Math.min(MOST_OWN_RECORDS, lsn)));
+      write(log, random(Math.min(MAX_OWN_RECORDS, lsn)));
       SnapshotCopies own = new SnapshotCopies(disk);
       copy(from, own, lsn);
       own.seal(lsn);
@@ -62,7 +62,7 @@ record SnapshotReplica(
   }
 
   private void copy(SnapshotCopies from, SnapshotCopies to, long lsn) throws IOException {
-    int partBytes = 1 + (int) random(MOST_PART_BYTES);
+    int partBytes = 1 + (int) random(MAX_PART_BYTES);
     long sizeBytes = from.sizeBytes(lsn);
     for (long offset = 0; offset < sizeBytes; offset += partBytes) {
       to.write(lsn, offset, from.read(lsn, offset, partBytes));

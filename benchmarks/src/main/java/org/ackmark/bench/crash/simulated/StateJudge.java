@@ -6,18 +6,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
-import org.ackmark.bench.crash.AcknowledgedRecords;
-import org.ackmark.bench.crash.ContentFault;
-import org.ackmark.bench.crash.Contents;
-import org.ackmark.bench.crash.CrashTally;
-import org.ackmark.bench.crash.Failures;
-import org.ackmark.bench.crash.Inspection;
-import org.ackmark.bench.crash.Loss;
-import org.ackmark.bench.crash.OpenedLog;
-import org.ackmark.bench.crash.RecordScript;
-import org.ackmark.bench.crash.RecoveryFinding;
-import org.ackmark.bench.crash.SavedState;
-import org.ackmark.bench.crash.TestedLog;
+import org.ackmark.bench.crash.lab.AcknowledgedRecords;
+import org.ackmark.bench.crash.lab.ContentFault;
+import org.ackmark.bench.crash.lab.Contents;
+import org.ackmark.bench.crash.lab.CrashTally;
+import org.ackmark.bench.crash.lab.Failures;
+import org.ackmark.bench.crash.lab.Inspection;
+import org.ackmark.bench.crash.lab.Loss;
+import org.ackmark.bench.crash.lab.OpenedLog;
+import org.ackmark.bench.crash.lab.RecordScript;
+import org.ackmark.bench.crash.lab.RecoveryFinding;
+import org.ackmark.bench.crash.lab.SavedState;
+import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.wal.Guarantee;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.format.EntryHeader;
@@ -31,7 +31,7 @@ final class StateJudge {
   private static final int DEEPEST = 2; // number of crashes after the first
   private static final int RECOVERY_CRASHED_IN = 8; // one in this many recoveries
   private static final int WRITTEN_ON_IN = 4; // one in this many logs without a fault
-  private static final int MOST_WRITTEN_ON = 12;
+  private static final int MAX_WRITTEN_ON = 12;
   private static final int RECOVERY_OPERATIONS = 16; // typical number of changes to the disk
 
   private final TestedLog subject;
@@ -189,7 +189,7 @@ final class StateJudge {
     long served = specimen.lastLsn();
     RecordScript script = state.script().resumedAfter(served);
     AcknowledgedRecords witness = new AcknowledgedRecords(script, served);
-    for (int left = random.nextInt(MOST_WRITTEN_ON); left > 0; left--) {
+    for (int left = random.nextInt(MAX_WRITTEN_ON); left > 0; left--) {
       specimen.write(script, lsn -> witness.acknowledged(lsn, System.nanoTime()));
     }
     if (specimen.lastLsn() > served && random.nextBoolean()) {

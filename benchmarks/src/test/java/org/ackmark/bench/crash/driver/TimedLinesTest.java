@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.ackmark.bench.session.UsageException;
+import org.ackmark.bench.input.UsageException;
 import org.junit.jupiter.api.Test;
 
 class TimedLinesTest {

@@ -14,9 +14,9 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
-import org.ackmark.bench.crash.Failures;
-import org.ackmark.bench.crash.StateBudget;
-import org.ackmark.bench.crash.TestedLog;
+import org.ackmark.bench.crash.lab.Failures;
+import org.ackmark.bench.crash.lab.StateBudget;
+import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.results.crash.CrashOutcome;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(3600)
 class KillLabIT {
   private static final long KILLS = Long.getLong("crash.kills", 4);
-  private static final long MOST_TO_CATCH = 300;
+  private static final long MAX_TO_CATCH = 300;
 
   @TempDir private Path folder;
 
@@ -83,7 +83,7 @@ class KillLabIT {
         kill(
             List.of(TestedLog.foreign(HastyProvider.NAME)),
             failures,
-            count -> count >= MOST_TO_CATCH || hasAny(failures));
+            count -> count >= MAX_TO_CATCH || hasAny(failures));
     System.out.println("KillLabIT caught it after kills=" + kills.getFirst().count());
 
     assertFalse(kills.getFirst().tally().outcome(true).lostNothing());

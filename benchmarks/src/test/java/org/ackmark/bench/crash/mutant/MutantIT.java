@@ -23,10 +23,10 @@ import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.ackmark.bench.crash.device.FileSystemType;
-import org.ackmark.bench.crash.device.LabRequirements;
 import org.ackmark.bench.crash.power.RealTrial;
-import org.ackmark.bench.jvm.JavaCommand;
+import org.ackmark.bench.machine.device.FileSystemType;
+import org.ackmark.bench.machine.device.LabRequirements;
+import org.ackmark.bench.process.JavaCommand;
 import org.ackmark.wal.Variant;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -44,7 +44,7 @@ class MutantIT {
   /**
    * Most need one, some a hundred; a mutant that needs more than all of them is a hole in the lab.
    */
-  private static final int MOST_LIVES = 1000;
+  private static final int MAX_LIVES = 1000;
 
   /** At once: a life waits about as long as it computes. */
   private static final int JVMS = 3;
@@ -65,7 +65,7 @@ class MutantIT {
       int jvm = i;
       List<String> part =
           names.stream().filter(name -> names.indexOf(name) % (JVMS - 1) == jvm).toList();
-      trials.add(() -> trials(agent, seed, MOST_LIVES, part));
+      trials.add(() -> trials(agent, seed, MAX_LIVES, part));
     }
     Map<Boolean, List<Verdict>> verdicts =
         atOnce(trials).stream()

@@ -2,9 +2,9 @@ package org.ackmark.bench.crash.power;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import org.ackmark.bench.crash.ContentFault;
-import org.ackmark.bench.crash.RecordScript;
-import org.ackmark.bench.crash.RecoveryFinding;
+import org.ackmark.bench.crash.lab.ContentFault;
+import org.ackmark.bench.crash.lab.RecordScript;
+import org.ackmark.bench.crash.lab.RecoveryFinding;
 import org.junit.jupiter.api.Test;
 
 class AcknowledgementTimesTest {

@@ -3,12 +3,12 @@ package org.ackmark.bench.crash.power;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.SplittableRandom;
-import org.ackmark.bench.crash.CrashNotes;
-import org.ackmark.bench.crash.StateBudget;
-import org.ackmark.bench.crash.TestedLog;
-import org.ackmark.bench.crash.device.FileSystemLike;
-import org.ackmark.bench.crash.device.FileSystemType;
 import org.ackmark.bench.crash.killed.KillLab;
+import org.ackmark.bench.crash.lab.CrashNotes;
+import org.ackmark.bench.crash.lab.StateBudget;
+import org.ackmark.bench.crash.lab.TestedLog;
+import org.ackmark.bench.machine.device.FileSystemLike;
+import org.ackmark.bench.machine.device.FileSystemType;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
 

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.FutureTask;
-import org.ackmark.bench.crash.device.PagedImage;
 import org.ackmark.bench.crash.power.CrashState.Shape;
+import org.ackmark.bench.machine.device.PagedImage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 

@@ -3,7 +3,7 @@ package org.ackmark.bench.crash.power;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
-import org.ackmark.bench.crash.device.PagedImage;
+import org.ackmark.bench.machine.device.PagedImage;
 
 /** Short recordings, and what a device then holds: one letter for each of its first sectors. */
 final class Tapes {

@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.SplittableRandom;
 import java.util.concurrent.CountDownLatch;
-import org.ackmark.bench.crash.CrashTally;
-import org.ackmark.bench.crash.Failures;
-import org.ackmark.bench.crash.OpenedLog;
-import org.ackmark.bench.crash.RecordScript;
-import org.ackmark.bench.crash.TestedLog;
+import org.ackmark.bench.crash.lab.CrashTally;
+import org.ackmark.bench.crash.lab.Failures;
+import org.ackmark.bench.crash.lab.OpenedLog;
+import org.ackmark.bench.crash.lab.RecordScript;
+import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.results.crash.CrashOutcome;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;

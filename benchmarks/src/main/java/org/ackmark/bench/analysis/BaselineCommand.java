@@ -1,0 +1,89 @@
+package org.ackmark.bench.analysis;
+
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import org.ackmark.bench.command.AckmarkCommand;
+import org.ackmark.bench.command.CommandGroup;
+import org.ackmark.bench.command.ExitCode;
+import org.ackmark.results.baseline.Baseline;
+import org.ackmark.results.baseline.BaselineStore;
+import org.ackmark.results.files.StoredRun;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+    name = "baseline",
+    description = "Manage baselines: the runs that later runs are compared with.",
+    subcommands = {BaselineCommand.Promote.class, BaselineCommand.Show.class},
+    footer = {
+      "",
+      "Example: ackmark baseline promote results/runs/nightly --to baselines/",
+      "         ackmark baseline list baselines/"
+    })
+public final class BaselineCommand extends CommandGroup {
+  static final String MAIN = "main";
+
+  @Command(
+      name = "promote",
+      description = "Add a run to the baseline of its machine and profile.",
+      footer = {"", "Example: ackmark baseline promote results/runs/nightly --to baselines/"})
+  static final class Promote extends AckmarkCommand {
+    @Parameters(paramLabel = "RUN", description = "The folder of a complete run.")
+    private Path run;
+
+    @Option(
+        names = "--to",
+        paramLabel = "DIR",
+        required = true,
+        description = "The folder that holds all baselines.")
+    private Path folder;
+
+    @Option(
+        names = "--name",
+        defaultValue = MAIN,
+        description =
+            "Name of the baseline, such as a release, if a machine has several (default:"
+                + " ${DEFAULT-VALUE}).")
+    private String name;
+
+    @Override
+    protected ExitCode run() {
+      StoredRun stored = StoredRun.read(run);
+      BaselineStore store = new BaselineStore(folder);
+      terminal.out().println("Kept in " + store.promote(stored, name));
+      store
+          .of(stored, name)
+          .ifPresent(baseline -> terminal.out().println(baseline.sentence(Instant.now())));
+      return ExitCode.OK;
+    }
+  }
+
+  @Command(
+      name = "list",
+      description = "List the baselines, and whether each can be used.",
+      footer = {"", "Example: ackmark baseline list baselines/"})
+  static final class Show extends AckmarkCommand {
+    @Parameters(paramLabel = "DIR", description = "The folder that holds all baselines.")
+    private Path folder;
+
+    @Override
+    protected ExitCode run() {
+      List<Baseline> all = new BaselineStore(folder).all();
+      if (all.isEmpty()) {
+        terminal.error(folder + ": holds no baseline");
+        return ExitCode.INCONCLUSIVE;
+      }
+      for (Baseline baseline : all) {
+        String machine = baseline.fingerprint();
+        String profile = baseline.runs().getLast().run().profileName();
+        String sentence = baseline.sentence(Instant.now());
+        print(
+            "%s, profile %s (%s): %s%n"
+                .formatted(machine, profile, baseline.profileHash(), sentence));
+      }
+      return ExitCode.OK;
+    }
+  }
+}

@@ -1,0 +1,61 @@
+package org.ackmark.bench.analysis;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Map;
+import org.ackmark.bench.command.Terminal;
+import org.ackmark.results.ci.Annotations;
+import org.ackmark.results.ci.GateResult;
+import org.ackmark.results.ci.JUnitReport;
+import org.ackmark.results.ci.StepSummary;
+import org.ackmark.results.files.DurableFile;
+import picocli.CommandLine.Option;
+
+/**
+ * Shows the result of a gate outside the terminal: as JUnit XML if {@code --junit} is given, and as
+ * annotations and a step summary under GitHub Actions, which its environment variables reveal.
+ */
+final class CiOptions {
+
+  @Option(names = "--junit", description = "Also write the result to this file, as JUnit XML.")
+  private Path junit;
+
+  /**
+   * Shows the result. A step summary that can't be written causes a note and leaves the verdict as
+   * it is.
+   *
+   * @throws org.ackmark.results.ResultsException if the JUnit file can't be written
+   */
+  void show(GateResult result, Map<String, String> environment, Terminal terminal) {
+    if ("true".equals(environment.get("GITHUB_ACTIONS"))) {
+      terminal.err().print(Annotations.render(result));
+    }
+    String summary = environment.get("GITHUB_STEP_SUMMARY");
+    if (summary != null && !summary.isBlank()) {
+      summarize(result, Path.of(summary), terminal);
+    }
+    if (junit != null) {
+      DurableFile.replace(junit, JUnitReport.render(result).getBytes(StandardCharsets.UTF_8));
+    }
+  }
+
+  /**
+   * Appends to what earlier commands of the step have written, within the size that GitHub allows.
+   */
+  private static void summarize(GateResult result, Path file, Terminal terminal) {
+    try {
+      long written = Files.exists(file) ? Files.size(file) : 0;
+      int left = (int) Math.max(0, StepSummary.MOST_BYTES - written);
+      Files.writeString(
+          file,
+          StepSummary.render(result, left),
+          StandardOpenOption.CREATE,
+          StandardOpenOption.APPEND);
+    } catch (IOException e) {
+      terminal.note("the step summary can't be written: " + e);
+    }
+  }
+}

@@ -1,0 +1,92 @@
+package org.ackmark.bench.analysis;
+
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import org.ackmark.bench.command.ExitCode;
+import org.ackmark.bench.command.Terminal;
+import org.ackmark.results.ResultsException;
+import org.ackmark.results.compare.Comparison;
+import org.ackmark.results.compare.Outcome;
+import org.ackmark.results.files.DurableFile;
+import org.ackmark.results.json.JsonText;
+import org.ackmark.results.table.ComparisonTable;
+import picocli.CommandLine.Option;
+
+/** The options of all commands that compare runs: margins, and where the result goes. */
+public final class ComparisonOptions {
+  private static final String FILE = "compare.json";
+
+  @Option(
+      names = "--margin",
+      paramLabel = "PERCENT",
+      description =
+          "Largest change that does not matter, such as 5%%: a rise by this much, or the fall that"
+              + " undoes it (default: the machine's calibration, else 10%%).")
+  private String margin;
+
+  @Option(names = "--calibration", description = "Take the margins from this calibration.")
+  private Path calibration;
+
+  @Option(
+      names = "--arm",
+      description = "The arm to compare with the base (default: every candidate).")
+  String arm;
+
+  @Option(
+      names = "--out",
+      description =
+          "Write the comparison to this file, as JSON (default: compare.json in a run that measured"
+              + " several arms, else no file).")
+  private Path out;
+
+  @Option(names = "--json", description = "Print JSON on standard output.")
+  private boolean json;
+
+  public Comparisons comparisons() {
+    return new Comparisons(margin, calibration);
+  }
+
+  /**
+   * Writes the comparisons. If only the default file can't be written, this causes a note: the run
+   * may be in a folder without write permission.
+   *
+   * @param run the run whose folder gets the file if {@code --out} is not given; null for no file
+   * @throws ResultsException if the file of {@code --out} can't be written
+   */
+  public void write(List<Comparison> comparisons, Path run, Terminal terminal) {
+    byte[] text = tree(comparisons).getBytes(StandardCharsets.UTF_8);
+    if (out != null) {
+      DurableFile.replace(out, text);
+    } else if (run != null) {
+      try {
+        DurableFile.replace(run.resolve(FILE), text);
+      } catch (ResultsException e) {
+        terminal.note("the comparison was not kept: " + e.getMessage() + "; use --out FILE");
+      }
+    }
+  }
+
+  public void show(List<Comparison> comparisons, Terminal terminal) {
+    if (json) {
+      terminal.out().print(tree(comparisons));
+      return;
+    }
+    for (Comparison comparison : comparisons) {
+      terminal.out().println(ComparisonTable.render(comparison, terminal.style()));
+    }
+  }
+
+  private static String tree(List<Comparison> comparisons) {
+    return JsonText.pretty(comparisons);
+  }
+
+  static ExitCode exitCode(Outcome outcome) {
+    return switch (outcome) {
+      case FAILED -> ExitCode.FAILED;
+      case REGRESSED -> ExitCode.NOT_MET;
+      case INCONCLUSIVE -> ExitCode.INCONCLUSIVE;
+      case IMPROVED, SAME -> ExitCode.OK;
+    };
+  }
+}

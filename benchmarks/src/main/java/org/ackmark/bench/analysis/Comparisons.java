@@ -1,0 +1,112 @@
+package org.ackmark.bench.analysis;
+
+import java.math.BigDecimal;
+import java.nio.file.Path;
+import java.util.List;
+import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.process.Checkout;
+import org.ackmark.results.Arm;
+import org.ackmark.results.calibration.Calibration;
+import org.ackmark.results.calibration.CalibrationFile;
+import org.ackmark.results.compare.Comparison;
+import org.ackmark.results.compare.EnvironmentDifference;
+import org.ackmark.results.compare.Margin;
+import org.ackmark.results.compare.Margins;
+import org.ackmark.results.compare.PairedComparison;
+import org.ackmark.results.compare.SessionComparison;
+import org.ackmark.results.files.StoredRun;
+
+/**
+ * Compares the runs that the user names.
+ *
+ * @param margin the user's margin, such as {@code 5%}; null for that of a calibration
+ * @param calibration the calibration to use; null for that of the run's machine, else the default
+ */
+public record Comparisons(String margin, Path calibration) {
+
+  /** Compares one arm with the base, or each candidate if null; UsageException if there is none. */
+  public List<Comparison> arms(StoredRun run, String arm) {
+    List<Arm> arms = run.run().arms() == null ? List.of() : run.run().arms();
+    if (arms.isEmpty()) {
+      throw new UsageException(
+          "run %s measured one build: name two runs, or measure two builds by run --against"
+              .formatted(run.run().id()));
+    }
+    List<Arm> chosen =
+        arms.stream()
+            .filter(a -> arm == null ? a.role() == Arm.Role.CANDIDATE : a.name().equals(arm))
+            .toList();
+    if (chosen.isEmpty() && arm == null) {
+      chosen = run.run().arms(Arm.Role.CONTROL);
+    }
+    if (chosen.isEmpty()) {
+      List<String> names = arms.stream().map(Arm::name).toList();
+      throw new UsageException(
+          "run %s has no arm '%s', only %s"
+              .formatted(run.run().id(), arm, String.join(", ", names)));
+    }
+    return PairedComparison.of(run, chosen, margins(run));
+  }
+
+  public Comparison runs(List<StoredRun> base, List<StoredRun> candidate) {
+    return SessionComparison.of(base, candidate, margins(candidate.getFirst()));
+  }
+
+  public Comparison across(List<StoredRun> base, List<StoredRun> candidate) {
+    List<String> differences =
+        EnvironmentDifference.between(
+                base.getFirst().environment(), candidate.getFirst().environment())
+            .stream()
+            .map(EnvironmentDifference::sentence)
+            .toList();
+    return SessionComparison.across(base, candidate, differences, margins(candidate.getFirst()));
+  }
+
+  private Margins margins(StoredRun run) {
+    if (margin != null) {
+      return Margins.all(new Margin(percent(margin), "--margin"));
+    }
+    return calibration == null
+        ? new CalibrationFile(Checkout.calibrations())
+            .of(run)
+            .map(Calibration::margins)
+            .orElse(Margins.all(Margin.DEFAULT))
+        : CalibrationFile.read(calibration, run).margins();
+  }
+
+  /**
+   * Parses the percentage of {@code --margin}, which is above 0. The sign may be omitted from 1 up.
+   * Below 1 it is required, because the number could be a share.
+   *
+   * @throws UsageException if the text is invalid
+   */
+  public static double percent(String text) {
+    try {
+      return new Margin(number("margin", text), "--margin").percent();
+    } catch (IllegalArgumentException e) {
+      throw new UsageException(
+          "margin '" + text + "' is not a percentage above 0 and below 1000, such as 5%");
+    }
+  }
+
+  /**
+   * Parses a number of percent, with its sign or without.
+   *
+   * @throws UsageException if it lies between 0 and 1 without a sign, because it could be a share
+   * @throws NumberFormatException if it is no number
+   */
+  public static double number(String name, String text) {
+    String number = text.strip().replaceFirst("\\s*%$", "");
+    double percent = Double.parseDouble(number);
+    if (!text.contains("%") && percent > 0 && percent < 1) {
+      throw new UsageException(
+          "%s '%s' needs its sign: %s%% or %s%%?"
+              .formatted(
+                  name,
+                  number,
+                  number,
+                  new BigDecimal(number).movePointRight(2).stripTrailingZeros().toPlainString()));
+    }
+    return percent;
+  }
+}

@@ -1,0 +1,224 @@
+package org.ackmark.bench.analysis;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.ackmark.bench.command.AckmarkCommand;
+import org.ackmark.bench.command.ExitCode;
+import org.ackmark.bench.input.NearestName;
+import org.ackmark.bench.input.UsageException;
+import org.ackmark.results.ResultsException;
+import org.ackmark.results.Run;
+import org.ackmark.results.RunStatus;
+import org.ackmark.results.export.Document;
+import org.ackmark.results.export.ExportedRun;
+import org.ackmark.results.export.Format;
+import org.ackmark.results.export.Selection;
+import org.ackmark.results.files.DurableFile;
+import org.ackmark.results.files.RunDirectory;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+    name = "export",
+    description = "Write the results of a run in the format of another tool.",
+    footer = {
+      "",
+      "Formats:",
+      "  jmh       JMH's JSON, for its viewers and plugins (ops/s; a fork per block)",
+      "  benchfmt  for benchstat: benchstat -col /variant FILE",
+      "  bmf       Bencher Metric Format: bencher run --adapter json --file FILE",
+      "  gha       two JSON files for github-action-benchmark. It refuses an empty",
+      "            list, so a file without entries is left out, with a message.",
+      "  otava     CSV for Apache Otava, a row per run",
+      "",
+      "Observations that failed, were skipped, were disturbed or missed their rate are left out"
+          + " and counted on standard error.",
+      "",
+      "Example: ackmark export results/runs/nightly --to benchfmt --out quick.txt",
+      "         ackmark export results/runs/* --to otava --arm base --out history.csv",
+      "",
+      "Exit codes:",
+      "  0  ok",
+      "  2  usage error",
+      "  3  nothing can be exported, or the runs can't be compared"
+    })
+public final class ExportCommand extends AckmarkCommand {
+
+  @Parameters(
+      arity = "1..*",
+      paramLabel = "RUN",
+      description = "The folder of a run; benchfmt and otava take several.")
+  private List<Path> runs = new ArrayList<>();
+
+  @Option(
+      names = "--to",
+      required = true,
+      paramLabel = "FORMAT",
+      description = "Format to write: jmh, benchfmt, bmf, gha or otava.")
+  private Format to;
+
+  @Option(
+      names = "--out",
+      paramLabel = "PATH",
+      description = "Write to this file or folder (default: standard output; gha needs a folder).")
+  private Path out;
+
+  @Option(names = "--arm", description = "Export this arm of a run that has several.")
+  private String arm;
+
+  @Option(
+      names = "--include-doubtful",
+      description =
+          "Also export observations that were disturbed or missed their rate. The formats can't"
+              + " mark them.")
+  private boolean includeDoubtful;
+
+  @Override
+  protected ExitCode run() {
+    if (runs.size() > 1 && !to.joinsRuns()) {
+      throw new UsageException(
+          "--to %s takes one run, not %s: their points would mix"
+              .formatted(to.label(), runs.size()));
+    }
+    boolean folder = writesFolder();
+    List<ExportedRun> exported = runs.stream().flatMap(run -> read(run).stream()).toList();
+    if (exported.isEmpty()) {
+      terminal.error("nothing to export: the runs have no usable observation");
+      return ExitCode.INCONCLUSIVE;
+    }
+    if (differ(exported.stream().map(run -> run.run().methodVersion()))) {
+      terminal.error("the runs were measured by different methods, see run.json");
+      return ExitCode.INCONCLUSIVE;
+    }
+    if (differ(exported.stream().map(run -> run.environment().fingerprint()))) {
+      terminal.note("the runs come from different machines, or from one whose settings changed.");
+    }
+    write(to.export(exported), folder);
+    return ExitCode.OK;
+  }
+
+  private static boolean differ(Stream<?> facts) {
+    return facts.distinct().count() > 1;
+  }
+
+  /** Reads the run in a folder. Returns empty if none of its observations can be exported. */
+  private Optional<ExportedRun> read(Path folder) {
+    RunDirectory directory = RunDirectory.open(folder);
+    Run run = directory.run();
+    RunDirectory.Observations observations = directory.observations();
+    noteEnd(run, observations.torn());
+    String chosen = arm(run.id(), Selection.arms(observations.all()));
+    Selection selection = Selection.of(observations.all(), chosen, includeDoubtful);
+    noteLeftOut(run, selection);
+    return selection.observations().isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new ExportedRun(run, directory.environment(), chosen, selection.observations()));
+  }
+
+  private void noteEnd(Run run, boolean torn) {
+    if (run.status() == RunStatus.INTERRUPTED) {
+      terminal.err().println("Note: " + run.id() + " was interrupted; it is not complete.");
+    }
+    if (torn) {
+      terminal
+          .err()
+          .println("Note: " + run.id() + ": the last observation is incomplete and was left out.");
+    }
+  }
+
+  private String arm(String run, List<String> arms) {
+    if (arm == null) {
+      if (arms.size() > 1) {
+        throw new UsageException(
+            run + " has several arms: " + String.join(", ", arms) + "; choose one with --arm");
+      }
+      return arms.isEmpty() ? null : arms.getFirst();
+    }
+    if (arms.isEmpty()) {
+      throw new UsageException("--arm " + arm + ": " + run + " has no arms");
+    }
+    if (!arms.contains(arm)) {
+      throw new UsageException(
+          "--arm: " + run + " has no arm '" + arm + "'; " + NearestName.hint(arm, arms));
+    }
+    return arm;
+  }
+
+  private void noteLeftOut(Run run, Selection selection) {
+    if (!selection.leftOut().isEmpty()) {
+      String hint = selection.leftOutDoubtful() ? " (see --include-doubtful)" : "";
+      terminal.err().println(run.id() + ": left out " + selection.leftOutText() + hint);
+    }
+  }
+
+  /** Returns whether {@code --out} is a folder. Fails if the format can't be written there. */
+  private boolean writesFolder() {
+    boolean severalFiles = to == Format.GHA;
+    if (severalFiles && out == null) {
+      throw new UsageException("--to gha writes two files: name a folder with --out");
+    }
+    if (severalFiles && Files.exists(out) && !Files.isDirectory(out)) {
+      throw new UsageException("--out " + out + " is not a folder; --to gha writes two files");
+    }
+    boolean folder = out != null && (severalFiles || Files.isDirectory(out));
+    if (out != null && !folder && ownFile(out)) {
+      throw new UsageException("--out " + out + " is a file of a run, which is never changed");
+    }
+    return folder;
+  }
+
+  private static boolean ownFile(Path file) {
+    return Files.exists(file) && Files.exists(file.resolveSibling("run.json"));
+  }
+
+  /**
+   * Writes the documents, and replaces existing files. Deletes the old file of a document without
+   * content.
+   */
+  private void write(List<Document> documents, boolean folder) {
+    if (out == null) {
+      documents.forEach(document -> terminal.out().print(document.text()));
+      return;
+    }
+    for (Document document : documents) {
+      Path file = folder ? out.resolve(document.name()) : out;
+      if (document.lacking().isEmpty()) {
+        createFolder(folder);
+        DurableFile.replace(file, document.text().getBytes(StandardCharsets.UTF_8));
+        terminal.err().println("Written: " + file);
+      } else {
+        remove(file);
+        terminal.note("not written: " + file + ", as " + document.lacking() + ".");
+      }
+    }
+  }
+
+  private static void remove(Path file) {
+    try {
+      Files.deleteIfExists(file);
+    } catch (IOException e) {
+      throw ResultsException.unwritable(file, e);
+    }
+  }
+
+  private void createFolder(boolean wanted) {
+    try {
+      if (wanted) {
+        Files.createDirectories(out);
+      }
+    } catch (FileAlreadyExistsException e) {
+      throw new ResultsException(out, 0, "not a directory", e);
+    } catch (IOException e) {
+      throw ResultsException.unwritable(out, e);
+    }
+  }
+}

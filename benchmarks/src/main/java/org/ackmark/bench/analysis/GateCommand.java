@@ -1,0 +1,134 @@
+package org.ackmark.bench.analysis;
+
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import org.ackmark.bench.command.AckmarkCommand;
+import org.ackmark.bench.command.ExitCode;
+import org.ackmark.bench.input.UsageException;
+import org.ackmark.results.ResultsException;
+import org.ackmark.results.baseline.Baseline;
+import org.ackmark.results.baseline.BaselineStore;
+import org.ackmark.results.ci.GateResult;
+import org.ackmark.results.files.StoredRun;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+    name = "gate",
+    description = "Judge a run for a build server: the exit code passes or fails the build.",
+    footer = {
+      "",
+      "Example: ackmark run gate --against origin/main --out run && ackmark gate run",
+      "         ackmark gate --baseline baselines/ run --junit gate.xml",
+      "",
+      "Under GitHub Actions the result is also shown as annotations and in the step's summary.",
+      "",
+      "Exit codes:",
+      "  0  the same or better",
+      "  1  regressed",
+      "  2  a file can't be read",
+      "  3  inconclusive, or no valid baseline",
+      "  5  a benchmark failed, or has no figure where the base has one",
+      "Let 1, 2 and 5 fail the build, and let 3 warn: it never means that all is well."
+    })
+public final class GateCommand extends AckmarkCommand {
+  @Mixin private ComparisonOptions options;
+  @Mixin private CiOptions surfaces;
+
+  @Parameters(paramLabel = "RUN", description = "The folder of the run to judge.")
+  private Path run;
+
+  @Option(
+      names = "--baseline",
+      paramLabel = "DIR",
+      description =
+          "Compare the run with the baselines in this folder (see ackmark baseline); without this"
+              + " option, the run's own arms are compared.")
+  private Path baselines;
+
+  @Option(
+      names = "--name",
+      defaultValue = BaselineCommand.MAIN,
+      description =
+          "Name of the baseline for the run's machine and profile (default: ${DEFAULT-VALUE}).")
+  private String name;
+
+  @Option(names = "--advisory", description = "Print the verdict, but exit with 0 whatever it is.")
+  private boolean advisory;
+
+  @Override
+  protected ExitCode run() {
+    GateResult result;
+    try {
+      result = judged(StoredRun.read(run));
+    } catch (ResultsException | UsageException e) {
+      // else the result of the last build would be taken for that of this one
+      surfaces.show(GateResult.failed("gate", null, e.getMessage()), System.getenv(), terminal);
+      throw e;
+    }
+    show(result);
+    ExitCode code = ComparisonOptions.exitCode(result.outcome());
+    return advisory ? ExitCode.OK : code;
+  }
+
+  private GateResult judged(StoredRun candidate) {
+    String profile = candidate.run().profileName();
+    if (baselines == null) {
+      requireArms(candidate);
+      return GateResult.of(
+          profile, candidate.environment(), options.comparisons().arms(candidate, options.arm));
+    }
+    Baseline baseline = new BaselineStore(baselines).of(candidate, name).orElse(null);
+    String problem = problem(baseline, candidate);
+    if (problem == null) {
+      return GateResult.of(
+          profile,
+          candidate.environment(),
+          List.of(options.comparisons().runs(baseline.runs(), List.of(candidate))));
+    }
+    return candidate
+        .failure()
+        .map(why -> GateResult.failed(profile, candidate.environment(), why + "; " + problem))
+        .orElseGet(() -> GateResult.unable(profile, candidate.environment(), problem));
+  }
+
+  private static void requireArms(StoredRun candidate) {
+    if (candidate.run().arms() == null || candidate.run().arms().isEmpty()) {
+      throw new UsageException(
+          "run %s measured one build: compare it with stored runs by --baseline DIR, or measure two builds with run --against"
+              .formatted(candidate.run().id()));
+    }
+  }
+
+  private void show(GateResult result) {
+    if (result.problem() != null) {
+      terminal.error(result.problem());
+    } else {
+      options.show(result.comparisons(), terminal);
+    }
+    surfaces.show(result, System.getenv(), terminal);
+    if (result.problem() == null) {
+      options.write(result.comparisons(), run, terminal);
+    }
+  }
+
+  /** Returns why the baseline can't be used, or null if it can. */
+  private String problem(Baseline baseline, StoredRun candidate) {
+    if (baseline == null) {
+      return "there is no baseline '%s' in %s for this machine (%s) and profile (%s %s); add a run with ackmark baseline promote"
+          .formatted(
+              name,
+              baselines,
+              candidate.environment().fingerprint(),
+              candidate.run().profileName(),
+              candidate.profileHash());
+    }
+    Instant now = Instant.now();
+    return baseline.state(now) == Baseline.State.VALID
+        ? null
+        : "the baseline " + baseline.sentence(now);
+  }
+}

@@ -1,0 +1,138 @@
+package org.ackmark.bench.analysis;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.ackmark.bench.command.ExitCode;
+import org.ackmark.bench.command.ResultCommand;
+import org.ackmark.bench.input.NearestName;
+import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.process.Checkout;
+import org.ackmark.results.Metric;
+import org.ackmark.results.history.Annotation;
+import org.ackmark.results.history.History;
+import org.ackmark.results.history.Series;
+import org.ackmark.results.json.JsonText;
+import org.ackmark.results.table.HistoryTable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+    name = "history",
+    description = "List the runs of a folder by date, and show where a figure changed.",
+    footer = {
+      "",
+      "Example: ackmark history",
+      "         ackmark history nightly/ --variant group --metric p99Ns --min-change 5",
+      "",
+      "Runs of different machines, methods or profiles form separate series. A change shows only"
+          + " after several more runs; to judge a single run, use ackmark compare.",
+      "",
+      "Annotations are a JSON list: [{\"date\": \"2026-01-31\", \"text\": \"kernel 6.19\"}]. An"
+          + " entry about one variant also has \"variant\".",
+      "",
+      "Exit codes:",
+      "  0  shown, with or without changes",
+      "  2  a file can't be read",
+      "  3  no series has enough runs"
+    })
+public final class HistoryCommand extends ResultCommand {
+
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "DIR",
+      description = "The folder of the runs (default: results/runs in the checkout).")
+  private Path folder;
+
+  @Option(names = "--variant", description = "Show only this variant; repeatable.")
+  private List<String> variants = new ArrayList<>();
+
+  @Option(
+      names = "--metric",
+      description =
+          "Show this figure, such as p99Ns (default: the primary metric that the profile declares"
+              + " for the variant).")
+  private Metric metric;
+
+  @Option(
+      names = "--min-change",
+      paramLabel = "PERCENT",
+      defaultValue = "0",
+      description =
+          "Leave out changes up to this percentage (default: ${DEFAULT-VALUE}, which leaves out"
+              + " none).")
+  private String minChange;
+
+  @Option(
+      names = "--annotations",
+      description =
+          "Show the notes in this file beside the runs (default: annotations.json in DIR, if it"
+              + " exists).")
+  private Path annotations;
+
+  @Override
+  protected ExitCode run() {
+    double minChangePercent = minChangePercent();
+    Path runs = folder == null ? Checkout.runs() : folder;
+    History all = History.read(runs, metric);
+    List<Annotation> notes = notes(runs);
+    notes.forEach(note -> warnOfUnknownVariant(note, all.variants()));
+    History history = selected(all).searched(minChangePercent / 100).annotated(notes);
+    print(json ? JsonText.pretty(history) : HistoryTable.render(history, terminal.style()));
+    return exitCode(history);
+  }
+
+  private double minChangePercent() {
+    try {
+      double percent = Comparisons.number("--min-change", minChange);
+      if (percent >= 0 && percent < 1000) {
+        return percent;
+      }
+    } catch (NumberFormatException e) {
+      // said below
+    }
+    throw new UsageException(
+        "--min-change is " + minChange + ", must be a percentage from 0, below 1000");
+  }
+
+  /** Only warns: the runs that the note is about may have been deleted. */
+  private void warnOfUnknownVariant(Annotation note, List<String> known) {
+    if (note.variant() != null && !known.isEmpty() && !known.contains(note.variant())) {
+      terminal.note(
+          "the annotation of %s is not shown: no run holds variant '%s'; %s"
+              .formatted(note.date(), note.variant(), NearestName.hint(note.variant(), known)));
+    }
+  }
+
+  private History selected(History history) {
+    List<String> known = history.variants();
+    for (String variant : variants) {
+      if (!known.isEmpty() && !known.contains(variant)) {
+        throw new UsageException(
+            "no run holds variant '" + variant + "'; " + NearestName.hint(variant, known));
+      }
+    }
+    return variants.isEmpty() ? history : history.only(variants);
+  }
+
+  private List<Annotation> notes(Path runs) {
+    Path usual = runs.resolve(Annotation.FILE);
+    if (annotations == null && !Files.exists(usual)) {
+      return List.of();
+    }
+    return Annotation.read(annotations == null ? usual : annotations);
+  }
+
+  private ExitCode exitCode(History history) {
+    if (history.series().stream().anyMatch(Series::enough)) {
+      return ExitCode.OK;
+    }
+    int longest = history.series().stream().mapToInt(s -> s.sound().size()).max().orElse(0);
+    terminal.error(
+        "no series has the %s runs that are needed to find a change; the longest has %s"
+            .formatted(Series.LEAST_RUNS, longest));
+    return ExitCode.INCONCLUSIVE;
+  }
+}

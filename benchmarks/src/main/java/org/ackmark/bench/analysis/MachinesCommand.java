@@ -1,0 +1,154 @@
+package org.ackmark.bench.analysis;
+
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.BiFunction;
+import org.ackmark.bench.command.ExitCode;
+import org.ackmark.bench.command.OptionValues;
+import org.ackmark.bench.command.ResultCommand;
+import org.ackmark.bench.input.NearestName;
+import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.process.Checkout;
+import org.ackmark.results.export.MachinesExport;
+import org.ackmark.results.files.DurableFile;
+import org.ackmark.results.machines.Machines;
+import org.ackmark.results.machines.MachinesReader;
+import org.ackmark.results.machines.Price;
+import org.ackmark.results.report.MachinesPage;
+import org.ackmark.results.table.MachinesTable;
+import org.ackmark.results.table.TableStyle;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+    name = "machines",
+    description = "Rank the disks of many machines in one table, from a run of each.",
+    footer = {
+      "",
+      "Example: ackmark machines results/recorded",
+      "         ackmark machines db1=db1.tar.gz db2=db2.zip --prices prices.txt",
+      "         ackmark machines db1/ db2/ db3/ --out disks.html",
+      "",
+      "Measure each machine with the same profile, such as ackmark run quick. Disks that were"
+          + " measured in different ways stand apart, and are not ranked against each other. Of"
+          + " several runs of one HOST and disk, the newest is shown.",
+      "",
+      "Prices are lines with a host and its price, in any currency:",
+      "  db1: 40 € a month",
+      "  db2: 65.50 € a month",
+      "",
+      "Exit codes:",
+      "  0  shown",
+      "  2  a run or the prices can't be read; the other runs are shown all the same"
+    })
+public final class MachinesCommand extends ResultCommand {
+  @Parameters(
+      arity = "1..*",
+      paramLabel = "[HOST=]RUN",
+      description =
+          "The folder of a run, a folder that holds several, or an archive of either (.tar, .tar.gz"
+              + " or .zip); with HOST= before it, the table calls its machine so.")
+  private List<Path> runs;
+
+  @Option(
+      names = "--prices",
+      description = "Read from this file what each host costs, and show commits/s per price.")
+  private Path prices;
+
+  @Option(
+      names = "--to",
+      paramLabel = "FORMAT",
+      description =
+          "Format to write: text, html, csv, json or markdown (default: by the end of the name in"
+              + " --out, else text).")
+  private String to;
+
+  @Option(names = "--out", description = "Write the table to this file (default: standard output).")
+  private Path out;
+
+  private enum Format {
+    TEXT("txt", MachinesTable::render),
+    HTML("html", (machines, _) -> MachinesPage.render(machines, Checkout.versionAndCommit())),
+    CSV("csv", (machines, _) -> MachinesExport.csv(machines)),
+    JSON("json", (machines, _) -> MachinesExport.json(machines)),
+    MARKDOWN("md", (machines, _) -> MachinesExport.markdown(machines));
+
+    private final String ending;
+
+    @SuppressWarnings("ImmutableEnumChecker") // functions without state
+    private final BiFunction<Machines, TableStyle, String> writer;
+
+    Format(String ending, BiFunction<Machines, TableStyle, String> writer) {
+      this.ending = ending;
+      this.writer = writer;
+    }
+  }
+
+  @Override
+  protected ExitCode run() {
+    Format format = format();
+    Map<String, Price> known = prices == null ? Map.of() : Price.read(prices);
+    MachinesReader reader = new MachinesReader();
+    runs.forEach(run -> add(run, reader));
+    reader.leftOut().forEach(terminal::error);
+    Machines machines = Machines.of(reader.disks(), known);
+    if (!machines.groups().isEmpty()) {
+      warnOfUnknownHosts(known, machines);
+      write(machines, format);
+    }
+    return reader.leftOut().isEmpty() ? ExitCode.OK : ExitCode.USAGE;
+  }
+
+  private Format format() {
+    if (json && to != null && out == null) {
+      throw new UsageException("--json and --to both write to standard output: leave one out");
+    }
+    List<Format> formats = List.of(Format.values());
+    return to != null
+        ? OptionValues.oneOf("--to", to, formats, each -> each.name().toLowerCase(Locale.ROOT))
+        : formats.stream()
+            .filter(each -> String.valueOf(out).endsWith("." + each.ending))
+            .findFirst()
+            .orElse(Format.TEXT);
+  }
+
+  /** A path that exists is one, whatever signs are in it. */
+  private static void add(Path run, MachinesReader reader) {
+    String text = run.toString();
+    int sign = text.indexOf('=');
+    if (sign < 1 || sign == text.length() - 1 || Files.exists(run)) {
+      reader.add(null, run);
+    } else {
+      reader.add(text.substring(0, sign), Path.of(text.substring(sign + 1)));
+    }
+  }
+
+  private void warnOfUnknownHosts(Map<String, Price> known, Machines machines) {
+    List<String> hosts =
+        machines.disks().stream().map(disk -> disk.disk().host()).distinct().toList();
+    known.keySet().stream()
+        .filter(host -> !hosts.contains(host))
+        .forEach(host ->
+            terminal.note(
+                "%s has a price for '%s', but no run is of that host; %s"
+                    .formatted(prices, host, NearestName.hint(host, hosts))));
+  }
+
+  private void write(Machines machines, Format format) {
+    if (json) {
+      print(MachinesExport.json(machines));
+    }
+    if (out != null) {
+      String text = format.writer.apply(machines, TableStyle.plain());
+      DurableFile.replace(out, text.getBytes(StandardCharsets.UTF_8));
+      terminal.err().println("Written: " + out);
+    } else if (!json) {
+      print(format.writer.apply(machines, terminal.style()));
+    }
+  }
+}

@@ -1,0 +1,41 @@
+package org.ackmark.bench.command;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Option;
+
+/**
+ * A command. A new one is a subclass that declares its options, and an entry in the list of {@code
+ * Ackmark} or another group. An exception becomes one sentence and an exit code.
+ */
+public abstract class AckmarkCommand implements Callable<Integer> {
+  protected Terminal terminal; // set by CommandLines
+  CommandLines commandLines; // likewise
+
+  @Option(names = "--verbose", description = "Show details, and the stack trace of a failure.")
+  protected boolean verbose;
+
+  @Option(
+      names = {"-h", "--help"},
+      usageHelp = true,
+      description = "Show this help.")
+  boolean help;
+
+  /** Does the command's work after all options have been set. */
+  protected abstract ExitCode run() throws IOException, InterruptedException;
+
+  /** Returns lines of help that are only known at run time. Called for top-level commands. */
+  protected List<String> helpBeforeExamples() {
+    return List.of();
+  }
+
+  protected final void print(String text) {
+    terminal.out().print(text);
+  }
+
+  @Override
+  public final Integer call() throws IOException, InterruptedException {
+    return run().code();
+  }
+}

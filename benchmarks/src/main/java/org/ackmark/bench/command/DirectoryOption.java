@@ -1,0 +1,50 @@
+package org.ackmark.bench.command;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.ackmark.bench.machine.doctor.WorkDirectory;
+import org.ackmark.bench.process.Interruption;
+import picocli.CommandLine.Option;
+
+public final class DirectoryOption {
+  public interface Measurement {
+    ExitCode in(WorkDirectory work) throws IOException, InterruptedException;
+  }
+
+  @Option(
+      names = "--dir",
+      paramLabel = "DIR",
+      description =
+          "Use the disk that holds this directory (default: ackmark-data in the current"
+              + " directory).")
+  private Path directory;
+
+  boolean given() {
+    return directory != null;
+  }
+
+  /**
+   * Claims the directory for a measurement that stores no results. Ctrl-C ends it with one line.
+   *
+   * @param name what that line calls the measurement
+   */
+  public ExitCode measure(String name, Terminal terminal, Measurement measurement)
+      throws IOException, InterruptedException {
+    try (Interruption interruption = new Interruption()) {
+      try (WorkDirectory work = WorkDirectory.claim(path())) {
+        return measurement.in(work);
+      } catch (IOException | InterruptedException | RuntimeException e) {
+        if (!interruption.requested()) {
+          throw e;
+        }
+        terminal.overwrite("");
+        terminal.err().println("Interrupted; " + name + " stores no results.");
+        return ExitCode.INTERRUPTED;
+      }
+    }
+  }
+
+  public Path path() {
+    return directory == null ? Path.of(WorkDirectory.DEFAULT_NAME) : directory;
+  }
+}

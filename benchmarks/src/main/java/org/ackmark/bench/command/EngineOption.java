@@ -1,0 +1,23 @@
+package org.ackmark.bench.command;
+
+import java.util.Optional;
+import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.replicas.Protocol;
+import picocli.CommandLine.Option;
+
+/** The option that replaces Ackmark's own replication by that of another project. */
+public final class EngineOption {
+  @Option(
+      names = "--engine",
+      description =
+          "Replicate with this engine: ratis (Apache Ratis), the same as --protocol ratis.")
+  private String name;
+
+  /** Returns the protocol of the engine; empty if none was named. */
+  public Optional<Protocol> protocol() {
+    if (name != null && !Protocol.RATIS.label().equals(name)) {
+      throw new UsageException("--engine is '" + name + "', must be ratis");
+    }
+    return Optional.ofNullable(name).map(_ -> Protocol.RATIS);
+  }
+}

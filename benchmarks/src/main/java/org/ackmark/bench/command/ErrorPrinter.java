@@ -1,0 +1,108 @@
+package org.ackmark.bench.command;
+
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
+import java.nio.file.NoSuchFileException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import org.ackmark.bench.input.NearestName;
+import org.ackmark.bench.input.ProfileException;
+import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.machine.DirectoryException;
+import org.ackmark.results.ResultsException;
+import picocli.CommandLine;
+import picocli.CommandLine.IExecutionExceptionHandler;
+import picocli.CommandLine.IParameterExceptionHandler;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.UnmatchedArgumentException;
+
+/** Prints one sentence for an invalid command line or a failed command, and sets the exit code. */
+record ErrorPrinter(Terminal terminal)
+    implements IParameterExceptionHandler, IExecutionExceptionHandler {
+  @Override
+  public int handleParseException(ParameterException e, String[] args) {
+    terminal.error(sentence(e));
+    String command = e.getCommandLine().getCommandSpec().qualifiedName();
+    terminal.err().println("Try '" + command + " --help' for its options.");
+    return ExitCode.USAGE.code();
+  }
+
+  static String sentence(ParameterException e) {
+    if (e instanceof UnmatchedArgumentException unmatched && !unmatched.getUnmatched().isEmpty()) {
+      return unknown(e.getCommandLine(), unmatched.getUnmatched().getFirst());
+    }
+    return e.getCause() instanceof IllegalArgumentException invalid && e.getArgSpec() != null
+        ? name(e.getArgSpec()) + " " + invalid.getMessage()
+        : e.getMessage();
+  }
+
+  /** Returns what a user calls an option or a parameter, such as {@code the profile}. */
+  static String name(ArgSpec argument) {
+    return argument instanceof OptionSpec option
+        ? option.longestName()
+        : "the " + argument.paramLabel().toLowerCase(Locale.ROOT);
+  }
+
+  private static String unknown(CommandLine line, String word) {
+    if (word.startsWith("-")) {
+      String name = word.replaceFirst("=.*", "");
+      return "unknown option '" + name + "'; " + NearestName.hint(name, options(line));
+    }
+    List<String> commands = List.copyOf(line.getSubcommands().keySet());
+    return commands.isEmpty()
+        ? "unexpected argument '" + word + "'"
+        : "unknown command '" + word + "'; " + NearestName.hint(word, commands);
+  }
+
+  private static List<String> options(CommandLine line) {
+    List<String> names = new ArrayList<>();
+    line.getCommandSpec().options().forEach(option -> names.addAll(List.of(option.names())));
+    names.removeIf(name -> !name.startsWith("--"));
+    return names;
+  }
+
+  @Override
+  public int handleExecutionException(Exception e, CommandLine line, ParseResult parsed) {
+    terminal.error(String.valueOf(sentence(e)));
+    if (isVerbose(parsed)) {
+      e.printStackTrace(terminal.err());
+    } else if (code(e) == ExitCode.FAILED) {
+      terminal.err().println("(--verbose shows the stack trace)");
+    }
+    return code(e).code();
+  }
+
+  private static boolean isVerbose(ParseResult parsed) {
+    return parsed.hasMatchedOption("--verbose")
+        || (parsed.hasSubcommand() && isVerbose(parsed.subcommand()));
+  }
+
+  private static ExitCode code(Exception e) {
+    return switch (e) {
+      case ProfileException _, UsageException _, DirectoryException _, ResultsException _ ->
+          ExitCode.USAGE;
+      case NoSuchFileException _, AccessDeniedException _ -> ExitCode.USAGE;
+      case InterruptedException _ -> ExitCode.INTERRUPTED;
+      default -> ExitCode.FAILED;
+    };
+  }
+
+  private static String sentence(Exception e) {
+    return switch (e) {
+      case NoSuchFileException missing -> missing.getFile() + ": no such file";
+      case AccessDeniedException denied -> denied.getFile() + ": permission denied";
+      case FileSystemException file when file.getReason() == null ->
+          file.getFile() + ": " + file.getClass().getSimpleName();
+      case IOException io when io.getMessage() == null -> io.getClass().getSimpleName();
+      case ProfileException _, UsageException _, ResultsException _ when e.getMessage() != null ->
+          e.getMessage();
+      case RuntimeException bug -> bug.toString();
+      default -> e.getMessage();
+    };
+  }
+}

@@ -1,0 +1,47 @@
+package org.ackmark.bench.command;
+
+import org.ackmark.results.Objective.Outcome;
+import org.ackmark.results.RunStatus;
+
+public enum ExitCode {
+  OK(0),
+  /** A regression was confirmed, or an objective is not met. */
+  NOT_MET(1),
+  /** The user's mistake: a wrong option, profile, directory or file. */
+  USAGE(2),
+  /** The data allow no conclusion, or the runs can't be compared. */
+  INCONCLUSIVE(3),
+  REFUSED(4),
+  /** A benchmark failed, or missed its rate. */
+  FAILED(5),
+  /** Acknowledged data was lost although the guarantee covers it. */
+  DATA_LOST(6),
+  /** Stopped by Ctrl-C; what was measured is kept. */
+  INTERRUPTED(130);
+
+  private final int code;
+
+  ExitCode(int code) {
+    this.code = code;
+  }
+
+  public int code() {
+    return code;
+  }
+
+  public static ExitCode of(RunStatus status) {
+    return switch (status) {
+      case COMPLETE -> OK;
+      case INTERRUPTED -> INTERRUPTED;
+      case FAILED -> FAILED;
+    };
+  }
+
+  public static ExitCode of(Outcome objective) {
+    return switch (objective) {
+      case MET -> OK;
+      case INCONCLUSIVE -> INCONCLUSIVE;
+      case NOT_MET -> NOT_MET;
+    };
+  }
+}

@@ -1,0 +1,118 @@
+package org.ackmark.bench.command;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.ackmark.bench.input.NearestName;
+import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.process.ClassPath;
+import org.ackmark.bench.subject.Logs;
+import org.ackmark.wal.Variant;
+import org.ackmark.wal.spi.LogProvider;
+import picocli.CommandLine.Option;
+
+/** The options of all commands that can use logs of other projects. */
+public final class ForeignLogOptions {
+  private static final String NO_LOG =
+      "no jar or folder of --log-path has a file "
+          + LogPlaces.SERVICE
+          + " that names its LogProvider";
+
+  @Option(
+      names = "--log",
+      description =
+          "Also use this log, your own or one of run peers, by its LogProvider's name; repeatable"
+              + " (default: all that --log-path and the folders named plugins hold).")
+  private List<String> names = new ArrayList<>();
+
+  @Option(
+      names = "--log-path",
+      paramLabel = "JAR|DIR",
+      description =
+          "Load your own log, or classes that it needs, from this jar or folder; repeatable.")
+  private List<Path> places = new ArrayList<>();
+
+  private final List<Path> known = new ArrayList<>();
+
+  /**
+   * Returns the logs of the user's own that are named by {@code --log} or among the variants. Adds
+   * their classes to the class path of this JVM and of those that it starts.
+   *
+   * @throws UsageException if {@code --log} names none, or a log can't be loaded
+   */
+  public List<String> named(List<String> variants) {
+    load();
+    List<String> added = added();
+    names.forEach(this::require);
+    if (names.isEmpty() && added.isEmpty() && !places.isEmpty()) {
+      throw new UsageException(NO_LOG);
+    }
+    return Stream.concat(names.stream(), variants.stream().filter(added::contains))
+        .distinct()
+        .toList();
+  }
+
+  /** Returns all logs in the jars and folders, which are measured if nothing is named. */
+  public List<String> added() {
+    return Logs.added().stream().map(LogProvider::name).toList();
+  }
+
+  /** Also loads the logs in a folder that need not be given. */
+  public void add(Path folder) {
+    known.add(folder);
+  }
+
+  public void load() {
+    List<Path> given = Stream.concat(places.stream(), known.stream()).toList();
+    List<Path> all = LogPlaces.of(given, LogPlaces.homes());
+    ClassPath.add(all);
+    if (!all.isEmpty()) {
+      OwnLogs.names();
+    }
+  }
+
+  /** Fails if there is no log of that name. Null stands for a variant, which needs no provider. */
+  public void require(String name) {
+    if (name == null) {
+      return;
+    }
+    if (Variant.labelled(name).isPresent()) {
+      throw new UsageException(
+          "--log %s is a variant of Ackmark; use --variant for it".formatted(name));
+    }
+    List<String> known = OwnLogs.names();
+    if (!known.contains(name) && !loadPeer(name)) {
+      throw new UsageException("there is no log '%s'; %s".formatted(name, hint(name, known)));
+    }
+  }
+
+  /** Loads the logs of {@code run peers} if they are built; returns whether one has that name. */
+  private boolean loadPeer(String name) {
+    Peers.built().map(Peers::logs).ifPresent(this::add);
+    load();
+    return OwnLogs.names().contains(name);
+  }
+
+  private String hint(String name, List<String> known) {
+    if (!known.isEmpty()) {
+      return NearestName.hint(name, known);
+    }
+    return places.isEmpty() ? "name its jar or folder with --log-path" : NO_LOG;
+  }
+
+  /** Returns the options to repeat when a run is continued, each after a space. */
+  String repeated() {
+    return places.stream().map(place -> " --log-path " + place).collect(Collectors.joining());
+  }
+
+  /** Takes the places of another command line, because a stored run may have redacted its own. */
+  void usePlacesOf(ForeignLogOptions others) {
+    if (!places.isEmpty() && others.places.isEmpty()) {
+      throw new UsageException(
+          "the run measured a log whose jar or folder was given: give it again with --log-path");
+    }
+    places = others.places;
+  }
+}

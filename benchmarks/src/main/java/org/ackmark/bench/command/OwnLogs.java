@@ -1,0 +1,147 @@
+package org.ackmark.bench.command;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.URL;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.ServiceConfigurationError;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.machine.doctor.WorkDirectory;
+import org.ackmark.bench.process.ClassPath;
+import org.ackmark.bench.subject.Logs;
+import org.ackmark.bench.subject.VariantSetup;
+import org.ackmark.wal.Variant;
+import org.ackmark.wal.spi.LogProvider;
+
+/**
+ * Loads the logs of the user's own, and checks them before anything is measured. They are foreign
+ * code, which may throw anything.
+ */
+public final class OwnLogs {
+  private static final Pattern CLASS_FILE = Pattern.compile("(\\S+) has been .*?version (\\d+).*");
+  private static final int CLASS_FILE_OF_JAVA_0 = 44;
+
+  private OwnLogs() {}
+
+  /**
+   * Returns the names of all logs that can be loaded.
+   *
+   * @throws UsageException if one can't be loaded, or has a name that can't be used
+   */
+  static List<String> names() {
+    String loaded = "";
+    try {
+      Map<String, LogProvider> named = new HashMap<>();
+      List<LogProvider> all = Logs.foreign();
+      for (LogProvider log : all) {
+        loaded = log.getClass().getName() + ": ";
+        requireUsable(log);
+        requireOnce(log.getClass());
+        LogProvider other = named.put(log.name(), log);
+        if (other != null) {
+          throw new UsageException(
+              "two logs are named '%s': %s and %s; rename or remove one"
+                  .formatted(log.name(), place(other.getClass()), place(log.getClass())));
+        }
+      }
+      return all.stream().map(LogProvider::name).toList();
+    } catch (UsageException e) {
+      throw e;
+    } catch (Exception | Error e) {
+      throw new UsageException("a log of your own can't be loaded: " + loaded + why(e), e);
+    }
+  }
+
+  /**
+   * Opens and closes each log in an empty folder of the directory to be measured.
+   *
+   * @throws UsageException if a log throws anything
+   */
+  public static void requireOpening(Collection<LogProvider> logs, Path directory)
+      throws IOException {
+    if (logs.isEmpty()) {
+      return;
+    }
+    try (WorkDirectory work = WorkDirectory.claim(directory)) {
+      int count = 0;
+      for (LogProvider log : logs) {
+        Path folder = work.folder("trial-" + ++count);
+        try {
+          log.open(folder).close();
+        } catch (Exception | Error e) {
+          throw new UsageException(
+              "log '%s' can't be opened in a new folder: %s".formatted(log.name(), why(e)), e);
+        }
+      }
+    }
+  }
+
+  private static void requireUsable(LogProvider log) {
+    String name = log.name();
+    String type = log.getClass().getName();
+    if (name == null || name.isBlank() || name.matches(".*[/\\p{Cntrl}].*")) { // it names files
+      throw new UsageException(
+          "%s returns the name '%s': a log needs one without '/'".formatted(type, name));
+    }
+    if (Stream.concat(Variant.labels().stream(), Stream.of(VariantSetup.RATIS.label()))
+        .anyMatch(name::equalsIgnoreCase)) {
+      throw new UsageException(
+          "%s is named '%s', like a variant of Ackmark: return another name".formatted(type, name));
+    }
+    if (log.guarantee() == null) {
+      throw new UsageException(type + " returns no guarantee");
+    }
+  }
+
+  /** Java would use the first of several copies, which may be an old one. */
+  private static void requireOnce(Class<?> log) throws IOException {
+    String file = log.getName().replace('.', '/') + ".class";
+    List<URL> copies = Collections.list(ClassPath.loader().getResources(file));
+    if (copies.size() > 1) {
+      throw new UsageException(
+          "the log %s is there twice: %s and %s; remove one"
+              .formatted(log.getName(), place(copies.get(0), file), place(copies.get(1), file)));
+    }
+  }
+
+  private static String place(Class<?> log) {
+    return log.getName()
+        + " in "
+        + place(log.getProtectionDomain().getCodeSource().getLocation(), "");
+  }
+
+  /** Returns the jar or folder of a class file, as users write it. */
+  private static Path place(URL found, String file) {
+    String jar = found.toString().replaceFirst("^jar:", "");
+    return Path.of(URI.create(jar.replaceFirst("!?/" + Pattern.quote(file) + "$", "/")));
+  }
+
+  private static String why(Throwable e) {
+    Matcher built = CLASS_FILE.matcher(String.valueOf(e.getMessage()));
+    if (e instanceof UnsupportedClassVersionError && built.matches()) {
+      return "%s was built for Java %s, and this is Java %s; build it with javac --release %3$s"
+          .formatted(
+              built.group(1),
+              Integer.parseInt(built.group(2)) - CLASS_FILE_OF_JAVA_0,
+              Runtime.version().feature());
+    }
+    if (e instanceof NoClassDefFoundError) {
+      return "the class %s is missing; put its jar beside the log, or set ACKMARK_JAVA_HOME to a"
+              .formatted(String.valueOf(e.getMessage()).replace('/', '.'))
+          + " whole JDK if it is one of Java's";
+    }
+    if (e instanceof ServiceConfigurationError) {
+      String what = e.getMessage().replaceFirst("^[\\w.]+: ", "");
+      return e.getCause() == null ? what : what + ": " + why(e.getCause());
+    }
+    return e.toString();
+  }
+}

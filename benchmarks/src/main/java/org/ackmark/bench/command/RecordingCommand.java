@@ -1,0 +1,180 @@
+package org.ackmark.bench.command;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.machine.doctor.Diagnosis;
+import org.ackmark.bench.machine.doctor.DoctorText;
+import org.ackmark.bench.replicas.Hosts;
+import org.ackmark.bench.session.Experiment;
+import org.ackmark.bench.session.RecordedSession;
+import org.ackmark.bench.session.SessionOptions;
+import org.ackmark.results.Observation;
+import org.ackmark.results.ResultsException;
+import org.ackmark.results.Run;
+import org.ackmark.results.RunStatus;
+import org.ackmark.results.files.RunDirectory;
+import org.ackmark.results.report.Report;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.Spec;
+
+/** A command that records a run, and can continue one that was stopped. */
+public abstract class RecordingCommand extends ResultCommand {
+  @Spec private CommandSpec spec;
+
+  @Mixin protected DirectoryOption directory;
+  @Mixin protected ForeignLogOptions logs;
+
+  @Option(
+      names = "--out",
+      paramLabel = "DIR",
+      description =
+          "Store the results in this folder, which must be empty or new (default:"
+              + " results/runs/<time>-<name> in the checkout).")
+  private Path out;
+
+  @Option(
+      names = "--resume",
+      paramLabel = "RUN",
+      description =
+          "Continue a stopped run with its own options. Only --dir, and a profile that is a file,"
+              + " must be given again.")
+  private Path resume;
+
+  @Option(names = "--seed", description = "Seed for all random choices.")
+  private Long seed;
+
+  protected final boolean resumes() {
+    return resume != null;
+  }
+
+  protected final Run resumedRun() {
+    return RunDirectory.open(resume).run();
+  }
+
+  protected final OptionalLong seed() {
+    return OptionValues.optional(seed);
+  }
+
+  protected final SessionOptions session(Optional<Hosts> hosts, DoctorStrictness doctor) {
+    return new SessionOptions(
+        directory.path(),
+        Optional.ofNullable(out),
+        Optional.ofNullable(resume),
+        hosts,
+        doctor.strict,
+        doctor.allowBusy,
+        terminal.words());
+  }
+
+  /** Lets the doctor examine the directory. Prints its findings if it refuses. */
+  protected final ExitCode dryRunVerdict(SessionOptions options, Experiment experiment)
+      throws IOException {
+    Diagnosis diagnosis = RecordedSession.examine(options, experiment);
+    if (diagnosis.refused()) {
+      terminal.err().print(DoctorText.render(diagnosis));
+    }
+    return diagnosis.refused() ? ExitCode.REFUSED : ExitCode.OK;
+  }
+
+  /**
+   * Returns the command that started the stopped run, as described by its own command line. Takes
+   * from this one only what the run did not store, such as the directory. Other options may be
+   * repeated, but not changed.
+   */
+  protected final <C extends RecordingCommand> C stopped(Class<C> type) {
+    Run run = resumedRun();
+    ParseResult stored = parsed(run, run.command());
+    if (!type.isInstance(stored.commandSpec().userObject())) {
+      throw new UsageException(
+          "run %s was started by %s; continue it with that command"
+              .formatted(run.id(), stored.commandSpec().qualifiedName()));
+    }
+    if (run.status() == RunStatus.COMPLETE) { // checked before the doctor spends time on the disk
+      throw new UsageException("run " + run.id() + " is complete: there is nothing to resume");
+    }
+    List<String> words =
+        new StoppedOptions(run, resume, stored).repeatedBy(spec.commandLine().getParseResult());
+    C stopped = type.cast(parsed(run, words).commandSpec().userObject());
+    stopped.goOn(run, this);
+    return stopped;
+  }
+
+  private ParseResult parsed(Run run, List<String> words) {
+    try {
+      ParseResult parsed = commandLines.create().parseArgs(words.toArray(String[]::new));
+      while (parsed.hasSubcommand()) {
+        parsed = parsed.subcommand();
+      }
+      return parsed;
+    } catch (ParameterException e) {
+      throw new UsageException(
+          "the command line stored in run %s can't be read: %s"
+              .formatted(run.id(), ErrorPrinter.sentence(e)),
+          e);
+    }
+  }
+
+  final void goOn(Run run, RecordingCommand now) {
+    if (directory.given() && !now.directory.given()) {
+      throw new UsageException(
+          "run " + run.id() + " measured a directory that was given: give it again with --dir");
+    }
+    directory = now.directory;
+    logs.usePlacesOf(now.logs);
+    out = null;
+    resume = now.resume;
+    seed = run.seed();
+  }
+
+  /**
+   * Prints where the results of a run are, and how to continue a stopped one.
+   *
+   * @param command the command's name and the arguments that must be given again
+   */
+  protected final void tellWhere(Path results, RunStatus status, String command) {
+    String state =
+        switch (status) {
+          case COMPLETE -> "Results: ";
+          case INTERRUPTED -> "Interrupted; results so far: ";
+          case FAILED -> "Some observations failed; results: ";
+        };
+    notes().println(state + results);
+    if (status == RunStatus.INTERRUPTED) {
+      String place = directory.given() ? " --dir " + directory.path() : "";
+      notes()
+          .println(
+              "To continue: ackmark " + command + " --resume " + results + place + logs.repeated());
+    }
+  }
+
+  /**
+   * Writes the report at the end of a run. A failure here leaves the stored results as they are.
+   *
+   * @param code the exit code of the run
+   * @return an error code for a successful run whose report can't be written, else {@code code}
+   */
+  protected final ExitCode report(Path results, List<Observation> observations, ExitCode code) {
+    if (observations.isEmpty()) {
+      notes().println("No report: there are no observations.");
+      return code;
+    }
+    Path file = results.resolve(Report.FILE);
+    try {
+      Report.write(List.of(results), file);
+      notes().println("Report: " + file);
+      return code;
+    } catch (RuntimeException e) {
+      String why = e instanceof ResultsException ? e.getMessage() : e.toString();
+      terminal.error("the report was not written: " + why);
+      return code == ExitCode.OK ? ExitCode.USAGE : code;
+    }
+  }
+}

@@ -1,0 +1,177 @@
+package org.ackmark.bench.command;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.IntStream;
+import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.replicas.Hosts;
+import org.ackmark.bench.replicas.Placement;
+import org.ackmark.bench.replicas.Protocol;
+import org.ackmark.bench.replicas.Replication;
+import org.ackmark.quorum.Quorum;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The options that replicate the logs and stores of a profile, or the log of a load. */
+public final class ReplicationOptions {
+  /** Longer than usual: each process compiles its own code, and all share the same processors. */
+  private static final String WARM_UP = "15s";
+
+  @Option(
+      names = "--quorum",
+      paramLabel = "N/R/W",
+      split = ",",
+      description =
+          "Replicate the logs and stores: N replicas, of which R answer a read and W a write, such"
+              + " as 3/2/2; repeatable.")
+  private List<String> quorums = new ArrayList<>();
+
+  @Option(
+      names = "--level",
+      paramLabel = "LEVEL",
+      split = ",",
+      description =
+          "When a replica acknowledges a write: as soon as it is received, written or synced;"
+              + " repeatable.")
+  private List<String> levels = new ArrayList<>();
+
+  @Option(
+      names = "--protocol",
+      split = ",",
+      description =
+          "Replication protocol: log, abd, lww or ratis (the last three only for stores);"
+              + " repeatable.")
+  private List<String> protocols = new ArrayList<>();
+
+  @Mixin private EngineOption engine;
+  @Mixin private PlaceOptions places = new PlaceOptions(1);
+
+  @Option(
+      names = "--sync",
+      split = ",",
+      description =
+          "When Apache Ratis syncs its log: forced, async-flush, unsafe-flush or in-memory;"
+              + " repeatable.")
+  private List<String> syncs = new ArrayList<>();
+
+  @Option(
+      names = "--reads",
+      split = ",",
+      description =
+          "How Apache Ratis reads: linearizable (the leader asks a majority first) or default (it"
+              + " does not); repeatable. For store-get and store-mix.")
+  private List<String> reads = new ArrayList<>();
+
+  @Option(
+      names = "--hedging",
+      paramLabel = "WHEN",
+      split = ",",
+      description =
+          "When a read of a register also asks the replicas beyond R: off (at once), after a delay"
+              + " such as 2ms, or after a percentile of recent answers such as p95; repeatable (see"
+              + " profile quorum-hedging).")
+  private List<String> hedgings = new ArrayList<>();
+
+  @Option(
+      names = "--loss",
+      paramLabel = "PERCENT",
+      description = "Drop this percentage of the messages between replicas.")
+  private String loss;
+
+  @Option(
+      names = "--fault",
+      split = ",",
+      description =
+          "State of the last replica during the measurement: slow, down or back (restarted);"
+              + " repeatable.")
+  private List<String> faults = new ArrayList<>();
+
+  public Optional<Hosts> hosts() {
+    return places.hosts();
+  }
+
+  /**
+   * Returns the options, and the replication in a {@code --tuned} file, as changes to the profile's
+   * keys.
+   */
+  public List<String> overrides(TunedOption tuned) {
+    Optional<Replication> replication = tuned.replication();
+    if (replication.isPresent()) {
+      if (!quorums.isEmpty() || !levels.isEmpty()) {
+        throw new UsageException(
+            "--tuned names the replicas and their level: leave out --quorum and --level");
+      }
+      Quorum quorum = replication.get().quorum();
+      quorums = List.of("%s/%s/%s".formatted(quorum.n(), quorum.r(), quorum.w()));
+      levels = List.of(quorum.level().name().toLowerCase(Locale.ROOT));
+    }
+    return overrides();
+  }
+
+  private List<String> overrides() {
+    List<String> overrides = new ArrayList<>();
+    OptionalInt replicas = places.replicas();
+    if (replicas.isPresent()) {
+      mostReplicas().ifPresent(n -> places.require(n, "--quorum " + String.join(",", quorums)));
+      overrides.add("observation.warmUp=" + WARM_UP);
+      add(overrides, "placement", List.of(places.placement().label()));
+    }
+    add(
+        overrides,
+        "quorum",
+        replicas.isPresent() && quorums.isEmpty() ? everyW(replicas.getAsInt()) : quorums);
+    add(overrides, "fault", faults);
+    places.link(); // checks the next two
+    add(overrides, "bandwidth", given(places.bandwidth));
+    add(overrides, "delay", given(places.delay));
+    add(overrides, "loss", given(loss));
+    add(overrides, "level", levels);
+    add(overrides, "sync", syncs);
+    add(overrides, "reads", reads);
+    add(overrides, "hedging", hedgings);
+    add(overrides, "protocol", engine.protocol().map(this::only).orElse(protocols));
+    return overrides;
+  }
+
+  /** Returns the warm-up for replicas in new processes; empty if they run in this one. */
+  public Optional<String> warmUp() {
+    return places.placement() == Placement.ONE_PROCESS ? Optional.empty() : Optional.of(WARM_UP);
+  }
+
+  /** Returns the profile for the engine that was named; empty if none was. */
+  public Optional<String> profile() {
+    return engine.protocol().map(_ -> "quorum-ratis");
+  }
+
+  private List<String> only(Protocol ofEngine) {
+    if (!protocols.isEmpty()) {
+      throw new UsageException("--engine and --protocol both choose the protocol: use one");
+    }
+    return List.of(ofEngine.label());
+  }
+
+  private OptionalInt mostReplicas() {
+    return quorums.stream()
+        .mapToInt(text -> OptionValues.read("--quorum", text, Replication.Numbers::parse).n())
+        .max();
+  }
+
+  private static List<String> everyW(int replicas) {
+    return IntStream.rangeClosed(1, replicas)
+        .mapToObj(w -> "%s/%s/%s".formatted(replicas, replicas - w + 1, w))
+        .toList();
+  }
+
+  private static List<String> given(String value) {
+    return value == null ? List.of() : List.of(value);
+  }
+
+  private static void add(List<String> overrides, String key, List<String> values) {
+    if (!values.isEmpty()) {
+      overrides.add("workloads." + key + "=" + String.join(",", values));
+    }
+  }
+}

@@ -1,0 +1,36 @@
+package org.ackmark.bench.command;
+
+import java.io.IOException;
+import java.io.PrintStream;
+import java.util.function.Function;
+import org.ackmark.bench.process.Interruption;
+import org.ackmark.bench.session.Experiment;
+import org.ackmark.bench.session.RecordedSession;
+import org.ackmark.bench.session.RecordedSession.Recorded;
+import org.ackmark.bench.session.SessionOptions;
+import picocli.CommandLine.Option;
+
+/** A command that prints its result as text, or as JSON for other programs. */
+public abstract class ResultCommand extends AckmarkCommand {
+  @Option(names = "--json", description = "Print JSON on standard output.")
+  protected boolean json;
+
+  /** Returns the stream for messages that are not part of the result. */
+  protected final PrintStream notes() {
+    return json ? terminal.err() : terminal.out();
+  }
+
+  /**
+   * Records a run, and lets {@code ending} report how it ended; returns its exit code. Ctrl-C stops
+   * the run, but not the report.
+   */
+  protected final ExitCode record(
+      SessionOptions options, Experiment experiment, Function<Recorded, ExitCode> ending)
+      throws IOException, InterruptedException {
+    try (Interruption interruption = new Interruption()) {
+      return RecordedSession.run(options, experiment, terminal.console(), interruption)
+          .map(ending)
+          .orElse(ExitCode.REFUSED);
+    }
+  }
+}

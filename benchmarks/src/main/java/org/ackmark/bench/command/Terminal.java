@@ -1,0 +1,84 @@
+package org.ackmark.bench.command;
+
+import java.io.Console;
+import java.io.PrintStream;
+import java.util.List;
+import java.util.Locale;
+import org.ackmark.bench.process.TerminalWidth;
+import org.ackmark.bench.session.RunConsole;
+import org.ackmark.results.table.TableStyle;
+import org.ackmark.results.table.Wrapping;
+
+/**
+ * The output streams and the arguments of this invocation of the program.
+ *
+ * @param out for results
+ * @param err for messages
+ */
+public record Terminal(PrintStream out, PrintStream err, List<String> words) {
+  private static final int LONGEST = 1_000;
+  private static final int SHOWN_EACH_SIDE = 300;
+
+  @SuppressWarnings("SystemConsoleNull") // it is null again in JDK 25 where there is no terminal
+  public boolean interactive() {
+    Console console = System.console();
+    return console != null && console.isTerminal();
+  }
+
+  /** Prints on standard error why the command failed entirely or in part. */
+  public void error(String sentence) {
+    paragraph("ackmark: " + shortened(sentence));
+  }
+
+  /** Prints on standard error a remark about a result. */
+  public void note(String sentence) {
+    paragraph("Note: " + sentence);
+  }
+
+  /** Wraps the text for a terminal. For another program it stays one line. */
+  private void paragraph(String text) {
+    boolean wrapped = System.getenv("ACKMARK_ERR_IS_TERMINAL") != null; // set by the launcher
+    (wrapped ? Wrapping.lines(text, TerminalWidth.columns(), 2) : List.of(text))
+        .forEach(err::println);
+  }
+
+  /** Cuts the middle out of a very long sentence, which quotes a long value. */
+  private static String shortened(String sentence) {
+    int length = sentence.length();
+    return length <= LONGEST
+        ? sentence
+        : sentence.substring(0, SHOWN_EACH_SIDE)
+            + " … ("
+            + (length - 2 * SHOWN_EACH_SIDE)
+            + " more characters) … "
+            + sentence.substring(length - SHOWN_EACH_SIDE);
+  }
+
+  public RunConsole console() {
+    return new RunConsole(err, interactive());
+  }
+
+  /** Replaces the last line, if the output goes to a terminal. An empty text clears it. */
+  public void overwrite(String line) {
+    console().overwrite(line);
+  }
+
+  public TableStyle style() {
+    boolean colour = interactive() && System.getenv("NO_COLOR") == null;
+    return new TableStyle(colour, unicode(), TerminalWidth.columns());
+  }
+
+  private static boolean unicode() {
+    if (System.getenv("ACKMARK_ASCII") != null) { // the launcher has changed the locale for files
+      return false;
+    }
+    for (String name : new String[] {"LC_ALL", "LC_CTYPE", "LANG"}) {
+      String value = System.getenv(name);
+      if (value != null && !value.isEmpty()) {
+        String lower = value.toLowerCase(Locale.ROOT);
+        return lower.contains("utf-8") || lower.contains("utf8");
+      }
+    }
+    return false;
+  }
+}

@@ -1,0 +1,73 @@
+package org.ackmark.bench.command;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.profile.KnobTexts;
+import org.ackmark.bench.profile.TunedFile;
+import org.ackmark.bench.replicas.Replication;
+import org.ackmark.wal.WalOptions;
+import picocli.CommandLine.Option;
+
+/** The option that reads a log's variant and settings from a file. */
+public final class TunedOption {
+  @Option(
+      names = "--tuned",
+      description =
+          "Use the setting in this file, such as the tuned.yaml that ackmark tune writes.")
+  private Path file;
+
+  public Optional<WalOptions> setting() {
+    if (file == null) {
+      return Optional.empty();
+    }
+    if (!Files.exists(file)) {
+      throw new UsageException("--tuned: there is no file " + file);
+    }
+    try {
+      return Optional.of(WalOptions.read(file));
+    } catch (IllegalArgumentException e) {
+      throw new UsageException("--tuned: " + e.getMessage(), e);
+    } catch (IOException e) {
+      throw new UsageException("--tuned: " + file + " can't be read: " + e, e);
+    }
+  }
+
+  /** Returns how the log is replicated; empty for a single log, or if no file was given. */
+  public Optional<Replication> replication() {
+    try {
+      return setting().isEmpty() ? Optional.empty() : TunedFile.replication(file);
+    } catch (IllegalArgumentException e) {
+      throw new UsageException("--tuned: the replication in " + file + " " + e.getMessage(), e);
+    } catch (IOException e) {
+      throw new UsageException("--tuned: " + file + " can't be read: " + e, e);
+    }
+  }
+
+  /** Returns the variant in the file; without a file the named variants, or else the defaults. */
+  public List<String> variants(List<String> named, List<String> usual) {
+    if (file != null && !named.isEmpty()) {
+      throw new UsageException("--tuned names the variant: leave out --variant");
+    }
+    return setting()
+        .map(setting -> List.of(setting.variant().label()))
+        .orElse(named.isEmpty() ? usual : named);
+  }
+
+  /** Returns the settings in the file, followed by those of {@code -p}, which override them. */
+  public List<String> overrides(List<String> given) {
+    Map<String, String> knobs = setting().map(KnobTexts::of).orElse(Map.of());
+    return Stream.concat(knobs.entrySet().stream().map(Object::toString), given.stream()).toList();
+  }
+
+  /** Returns the overrides for a profile, which then measures only the variant in the file. */
+  public List<String> profileOverrides(List<String> given) {
+    Stream<String> only = setting().stream().map(one -> "variants=" + one.variant().label());
+    return Stream.concat(only, overrides(given).stream()).toList();
+  }
+}

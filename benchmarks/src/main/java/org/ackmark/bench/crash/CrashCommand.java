@@ -1,0 +1,238 @@
+package org.ackmark.bench.crash;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Stream;
+import org.ackmark.bench.command.ExitCode;
+import org.ackmark.bench.command.OptionValues;
+import org.ackmark.bench.command.OwnLogs;
+import org.ackmark.bench.command.RecordingCommand;
+import org.ackmark.bench.command.TunedOption;
+import org.ackmark.bench.command.Within;
+import org.ackmark.bench.crash.driver.Driver;
+import org.ackmark.bench.crash.lab.CrashNotes;
+import org.ackmark.bench.crash.lab.TestedLog;
+import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.process.Interruption;
+import org.ackmark.bench.subject.Logs;
+import org.ackmark.results.RunStatus;
+import org.ackmark.results.crash.CrashClass;
+import org.ackmark.results.crash.CrashResult;
+import org.ackmark.results.crash.CrashRow;
+import org.ackmark.results.json.JsonText;
+import org.ackmark.results.table.LossTable;
+import org.ackmark.wal.Variant;
+import org.ackmark.wal.WalOptions;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+    name = CrashCommand.NAME,
+    description = {
+      "Crash the logs, and show which acknowledged writes each of them loses.",
+      "Processes are killed. Power is cut on simulated disks and, if run as root, under real file"
+          + " systems."
+    },
+    footer = {
+      "",
+      "Example: ackmark crash",
+      "         ackmark crash --variant group --variant async --class power --fs ext4",
+      "         ackmark crash --exec './driver' --class power --fs ext4 --cost",
+      "         ackmark crash --replay results/runs/nightly/failed/kill-group-1",
+      "         ackmark crash --replay results/runs/nightly/failed --mount",
+      "",
+      "Exit codes:",
+      "    0  every log kept its guarantee",
+      "    2  usage or directory error",
+      "    3  a control did not come out as intended",
+      "    4  the doctor refused to time commits with --cost",
+      "    6  a log lost acknowledged data that its guarantee covers",
+      "  130  interrupted; what was found is kept"
+    })
+public final class CrashCommand extends RecordingCommand {
+  static final String NAME = "crash";
+  private static final long MINUTE_NS = 60_000_000_000L;
+
+  private long lastPrintedNs = System.nanoTime(); // guarded by this
+
+  @Mixin private TunedOption tuned;
+  @Mixin private ExecOptions program;
+  @Mixin private ReplayOptions replay;
+
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "EXTENT",
+      description = "How much to test: quick (minutes) or night (default: quick).")
+  private CrashExtent extent;
+
+  @Option(
+      names = "--variant",
+      description = "Crash only this variant; repeatable (default: all variants with files).")
+  private List<String> variants = new ArrayList<>();
+
+  @Option(
+      names = "--class",
+      split = ",",
+      paramLabel = "CLASS",
+      description =
+          "Kind of crash: kill (the process), kernel, power, simulated; repeatable (default: all"
+              + " that this machine allows).")
+  private List<CrashClass> classes = new ArrayList<>();
+
+  @Option(
+      names = "--fs",
+      split = ",",
+      description =
+          "File system for kernel and power: ext4, xfs, btrfs; repeatable (default: all that this"
+              + " machine has).")
+  private List<String> fileSystems = new ArrayList<>();
+
+  @Option(
+      names = "--like",
+      paramLabel = "DIR",
+      description =
+          "For kernel and power, format the file systems like that of this directory, as far as"
+              + " possible.")
+  private Path like;
+
+  @Option(
+      names = "--size",
+      description =
+          "For kernel and power, the size of the disk, such as 1GiB (default: the smallest of each"
+              + " file system).")
+  @Within(least = "64MiB", most = "16GiB")
+  private Long size;
+
+  @Option(
+      names = "--states",
+      description =
+          "Test this many crash states (or kills) of each log in each class, however long it"
+              + " takes.")
+  private Long states;
+
+  @Option(
+      names = "--time",
+      description =
+          "Test for about this long, such as 1h, instead. What was found by then is kept.")
+  @Within(least = "1ns", most = "8760h")
+  private Long time;
+
+  @Override
+  protected ExitCode run() throws IOException, InterruptedException {
+    if (replay.wanted()) {
+      return replay.run(directory.path(), logs, program, terminal);
+    }
+    CrashOptions options = (resumes() ? stopped(CrashCommand.class) : this).options();
+    tuned
+        .replication()
+        .ifPresent(on ->
+            terminal.note(
+                "the setting is for %s replicas; this crashes the log of one"
+                    .formatted(on.quorum().n())));
+    OwnLogs.requireOpening(
+        options.subjects().stream()
+            .filter(each -> !each.isOurs())
+            .flatMap(each -> Logs.foreign(each.foreignLog()).stream())
+            .toList(),
+        directory.path());
+    CrashNotes notebook = new CrashNotes(this::begin, this::progress);
+    try (Interruption interruption = new Interruption()) {
+      return CrashSession.run(options, notebook, terminal.console(), interruption)
+          .map(this::show)
+          .orElse(ExitCode.REFUSED);
+    }
+  }
+
+  private ExitCode show(CrashSession.Ended ended) {
+    CrashResult result = ended.result();
+    terminal.overwrite("");
+    print(json ? JsonText.pretty(result) : LossTable.render(result, terminal.style()));
+    tellWhere(ended.results(), ended.status(), NAME);
+    ExitCode code = code(result, ended.status());
+    return result.costs().isEmpty() ? code : report(ended.results(), result.costs(), code);
+  }
+
+  private void begin(String doing) {
+    terminal.overwrite("");
+    terminal.err().println(doing);
+  }
+
+  /** Shows the progress; without a terminal as one line a minute, because a night is long. */
+  private synchronized void progress(String soFar) {
+    terminal.overwrite(soFar);
+    if (!terminal.interactive() && System.nanoTime() - lastPrintedNs >= MINUTE_NS) {
+      lastPrintedNs = System.nanoTime();
+      terminal.err().println("  " + soFar);
+    }
+  }
+
+  static ExitCode code(CrashResult result, RunStatus status) {
+    if (!result.failures().isEmpty() || result.rows().stream().anyMatch(CrashRow::broken)) {
+      return ExitCode.DATA_LOST;
+    }
+    if (status == RunStatus.INTERRUPTED) {
+      return ExitCode.INTERRUPTED;
+    }
+    return result.controls().stream().allMatch(c -> c.asIntended())
+        ? ExitCode.OK
+        : ExitCode.INCONCLUSIVE;
+  }
+
+  private CrashOptions options() {
+    if (states != null && time != null) {
+      throw new UsageException("--states and --time exclude each other");
+    }
+    Optional<Driver> driver = program.driver();
+    return new CrashOptions(
+        session(Optional.empty(), program.doctor()),
+        driver.isPresent() ? none() : subjects(),
+        driver,
+        program.costNs(),
+        Set.copyOf(classes),
+        fileSystems,
+        Optional.ofNullable(like),
+        Optional.ofNullable(size),
+        extent == null ? CrashExtent.QUICK : extent,
+        Optional.ofNullable(states).map(count -> OptionValues.positive("--states", count)),
+        Optional.ofNullable(time),
+        seed().orElseGet(() -> ThreadLocalRandom.current().nextLong(1L << 53)));
+  }
+
+  private List<TestedLog> none() {
+    if (!variants.isEmpty() || tuned.setting().isPresent() || !logs.named(List.of()).isEmpty()) {
+      throw new UsageException("--exec crashes a driver instead of logs: leave out the logs");
+    }
+    return List.of();
+  }
+
+  private List<TestedLog> subjects() {
+    List<String> own = logs.named(List.of());
+    List<String> named = tuned.variants(variants, List.of());
+    List<TestedLog> all =
+        Stream.concat(
+                Arrays.stream(Variant.values()).filter(v -> v.fileMethod() != null).map(this::log),
+                logs.added().stream().map(TestedLog::foreign))
+            .toList();
+    return named.isEmpty() && own.isEmpty()
+        ? all
+        : Stream.concat(
+                named.stream()
+                    .map(name -> OptionValues.oneOf("--variant", name, all, TestedLog::label)),
+                own.stream().map(TestedLog::foreign))
+            .distinct()
+            .toList();
+  }
+
+  private TestedLog log(Variant variant) {
+    return TestedLog.of(
+        tuned.setting().filter(s -> s.variant() == variant).orElse(WalOptions.of(variant)));
+  }
+}

@@ -1,0 +1,75 @@
+package org.ackmark.bench.crash;
+
+import java.util.EnumSet;
+import java.util.Locale;
+import java.util.Set;
+import org.ackmark.bench.crash.lab.StateBudget;
+import org.ackmark.results.crash.CrashClass;
+
+enum CrashExtent {
+  /** Takes minutes. */
+  QUICK,
+  /** Takes a night, to find rare losses. */
+  NIGHT;
+
+  private static final long SECOND_NS = 1_000_000_000;
+
+  String label() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+
+  /**
+   * Returns the effort for each log in a class of crashes, on each real file system.
+   *
+   * @param logs number of logs; fewer logs are tested longer
+   */
+  StateBudget effort(CrashClass crashClass, int logs) {
+    return switch (this) {
+      case QUICK ->
+          switch (crashClass) {
+            case KILL -> new StateBudget(60, Math.clamp(6L * logs, 8, 25) * SECOND_NS);
+            case SIMULATED -> new StateBudget(50_000, Math.clamp(45L / logs, 3, 20) * SECOND_NS);
+            case KERNEL, POWER -> new StateBudget(400, Math.clamp(30L / logs, 2, 5) * SECOND_NS);
+          };
+      case NIGHT ->
+          switch (crashClass) {
+            case KILL -> StateBudget.ofStates(1_000);
+            case SIMULATED -> StateBudget.ofStates(200_000);
+            case KERNEL, POWER -> StateBudget.ofStates(5_000);
+          };
+    };
+  }
+
+  /**
+   * Returns the effort if there is a time limit for the whole run. The controls take some
+   * additional time.
+   *
+   * @param classes classes that share the time
+   * @param grounds number of real file systems
+   */
+  static StateBudget effort(
+      CrashClass crashClass, int logs, int grounds, Set<CrashClass> classes, long totalNs) {
+    Set<CrashClass> sharing = EnumSet.noneOf(CrashClass.class);
+    sharing.addAll(classes);
+    if (sharing.contains(CrashClass.POWER)) {
+      sharing.remove(CrashClass.KERNEL); // the same run tests both
+    }
+    long shares = Math.max(1, sharing.stream().mapToLong(CrashExtent::share).sum());
+    long ns = totalNs / shares * share(crashClass);
+    long parts =
+        switch (crashClass) {
+          case KILL -> 1; // all logs are killed together
+          case SIMULATED -> logs;
+          case KERNEL, POWER -> (long) logs * Math.max(1, grounds);
+        };
+    return StateBudget.ofTime(Math.max(1, ns / parts));
+  }
+
+  private static long share(CrashClass crashClass) {
+    return switch (crashClass) {
+      case KILL -> 1;
+      case SIMULATED -> 3;
+      case KERNEL, POWER -> 4;
+    };
+  }
+}

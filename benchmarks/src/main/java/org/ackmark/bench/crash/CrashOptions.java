@@ -1,0 +1,65 @@
+package org.ackmark.bench.crash;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.ackmark.bench.crash.driver.Driver;
+import org.ackmark.bench.crash.lab.CrashSubject;
+import org.ackmark.bench.crash.lab.StateBudget;
+import org.ackmark.bench.crash.lab.TestedLog;
+import org.ackmark.bench.session.SessionOptions;
+import org.ackmark.results.crash.CrashClass;
+
+/**
+ * The options of a run of the crash lab. Immutable.
+ *
+ * @param session where to record it; its directory holds the logs of killed processes and the
+ *     images of file systems
+ * @param subjects the logs; none if there is a driver
+ * @param driver the program to test instead of logs
+ * @param costNs for how long to time the driver's commits on the real disk; 0 for not at all
+ * @param classes classes of crashes to test; empty for all that are possible here
+ * @param fileSystems file systems for crashes of the kernel and losses of power; empty for all that
+ *     are available
+ * @param like a directory whose file system to imitate
+ * @param diskBytes size of the disk for each file system; empty for the smallest
+ * @param states number of states for each log and class, instead of the extent's effort
+ * @param timeNs approximate time for the whole run, instead of the extent's effort
+ */
+record CrashOptions(
+    SessionOptions session,
+    List<TestedLog> subjects,
+    Optional<Driver> driver,
+    long costNs,
+    Set<CrashClass> classes,
+    List<String> fileSystems,
+    Optional<Path> like,
+    Optional<Long> diskBytes,
+    CrashExtent extent,
+    Optional<Long> states,
+    Optional<Long> timeNs,
+    long seed) {
+  CrashOptions {
+    subjects = List.copyOf(subjects);
+    classes = Set.copyOf(classes);
+    fileSystems = List.copyOf(fileSystems);
+  }
+
+  List<? extends CrashSubject> anySubjects() {
+    return driver.isPresent() ? List.of(driver.get()) : subjects;
+  }
+
+  /**
+   * Returns the effort for each log in a class, on each of the real file systems.
+   *
+   * @param tried the classes that share the time
+   */
+  StateBudget effort(CrashClass crashClass, int grounds, Set<CrashClass> tried) {
+    int logs = Math.max(1, subjects.size());
+    return states
+        .map(StateBudget::ofStates)
+        .or(() -> timeNs.map(total -> CrashExtent.effort(crashClass, logs, grounds, tried, total)))
+        .orElseGet(() -> extent.effort(crashClass, logs));
+  }
+}

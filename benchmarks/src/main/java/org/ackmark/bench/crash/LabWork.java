@@ -1,0 +1,40 @@
+package org.ackmark.bench.crash;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Set;
+import org.ackmark.bench.crash.lab.CrashNotes;
+import org.ackmark.bench.crash.lab.CrashSubject;
+import org.ackmark.bench.crash.lab.Lab;
+import org.ackmark.results.crash.CrashClass;
+import org.ackmark.results.crash.CrashRow;
+
+/**
+ * The task of a lab in a run.
+ *
+ * @param classes the classes for which it adds a row for each subject; none if it is not possible
+ *     here
+ * @param fileSystem name of the file system in its rows
+ */
+record LabWork<S extends CrashSubject>(
+    String title, Lab<S> lab, List<S> subjects, Set<CrashClass> classes, String fileSystem) {
+  /** Crashes the subjects for which a row is missing. Blocks until all are done. */
+  void run(List<CrashRow> rows, CrashNotes notebook) throws IOException, InterruptedException {
+    List<S> rest = subjects.stream().filter(subject -> !isDone(subject, rows)).toList();
+    if (!rest.isEmpty()) {
+      notebook.begin(title);
+      lab.run(rest, notebook);
+      notebook.confirm();
+    }
+  }
+
+  private boolean isDone(S subject, List<CrashRow> rows) {
+    long done =
+        rows.stream()
+            .filter(row -> row.log().variant().equals(subject.label()))
+            .filter(row -> fileSystem.equals(row.fileSystem()))
+            .filter(row -> classes.contains(row.crashClass()))
+            .count();
+    return !classes.isEmpty() && done >= classes.size();
+  }
+}

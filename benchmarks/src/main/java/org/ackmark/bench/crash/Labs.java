@@ -1,0 +1,121 @@
+package org.ackmark.bench.crash;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.SplittableRandom;
+import org.ackmark.bench.crash.driver.Driver;
+import org.ackmark.bench.crash.driver.DriverCosts;
+import org.ackmark.bench.crash.driver.DriverKills;
+import org.ackmark.bench.crash.killed.KillLab;
+import org.ackmark.bench.crash.lab.Lab;
+import org.ackmark.bench.crash.lab.StateBudget;
+import org.ackmark.bench.crash.lab.TestedLog;
+import org.ackmark.bench.crash.simulated.FaultLab;
+import org.ackmark.bench.crash.simulated.SimulatedLab;
+import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.machine.KernelFiles;
+import org.ackmark.bench.machine.MeasuredDirectory;
+import org.ackmark.bench.machine.doctor.WorkDirectory;
+import org.ackmark.results.crash.CrashClass;
+
+/** Chooses the labs for a run, by its options and by what is possible here. */
+final class Labs {
+  private Labs() {}
+
+  /** Throws a {@link UsageException} if a named class of crashes is not possible here. */
+  static void require(CrashOptions options) throws IOException {
+    if (options.driver().isPresent() && options.classes().contains(CrashClass.SIMULATED)) {
+      throw new UsageException(
+          "--exec can't use a simulated disk: --class must be kill, kernel or power");
+    }
+    if (options.classes().contains(CrashClass.KERNEL)
+        || options.classes().contains(CrashClass.POWER)) {
+      RealFileSystems.missing(options)
+          .ifPresent(why -> {
+            throw new UsageException(why);
+          });
+    }
+  }
+
+  /**
+   * Returns the labs in the order in which they run.
+   *
+   * @param failed folder for states in which a log broke its guarantee; need not exist
+   */
+  static List<LabWork<?>> of(CrashOptions options, WorkDirectory work, Path failed)
+      throws IOException {
+    Set<CrashClass> tried = tried(options);
+    List<LabWork<?>> labs = new ArrayList<>();
+    if (options.costNs() > 0) {
+      labs.add(
+          new LabWork<>(
+              "commits are timed in " + work.path(),
+              new DriverCosts(work.folder("cost").resolve("files"), options.costNs()),
+              options.driver().stream().toList(),
+              Set.of(), // it adds no row
+              ""));
+    }
+    if (wants(options, CrashClass.KILL)) {
+      labs.add(killed(options, work, options.effort(CrashClass.KILL, 0, tried), failed));
+    }
+    if (wants(options, CrashClass.SIMULATED)) {
+      labs.add(simulated(options, "simulated disks fail", new FaultLab(options.seed())));
+      labs.add(
+          simulated(
+              options,
+              "power is cut on simulated disks",
+              new SimulatedLab(
+                  options.seed(), options.effort(CrashClass.SIMULATED, 0, tried), failed)));
+    }
+    if (wants(options, CrashClass.KERNEL) || wants(options, CrashClass.POWER)) {
+      RealFileSystems.add(options, tried, work, failed, labs);
+    }
+    return labs;
+  }
+
+  private static LabWork<?> killed(
+      CrashOptions options, WorkDirectory work, StateBudget effort, Path failed)
+      throws IOException {
+    String title = "processes are killed";
+    String fileSystem = MeasuredDirectory.of(work.path(), KernelFiles.live()).fileSystem();
+    Path folder = work.folder("killed").resolve("logs");
+    Set<CrashClass> kill = Set.of(CrashClass.KILL);
+    if (options.driver().isPresent()) {
+      Driver driver = options.driver().get();
+      String missing = driver.isolation().missing();
+      return new LabWork<>(
+          missing.isEmpty() ? title : title + "; " + missing,
+          new DriverKills(folder, fileSystem, options.seed(), effort),
+          List.of(driver),
+          kill,
+          fileSystem);
+    }
+    SplittableRandom random = new SplittableRandom(options.seed());
+    Lab<TestedLog> deaths = new KillLab(folder, fileSystem, random, effort, failed);
+    return new LabWork<>(title, deaths, options.subjects(), kill, fileSystem);
+  }
+
+  private static LabWork<?> simulated(CrashOptions options, String title, Lab<TestedLog> lab) {
+    return new LabWork<>(
+        title, lab, options.subjects(), Set.of(CrashClass.SIMULATED), SimulatedLab.FILE_SYSTEM);
+  }
+
+  private static Set<CrashClass> tried(CrashOptions options) throws IOException {
+    Set<CrashClass> tried = EnumSet.allOf(CrashClass.class);
+    tried.removeIf(each -> !wants(options, each));
+    if (RealFileSystems.missing(options).isPresent()) {
+      tried.removeAll(Set.of(CrashClass.KERNEL, CrashClass.POWER));
+    }
+    return tried;
+  }
+
+  private static boolean wants(CrashOptions options, CrashClass crashClass) {
+    return options.classes().isEmpty()
+        ? options.driver().isEmpty() || crashClass != CrashClass.SIMULATED
+        : options.classes().contains(crashClass);
+  }
+}

@@ -1,0 +1,118 @@
+package org.ackmark.bench.crash;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.ackmark.bench.crash.lab.CrashSubject;
+import org.ackmark.bench.crash.lab.Lab;
+import org.ackmark.bench.crash.lab.StateBudget;
+import org.ackmark.bench.crash.power.PowerLab;
+import org.ackmark.bench.input.Quantity;
+import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.machine.device.FileSystemLike;
+import org.ackmark.bench.machine.device.FileSystemType;
+import org.ackmark.bench.machine.device.LabRequirements;
+import org.ackmark.bench.machine.doctor.WorkDirectory;
+import org.ackmark.results.crash.CrashClass;
+
+/** Creates the labs on real file systems, for those that were named or are available here. */
+final class RealFileSystems {
+  private static final int BLOCK_BYTES = 4096;
+
+  private RealFileSystems() {}
+
+  /** Returns what is missing to test the named file systems here; empty if nothing is. */
+  static Optional<String> missing(CrashOptions options) {
+    return missing(grounds(options));
+  }
+
+  private static Optional<String> missing(List<FileSystemLike> grounds) {
+    List<FileSystemType> types = grounds.stream().map(FileSystemLike::type).toList();
+    return LabRequirements.missing(types.isEmpty() ? List.of(FileSystemType.EXT4) : types);
+  }
+
+  /** Adds the labs to {@code labs}, or a title that says what is missing. */
+  static void add(
+      CrashOptions options,
+      Set<CrashClass> tried,
+      WorkDirectory work,
+      Path failed,
+      List<LabWork<?>> labs)
+      throws IOException {
+    List<FileSystemLike> grounds = grounds(options);
+    Optional<String> missing = missing(grounds);
+    if (missing.isPresent()) {
+      String title = "power is not cut on real file systems: " + missing.get();
+      labs.add(
+          new LabWork<>(title, (subjects, notebook) -> {}, options.anySubjects(), Set.of(), ""));
+      return;
+    }
+    Path folder = work.folder("power").resolve("lab");
+    StateBudget effort = options.effort(CrashClass.POWER, grounds.size(), tried);
+    for (FileSystemLike ground : grounds) {
+      PowerLab lab = new PowerLab(options.seed(), effort, ground, folder, failed);
+      labs.add(
+          options.driver().isPresent()
+              ? work(ground, lab.ofDrivers(), List.of(options.driver().get()))
+              : work(ground, lab, options.subjects()));
+    }
+  }
+
+  private static <S extends CrashSubject> LabWork<S> work(
+      FileSystemLike ground, Lab<S> lab, List<S> subjects) {
+    return new LabWork<>(
+        "power is cut on " + text(ground),
+        lab,
+        subjects,
+        Set.of(CrashClass.KERNEL, CrashClass.POWER),
+        ground.type().text());
+  }
+
+  private static String text(FileSystemLike ground) {
+    return ground.type().text()
+        + (ground.differences().isEmpty()
+            ? ""
+            : " (but not " + String.join(", ", ground.differences()) + ")");
+  }
+
+  private static List<FileSystemLike> grounds(CrashOptions options) {
+    List<FileSystemLike> smallest =
+        options.like().isPresent()
+            ? List.of(FileSystemLike.of(options.like().get()))
+            : types(options.fileSystems()).stream()
+                .map(type -> new FileSystemLike(type, List.of(), "", List.of()))
+                .toList();
+    return options.diskBytes().isEmpty()
+        ? smallest
+        : smallest.stream().map(ground -> sized(ground, options.diskBytes().get())).toList();
+  }
+
+  private static FileSystemLike sized(FileSystemLike ground, long bytes) {
+    if (bytes < ground.sizeBytes()) {
+      throw new UsageException(
+          "--size is %s, must be at least %s for %s"
+              .formatted(
+                  Quantity.ofBytes(bytes),
+                  Quantity.ofBytes(ground.sizeBytes()),
+                  ground.type().text()));
+    }
+    return ground.ofSize(bytes / BLOCK_BYTES * BLOCK_BYTES);
+  }
+
+  private static List<FileSystemType> types(List<String> names) {
+    if (names.isEmpty()) {
+      return Arrays.stream(FileSystemType.values())
+          .filter(type -> LabRequirements.missing(List.of(type)).isEmpty())
+          .toList();
+    }
+    return names.stream()
+        .map(name ->
+            FileSystemType.named(name)
+                .orElseThrow(() ->
+                    new UsageException("unknown file system '" + name + "': ext4, xfs or btrfs")))
+        .toList();
+  }
+}

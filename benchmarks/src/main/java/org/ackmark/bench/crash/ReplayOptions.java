@@ -1,0 +1,177 @@
+package org.ackmark.bench.crash;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.ackmark.bench.command.ExitCode;
+import org.ackmark.bench.command.ForeignLogOptions;
+import org.ackmark.bench.command.Terminal;
+import org.ackmark.bench.crash.driver.Driver;
+import org.ackmark.bench.crash.lab.RecoveryFinding;
+import org.ackmark.bench.crash.lab.SavedState;
+import org.ackmark.bench.crash.power.Reproducer;
+import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.machine.device.LabRequirements;
+import org.ackmark.bench.machine.doctor.WorkDirectory;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** The options that examine a stored crash state instead of crashing anything. */
+final class ReplayOptions {
+  private static final int DEPTH = 3; // of a state within the folder of a run
+
+  @Spec(Spec.Target.MIXEE)
+  private CommandSpec command;
+
+  @Option(
+      names = "--replay",
+      paramLabel = "STATE",
+      description =
+          "Only repeat the recovery of this stored state, in which a log or a driver broke its"
+              + " promise. A folder will do if it holds a single one.")
+  private Path replay;
+
+  @Option(
+      names = "--mount",
+      description =
+          "With --replay, mount the state instead, and keep it until Enter is pressed, so that you"
+              + " can look at its files.")
+  private boolean mount;
+
+  @Option(
+      names = "--before",
+      paramLabel = "EVENT",
+      description =
+          "With --replay of a driver, take another state of its run: the power fails before this"
+              + " event of the device, which loses all that was not flushed.")
+  private Integer event;
+
+  boolean wanted() {
+    if (replay == null) {
+      for (String name : List.of("--mount", "--before")) {
+        if (command.commandLine().getParseResult().hasMatchedOption(name)) {
+          throw new UsageException(name + " needs --replay");
+        }
+      }
+    }
+    return replay != null;
+  }
+
+  /**
+   * Repeats a recovery, or shows the files before it.
+   *
+   * @param program the driver to use instead of the stored one, if any
+   */
+  ExitCode run(Path directory, ForeignLogOptions logs, ExecOptions program, Terminal terminal)
+      throws IOException, InterruptedException {
+    logs.load();
+    Path state = state();
+    Optional<Driver> driver = program.driver();
+    try (WorkDirectory work = WorkDirectory.claim(directory)) {
+      Path folder = work.folder("replay");
+      if (SavedState.isAt(state)) {
+        return repeated(state, driver, folder, logs, terminal);
+      }
+      Reproducer stored = Reproducer.read(state);
+      LabRequirements.missing(List.of(stored.note().type()))
+          .ifPresent(why -> {
+            throw new UsageException("--replay: " + why);
+          });
+      if (stored.isOfDriver()) {
+        stored = chosen(stored, driver);
+      } else {
+        requireNothingOfDrivers(driver);
+        logs.require(stored.note().subject().foreignLog());
+      }
+      if (mount) {
+        stored.mount(folder.resolve("state"), files -> show(files, terminal));
+        return ExitCode.OK;
+      }
+      if (stored.isOfDriver()) {
+        stored.driver().tryOut(folder.resolve("tried")); // else a missing driver looks like a loss
+      }
+      return report(stored.note().found(), stored.again(folder.resolve("state")), terminal);
+    }
+  }
+
+  /** Returns the state that was named, or the only one in the folder. */
+  private Path state() throws IOException {
+    if (isState(replay)) {
+      return replay;
+    }
+    List<Path> states = List.of();
+    if (Files.isDirectory(replay)) {
+      try (Stream<Path> all = Files.walk(replay, DEPTH)) {
+        states = all.filter(ReplayOptions::isState).sorted().toList();
+      }
+    }
+    if (states.isEmpty()) {
+      throw new UsageException("--replay: " + replay + " holds no stored crash state");
+    }
+    if (states.size() > 1) {
+      throw new UsageException(
+          "--replay: %s holds %s crash states; name one of them: %s"
+              .formatted(
+                  replay,
+                  states.size(),
+                  states.stream().map(Path::toString).collect(Collectors.joining(", "))));
+    }
+    return states.getFirst();
+  }
+
+  private static boolean isState(Path path) {
+    return SavedState.isAt(path) || Files.isRegularFile(path) && Reproducer.isAt(path);
+  }
+
+  private void requireNothingOfDrivers(Optional<Driver> driver) {
+    if (driver.isPresent() || event != null) {
+      throw new UsageException(
+          "--replay: %s is the state of a log, not of a driver: leave out %s"
+              .formatted(replay, driver.isPresent() ? "--exec" : "--before"));
+    }
+  }
+
+  private ExitCode repeated(
+      Path state, Optional<Driver> driver, Path folder, ForeignLogOptions logs, Terminal terminal)
+      throws IOException {
+    requireNothingOfDrivers(driver);
+    if (mount) {
+      throw new UsageException("--mount: the files of this state lie in " + state);
+    }
+    SavedState saved = SavedState.read(state);
+    logs.require(saved.subject().foreignLog());
+    return report(saved.found(), saved.again(state, folder), terminal);
+  }
+
+  private Reproducer chosen(Reproducer stored, Optional<Driver> driver) {
+    Reproducer same = driver.map(stored::by).orElse(stored);
+    try {
+      return event == null ? same : same.at(event);
+    } catch (IllegalArgumentException e) {
+      throw new UsageException("--before: " + e.getMessage(), e);
+    }
+  }
+
+  private static void show(Path files, Terminal terminal) throws IOException {
+    terminal.out().println("The files are in " + files + " until you press Enter.");
+    for (int read = System.in.read(); read >= 0 && read != '\n'; ) {
+      read = System.in.read();
+    }
+  }
+
+  /** {@code then} is what was found in the stored state, not in another one of its run. */
+  private ExitCode report(String then, RecoveryFinding now, Terminal terminal) {
+    String text =
+        now.detail().isEmpty() ? "every record is there, up to lsn=" + now.lsn() : now.detail();
+    if (event == null) {
+      terminal.out().println("then: " + then);
+    }
+    terminal.out().println("now:  " + text);
+    return now.sound() ? ExitCode.OK : ExitCode.DATA_LOST;
+  }
+}

@@ -1,0 +1,86 @@
+package org.ackmark.bench.crash.lab;
+
+import java.util.Arrays;
+
+/**
+ * Remembers which records were acknowledged, and when. Threads that learn of an acknowledgement
+ * report it here, so it is recorded later than it was given, never earlier. Every loss that it
+ * finds is therefore real. Thread-safe.
+ */
+public final class AcknowledgedRecords {
+  private static final int FIRST_CAPACITY = 1 << 12;
+
+  private final RecordScript script;
+  private long firstLsn; // guarded by this, as is all below
+  private long ackedLsn;
+  private long[] ackNs = new long[FIRST_CAPACITY]; // times of firstLsn and the records after it
+
+  /**
+   * Creates a witness for the records after {@code lastLsn}. Earlier records count as acknowledged,
+   * because a caller has read them.
+   */
+  public AcknowledgedRecords(RecordScript script, long lastLsn) {
+    this.script = script;
+    this.firstLsn = lastLsn + 1;
+    this.ackedLsn = lastLsn;
+  }
+
+  /**
+   * Records that all records up to {@code lsn} are acknowledged at {@code nowNs}, by {@link
+   * System#nanoTime}.
+   */
+  public synchronized void acknowledged(long lsn, long nowNs) {
+    if (lsn <= ackedLsn) {
+      return;
+    }
+    int from = (int) (ackedLsn + 1 - firstLsn);
+    int to = Math.toIntExact(lsn + 1 - firstLsn);
+    if (to > ackNs.length) {
+      ackNs = Arrays.copyOf(ackNs, Math.max(to, 2 * ackNs.length));
+    }
+    Arrays.fill(ackNs, from, to, nowNs);
+    ackedLsn = lsn;
+  }
+
+  public synchronized long ackedLsn() {
+    return ackedLsn;
+  }
+
+  /** Returns the last record that was acknowledged at or before {@code atNs}. */
+  public synchronized long ackedLsn(long atNs) {
+    int low = 0;
+    int high = (int) (ackedLsn + 1 - firstLsn);
+    while (low < high) {
+      int middle = (low + high) >>> 1;
+      if (ackNs[middle] - atNs <= 0) {
+        low = middle + 1;
+      } else {
+        high = middle;
+      }
+    }
+    return firstLsn - 1 + low;
+  }
+
+  /**
+   * Returns the acknowledged records that are missing.
+   *
+   * @param foundLsn last record found after the crash
+   * @param neededLsn last record acknowledged before the crash
+   */
+  public synchronized Loss loss(long foundLsn, long neededLsn, long crashNs) {
+    if (foundLsn >= neededLsn) {
+      return Loss.NONE;
+    }
+    long bytes = 0;
+    for (long lsn = foundLsn + 1; lsn <= neededLsn; lsn++) {
+      bytes += script.batch(lsn).encodedBytes();
+    }
+    long oldestNs = ackNs(foundLsn + 1);
+    return new Loss(neededLsn - foundLsn, bytes, ackNs(neededLsn) - oldestNs, crashNs - oldestNs);
+  }
+
+  /** Earlier records count as acknowledged at the same time as the first one after them. */
+  private long ackNs(long lsn) {
+    return ackNs[(int) Math.max(0, lsn - firstLsn)];
+  }
+}

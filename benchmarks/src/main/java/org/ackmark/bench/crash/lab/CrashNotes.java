@@ -1,0 +1,107 @@
+package org.ackmark.bench.crash.lab;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.ackmark.results.Observation;
+import org.ackmark.results.crash.CrashControl;
+import org.ackmark.results.crash.CrashRow;
+import org.ackmark.results.crash.FailingState;
+
+/**
+ * Collects the findings of labs. Each row is complete when added, so that an interrupted lab leaves
+ * its findings so far. Thread-safe.
+ */
+public final class CrashNotes {
+  private final Consumer<String> stages;
+  private final Consumer<String> details;
+  private final List<CrashRow> rows = new ArrayList<>(); // guarded by this, as is all below
+  private Runnable keeper = () -> {};
+  private int whole; // number of rows that an interruption can't have cut short
+  private final List<CrashControl> controls = new ArrayList<>();
+  private final List<FailingState> failures = new ArrayList<>();
+  private final List<Observation> costs = new ArrayList<>();
+
+  /**
+   * Creates an empty notebook.
+   *
+   * @param stages receives a description when a lab begins a longer step
+   * @param details receives the progress of the step, as often as the lab reports it
+   */
+  public CrashNotes(Consumer<String> stages, Consumer<String> details) {
+    this.stages = stages;
+    this.details = details;
+  }
+
+  /** Called when a step begins, with a few words about it. */
+  public void begin(String doing) {
+    confirm();
+    stages.accept(doing);
+  }
+
+  /** Called with the progress of a step: {@code group on ext4: 340 states}. */
+  public void progress(String soFar) {
+    confirm();
+    details.accept(soFar);
+  }
+
+  /**
+   * Marks all rows so far as complete. An interrupted lab adds its last rows and does not call this
+   * again.
+   */
+  public synchronized void confirm() {
+    whole = rows.size();
+  }
+
+  /** Returns the rows that may cover fewer states than planned. */
+  public synchronized List<CrashRow> cutShort() {
+    return List.copyOf(rows.subList(whole, rows.size()));
+  }
+
+  /** Sets an action to run after each row, which can store the findings so far. */
+  public synchronized void keptBy(Runnable keeper) {
+    this.keeper = keeper;
+  }
+
+  public synchronized void add(CrashRow row) {
+    rows.add(row);
+    keeper.run();
+  }
+
+  /**
+   * Adds a crash whose result was known in advance. It replaces an earlier one of the same kind.
+   */
+  public synchronized void add(CrashControl control) {
+    controls.removeIf(before ->
+        before.name().equals(control.name())
+            && before.crashClass() == control.crashClass()
+            && before.fileSystem().equals(control.fileSystem()));
+    controls.add(control);
+  }
+
+  public synchronized void add(FailingState failure) {
+    failures.add(failure);
+  }
+
+  /** Adds what the commits of a subject cost on the real disk. */
+  public synchronized void add(Observation cost) {
+    costs.add(cost);
+    keeper.run();
+  }
+
+  public synchronized List<CrashRow> rows() {
+    return List.copyOf(rows);
+  }
+
+  public synchronized List<CrashControl> controls() {
+    return List.copyOf(controls);
+  }
+
+  public synchronized List<FailingState> failures() {
+    return List.copyOf(failures);
+  }
+
+  public synchronized List<Observation> costs() {
+    return List.copyOf(costs);
+  }
+}

@@ -1,0 +1,117 @@
+package org.ackmark.bench.crash.lab;
+
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.ToLongFunction;
+import org.ackmark.results.crash.CrashOutcome;
+import org.ackmark.results.crash.Spread;
+
+/** Sums up the crash states of one log, one class of crashes and one file system. Thread-safe. */
+public final class CrashTally {
+  /** The states are a sample, so the worst of them may lie somewhat before the end of its run. */
+  private static final double WHOLE = 0.75;
+
+  /** To lose all of a shorter run does not show that nothing limits the loss. */
+  private static final long MIN_WHOLE_RECORDS = 100;
+
+  private final Set<Long> hashes = new HashSet<>(); // guarded by this, as is all below
+  private final List<State> states = new ArrayList<>();
+  private final Map<ContentFault, Long> faults = new EnumMap<>(ContentFault.class);
+  private int runs;
+  private long tried;
+  private int runsLostWhole; // of those before the newest
+  private int firstOfRun; // index of the newest run's first state
+  private boolean forcedSyncs;
+
+  private record State(long acknowledgedLsn, Loss loss, long recoveryNs) {}
+
+  /** Begins a run, to which the following states belong. */
+  public synchronized void addRun() {
+    runsLostWhole = runsLostWhole();
+    firstOfRun = states.size();
+    runs++;
+  }
+
+  /**
+   * Notes that the runs make a log sync that never would, so that they show no limit of its own.
+   */
+  public synchronized void noteForcedSyncs() {
+    forcedSyncs = true;
+  }
+
+  private int runsLostWhole() {
+    List<State> run = states.subList(firstOfRun, states.size());
+    long acknowledged = run.stream().mapToLong(State::acknowledgedLsn).max().orElse(0);
+    long lost = run.stream().mapToLong(state -> state.loss.records()).max().orElse(0);
+    boolean whole = lost >= MIN_WHOLE_RECORDS && lost >= WHOLE * acknowledged;
+    return runsLostWhole + (whole ? 1 : 0);
+  }
+
+  /**
+   * Adds a state after its recovery. A repeated state only counts as tried, unless it has a loss or
+   * a fault, because more records may have been acknowledged since.
+   *
+   * @param loss the lost records; ignored if the state has a fault
+   */
+  public synchronized void add(long hash, long acknowledgedLsn, RecoveryFinding found, Loss loss) {
+    tried++;
+    if (!hashes.add(hash) && found.sound() && loss.records() == 0) {
+      return;
+    }
+    faults.merge(found.fault(), 1L, Long::sum);
+    states.add(new State(acknowledgedLsn, found.sound() ? loss : Loss.NONE, found.recoveryNs()));
+  }
+
+  public synchronized long tried() {
+    return tried;
+  }
+
+  public synchronized long distinct() {
+    return hashes.size();
+  }
+
+  /** Returns whether there are enough states to conclude that a log loses nothing. */
+  public synchronized boolean isTelling() {
+    return CrashOutcome.isTelling(runs, hashes.size());
+  }
+
+  /**
+   * Returns the summary of all states.
+   *
+   * @param timed whether times are meaningful, which they are not on a simulated disk
+   * @throws IllegalStateException if there is no state
+   */
+  public synchronized CrashOutcome outcome(boolean timed) {
+    if (tried == 0) {
+      throw new IllegalStateException("no state was tried");
+    }
+    long torn = faults.getOrDefault(ContentFault.TORN_TAIL, 0L);
+    long late = faults.getOrDefault(ContentFault.LATE, 0L);
+    return new CrashOutcome(
+        runs,
+        tried,
+        hashes.size(),
+        spread(State::acknowledgedLsn),
+        states.stream().filter(state -> state.loss.records() > 0).count(),
+        spread(state -> state.loss.records()),
+        spread(state -> state.loss.bytes()),
+        timed ? spread(state -> state.loss.windowNs()) : null,
+        timed ? spread(state -> state.loss.ageNs()) : null,
+        faults.getOrDefault(ContentFault.HOLE, 0L),
+        faults.getOrDefault(ContentFault.PHANTOM, 0L),
+        faults.getOrDefault(ContentFault.WRONG_BYTES, 0L) + torn,
+        faults.getOrDefault(ContentFault.REFUSED, 0L) + late,
+        late,
+        torn,
+        spread(State::recoveryNs),
+        timed && !forcedSyncs ? runsLostWhole() : null);
+  }
+
+  private Spread spread(ToLongFunction<State> value) {
+    return Spread.of(states.stream().mapToLong(value).toArray());
+  }
+}

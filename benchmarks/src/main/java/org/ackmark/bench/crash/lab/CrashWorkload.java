@@ -1,0 +1,359 @@
+package org.ackmark.bench.crash.lab;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
+import org.ackmark.wal.Level;
+
+/**
+ * Uses a log as applications do: several threads write. Some block until their record is
+ * acknowledged, and others use callbacks. Some ask for another level than the log's own, or for
+ * none. At times all writers pause, a snapshot is taken, or the end of the log is cut off while
+ * others wait for it. A seed determines all choices. For one run.
+ */
+public final class CrashWorkload {
+  private static final int[] OTHER_LEVEL_IN = {
+    12, 1_000
+  }; // records; with few waits, many unsynced records accumulate
+  private static final int NOBODY_WAITS_IN = 16;
+  private static final int PAUSE_IN = 150;
+  private static final int CUT_IN = 50;
+  private static final int JUST_WRITTEN = 4; // records; the kept records are then not yet synced
+  private static final int MAX_CUT_OFF = 60; // records; about a segment
+  private static final long LOOK_MS = 2;
+  private static final String WAIT = "callers wait";
+  private static final long MAX_BEHIND_NS = 1_000_000; // a larger delay is not made up for
+
+  /** Knows what was written, and receives the acknowledgements. Thread-safe. */
+  public interface Ledger {
+    /** Returns the script for the next record. It changes only by {@link #cut}. */
+    RecordScript script();
+
+    /**
+     * Called when the log has reported that a record and all before it have reached a level.
+     *
+     * @param level null for the log's own
+     */
+    void acknowledged(RecordScript script, long lsn, Level level);
+
+    /** Called before the log is cut: records after {@code lsn} may be missing from now on. */
+    default void cutting(long lsn) {}
+
+    /** Called after the log was cut: other records will follow {@code lsn}. */
+    default void cut(long lsn) {}
+
+    /** Returns whether the device has a fault, so that a snapshot may fail. */
+    default boolean expectsFailure() {
+      return false;
+    }
+
+    /**
+     * Returns how long the log was stopped so far to be examined. Its delays in this time are not
+     * its own fault.
+     */
+    default long judgedNs() {
+      return 0;
+    }
+  }
+
+  /**
+   * How the callers behave.
+   *
+   * @param told share of the records that use a callback; the callers of the others block
+   * @param outstanding largest number of records that wait for a callback
+   * @param snapshotEvery number of records between snapshots; 0 for none
+   * @param paceNs shortest average time between two writes; 0 for none
+   * @param pause how long all writers stop now and then
+   * @param demanding whether they also ask for other levels than the log's own, cut the log if that
+   *     is possible, and read it meanwhile. Even a log that never syncs syncs on request
+   */
+  public record Habits(
+      int threads,
+      double told,
+      int outstanding,
+      long snapshotEvery,
+      long paceNs,
+      Duration pause,
+      boolean demanding) {
+    private static final int[] THREADS = {1, 1, 2, 3, 5, 8};
+    private static final double[] TOLD = {0, 0.5, 1, 1};
+
+    public static Habits any(
+        SplittableRandom random,
+        int outstanding,
+        long snapshotEvery,
+        long paceNs,
+        Duration pause,
+        boolean demanding) {
+      return new Habits(
+          THREADS[random.nextInt(THREADS.length)],
+          TOLD[random.nextInt(TOLD.length)],
+          outstanding,
+          snapshotEvery,
+          paceNs,
+          pause,
+          demanding);
+    }
+  }
+
+  private final OpenedLog specimen;
+  private final Ledger ledger;
+  private final Habits habits;
+  private final SplittableRandom seeds; // used before the threads start
+  private final int otherLevelIn;
+  private final AtomicLong left = new AtomicLong();
+  private volatile Semaphore room; // replaced by each cut, because cut records get no callback
+  private volatile Throwable failure; // the first
+  private final AtomicLong written = new AtomicLong();
+  private final AtomicLong told = new AtomicLong();
+  private long dueNs; // guarded by this; so is writing
+
+  public CrashWorkload(OpenedLog specimen, Ledger ledger, Habits habits, SplittableRandom random) {
+    this.specimen = specimen;
+    this.ledger = ledger;
+    this.habits = habits;
+    this.seeds = random;
+    this.otherLevelIn = OTHER_LEVEL_IN[random.nextInt(OTHER_LEVEL_IN.length)];
+    this.room = new Semaphore(habits.outstanding());
+  }
+
+  /** A log neither acknowledges nor fails, so that its callers would wait for ever. */
+  public static final class StuckException extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    StuckException(String who) {
+      super(who + " for ever: nothing happened for " + StallTimer.MAX_NS / 1_000_000_000 + " s");
+    }
+  }
+
+  /**
+   * Closes a log on a separate thread, which is abandoned if the log never closes.
+   *
+   * @throws StuckException if the log does not close
+   */
+  public static void close(OpenedLog specimen, Ledger ledger)
+      throws IOException, InterruptedException {
+    FutureTask<Void> closing =
+        new FutureTask<>(() -> {
+          specimen.close();
+          return null;
+        });
+    join(Thread.ofPlatform().daemon().name("closing").start(closing), ledger, () -> 0, "it closes");
+    try {
+      closing.get();
+    } catch (ExecutionException e) {
+      switch (e.getCause()) {
+        case IOException failed -> throw failed;
+        case Throwable fault -> throw new IllegalStateException(fault);
+      }
+    }
+  }
+
+  private static void join(Thread thread, Ledger ledger, LongSupplier progress, String who)
+      throws IOException, InterruptedException {
+    StallTimer patience = patience(ledger);
+    while (!thread.join(Duration.ofNanos(StallTimer.LOOK_NS))) {
+      if (patience.isOver(progress.getAsLong())) {
+        throw new StuckException(who);
+      }
+    }
+  }
+
+  private record Written(RecordScript script, long lsn) {}
+
+  @FunctionalInterface
+  private interface Work {
+    void run() throws IOException, InterruptedException;
+  }
+
+  /**
+   * Writes this many records. Blocks until all callbacks have been called.
+   *
+   * @throws IOException if the log has failed
+   */
+  public void write(long records) throws IOException, InterruptedException {
+    left.set(records);
+    dueNs = System.nanoTime();
+    List<Thread> threads = new ArrayList<>();
+    for (int i = 0; i < habits.threads(); i++) {
+      SplittableRandom random = seeds.split();
+      threads.add(start("caller-" + i, () -> work(random)));
+    }
+    if (habits.demanding()) {
+      Follower follower = new Follower(specimen, ledger, seeds.split());
+      threads.add(
+          start("follower", () -> follower.follow(() -> failure == null && left.get() > 0)));
+    }
+    try {
+      for (Thread thread : threads) {
+        join(thread, ledger, this::progress, WAIT);
+      }
+      takeRoom(habits.outstanding());
+    } catch (StuckException | InterruptedException e) {
+      left.set(0);
+      threads.forEach(Thread::interrupt);
+      throw e;
+    }
+    if (failure instanceof StuckException stuck) {
+      throw stuck;
+    }
+    if (failure != null) {
+      throw new IOException(failure.toString(), failure);
+    }
+  }
+
+  private static StallTimer patience(Ledger ledger) {
+    return new StallTimer(() -> System.nanoTime() - ledger.judgedNs());
+  }
+
+  private long progress() {
+    return written.get() + told.get();
+  }
+
+  private Thread start(String name, Work work) {
+    return Thread.ofPlatform()
+        .daemon()
+        .name(name)
+        .start(() -> {
+          try {
+            work.run();
+          } catch (IOException | InterruptedException | RuntimeException | Error e) {
+            failure = failure == null ? e : failure;
+          }
+        });
+  }
+
+  private void work(SplittableRandom random) throws IOException, InterruptedException {
+    while (failure == null && left.getAndDecrement() > 0) {
+      writeOne(random);
+    }
+  }
+
+  private void writeOne(SplittableRandom random) throws IOException, InterruptedException {
+    if (random.nextInt(PAUSE_IN) == 0) {
+      pause();
+    }
+    if (habits.demanding() && random.nextInt(CUT_IN) == 0) {
+      if (random.nextBoolean()) {
+        cut(random.nextInt(random.nextBoolean() ? JUST_WRITTEN : MAX_CUT_OFF));
+      } else {
+        cutSilent(1 + random.nextInt(MAX_CUT_OFF));
+      }
+    }
+    if (random.nextInt(NOBODY_WAITS_IN) == 0) {
+      write(null);
+    } else if (habits.demanding() && random.nextInt(otherLevelIn) == 0) {
+      await(write(null), random.nextBoolean() ? Level.WRITTEN : Level.SYNCED);
+    } else if (random.nextDouble() < habits.told()) {
+      write(takeRoom(1));
+    } else {
+      await(write(null), null);
+    }
+    long count = written.incrementAndGet();
+    if (habits.snapshotEvery() > 0 && count % habits.snapshotEvery() == 0) {
+      snapshot(); // meanwhile the other threads write
+    }
+  }
+
+  private void snapshot() throws IOException, InterruptedException {
+    try {
+      specimen.snapshot();
+    } catch (IOException e) {
+      specimen.requireWorking();
+      if (!ledger.expectsFailure()) {
+        throw e;
+      }
+    }
+  }
+
+  /** Writes a record while no other thread writes. The callback releases {@code taken}. */
+  private synchronized Written write(Semaphore taken) throws IOException {
+    keepPace();
+    RecordScript script = ledger.script();
+    specimen.write(
+        script,
+        taken == null
+            ? null
+            : lsn -> {
+              ledger.acknowledged(script, lsn, null);
+              told.incrementAndGet();
+              taken.release();
+            });
+    return new Written(script, specimen.lastLsn());
+  }
+
+  private void keepPace() {
+    dueNs = Math.max(dueNs + habits.paceNs(), System.nanoTime() - MAX_BEHIND_NS);
+    LockSupport.parkNanos(dueNs - System.nanoTime()); // returns at once when that is past
+  }
+
+  private void await(Written record, Level level) throws IOException, InterruptedException {
+    try {
+      specimen.await(record.lsn, level);
+    } catch (IOException | IllegalArgumentException e) {
+      if (isThere(record)) {
+        throw e;
+      }
+      return; // the record was cut off
+    }
+    ledger.acknowledged(record.script, record.lsn, level);
+  }
+
+  /** Returns whether a record was not cut off. Waits for a cut in progress. */
+  private synchronized boolean isThere(Written record) {
+    return ledger.script().generation(record.lsn) == record.script.generation(record.lsn);
+  }
+
+  /**
+   * Waits for permits, and returns the semaphore that gave them, which a cut may have replaced
+   * since.
+   */
+  private Semaphore takeRoom(int permits) throws IOException, InterruptedException {
+    StallTimer patience = patience(ledger);
+    Semaphore present = room;
+    while (failure == null && !present.tryAcquire(permits, LOOK_MS, TimeUnit.MILLISECONDS)) {
+      specimen.requireWorking();
+      if (patience.isOver(progress())) {
+        throw new StuckException(WAIT);
+      }
+      present = room;
+    }
+    return present;
+  }
+
+  private synchronized void pause() throws InterruptedException {
+    Thread.sleep(habits.pause());
+  }
+
+  /**
+   * Cuts the log like a replica whose leader has crashed: all its records are durable, and no more
+   * have arrived.
+   */
+  private synchronized void cutSilent(int records) throws IOException, InterruptedException {
+    if (specimen.lastLsn() > 0) {
+      specimen.await(specimen.lastLsn(), Level.SYNCED);
+      pause();
+    }
+    cut(records);
+  }
+
+  private synchronized void cut(int records) throws IOException {
+    long lsn = Math.max(0, specimen.lastLsn() - records);
+    ledger.cutting(lsn);
+    if (specimen.cutAfter(lsn)) {
+      ledger.cut(lsn);
+      room = new Semaphore(habits.outstanding());
+    } else {
+      ledger.cutting(Long.MAX_VALUE);
+    }
+  }
+}

@@ -1,0 +1,50 @@
+package org.ackmark.bench.crash.lab;
+
+import java.io.IOException;
+import java.util.SplittableRandom;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Reads a log from its first record repeatedly, while others write and truncate it, like a program
+ * that copies it elsewhere and is sometimes slow. For one thread.
+ */
+final class Follower {
+  private static final int MAX_READ_BEFORE_A_PAUSE = 64; // records; some segments
+  private static final long PAUSE_NS = 3_000_000; // longer than it takes to clean a log
+  private static final int IDLE_TIMES = 4; // idle at least this many times longer than reading
+
+  private final OpenedLog specimen;
+  private final CrashWorkload.Ledger ledger;
+  private final SplittableRandom random;
+  private long leftToPause;
+
+  Follower(OpenedLog specimen, CrashWorkload.Ledger ledger, SplittableRandom random) {
+    this.specimen = specimen;
+    this.ledger = ledger;
+    this.random = random;
+  }
+
+  /** Reads the log until the writers have ended. Throws if it fails or returns wrong records. */
+  void follow(BooleanSupplier goesOn) throws IOException {
+    while (goesOn.getAsBoolean()) {
+      long startNs = System.nanoTime();
+      RecordScript script = ledger.script();
+      leftToPause = random.nextInt(MAX_READ_BEFORE_A_PAUSE);
+      try {
+        specimen.read(script, this::pause);
+      } catch (FaultException e) {
+        if (ledger.script().equals(script)) {
+          throw e;
+        } // else the end was cut off before it was read, and replaced by other records
+      }
+      LockSupport.parkNanos(IDLE_TIMES * (System.nanoTime() - startNs));
+    }
+  }
+
+  private void pause() {
+    if (leftToPause-- == 0) {
+      LockSupport.parkNanos(PAUSE_NS);
+    }
+  }
+}

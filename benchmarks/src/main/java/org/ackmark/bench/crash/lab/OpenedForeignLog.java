@@ -1,0 +1,90 @@
+package org.ackmark.bench.crash.lab;
+
+import java.io.IOException;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.LongConsumer;
+import org.ackmark.wal.Level;
+import org.ackmark.wal.spi.ForeignLog;
+
+/**
+ * A foreign log. It holds the records of the script themselves, counted from 1, and has no
+ * snapshots. One thread waits for all callbacks, because foreign logs only have blocking calls.
+ */
+final class OpenedForeignLog implements OpenedLog {
+  private final ForeignLog log;
+  private final ExecutorService waiter =
+      Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().name("waiter").factory());
+  private final Map<Long, Long> tokens = new ConcurrentHashMap<>(); // by LSN
+  private long lastLsn;
+
+  OpenedForeignLog(ForeignLog log) throws IOException {
+    this.log = log;
+    log.replay((lsn, record) -> lastLsn = lsn);
+  }
+
+  @Override
+  public long lastLsn() {
+    return lastLsn;
+  }
+
+  @Override
+  public void write(RecordScript script, LongConsumer acknowledged) throws IOException {
+    long token = log.append(script.record(lastLsn + 1));
+    long lsn = ++lastLsn;
+    tokens.put(lsn, token);
+    if (acknowledged != null) {
+      waiter.execute(() -> {
+        if (isSafe(token)) {
+          acknowledged.accept(lsn);
+        }
+      });
+    }
+  }
+
+  /** Foreign logs have a single level. */
+  @Override
+  public void await(long lsn, Level level) throws IOException, InterruptedException {
+    log.await(tokens.remove(lsn));
+  }
+
+  private boolean isSafe(long token) {
+    try {
+      log.await(token);
+      return true;
+    } catch (IOException e) {
+      return false; // not acknowledged; the writer reports the failure
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
+  }
+
+  @Override
+  public long durableLsn() {
+    return 0;
+  }
+
+  @Override
+  public void snapshot() {
+    // foreign logs have no snapshots
+  }
+
+  @Override
+  public void compare(RecordScript script) throws IOException {
+    RecordCheck check = new RecordCheck(script, 1);
+    log.replay(check);
+    if (check.lastLsn() != lastLsn) {
+      throw new FaultException(
+          ContentFault.HOLE, "it held lsn=%s, and now %s".formatted(lastLsn, check.lastLsn()));
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    waiter.shutdownNow();
+    log.close();
+  }
+}

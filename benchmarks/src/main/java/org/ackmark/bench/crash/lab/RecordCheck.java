@@ -1,0 +1,84 @@
+package org.ackmark.bench.crash.lab;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import org.ackmark.wal.RecordVisitor;
+import org.ackmark.wal.Wal;
+import org.ackmark.wal.store.Bytes;
+import org.ackmark.wal.store.StoreRecord;
+
+/** Compares the records that a log returns with the script. For one replay. */
+final class RecordCheck implements RecordVisitor {
+  private final RecordScript script;
+  private long lastLsn;
+
+  RecordCheck(RecordScript script, long firstLsn) {
+    this.script = script;
+    this.lastLsn = firstLsn - 1;
+  }
+
+  /** Reads a log from its first record, and requires that it ends at {@code lastLsn}. */
+  static void all(Wal log, RecordScript script, long lastLsn) throws IOException {
+    RecordCheck check = new RecordCheck(script, log.firstLsn());
+    log.replay(log.firstLsn(), check);
+    if (check.lastLsn() != lastLsn) {
+      throw new FaultException(
+          ContentFault.HOLE,
+          "the log reports lsn=%s, but returns records up to %s"
+              .formatted(lastLsn, check.lastLsn()));
+    }
+  }
+
+  /** Reads a log up to its current end, while others write and truncate it. */
+  static void beside(Wal log, RecordScript script, Runnable reading) throws IOException {
+    long firstLsn = log.firstLsn();
+    RecordCheck check = new RecordCheck(script, firstLsn);
+    try {
+      log.replay(
+          firstLsn,
+          (lsn, record) -> {
+            reading.run();
+            check.visit(lsn, record);
+          });
+    } catch (IllegalArgumentException e) {
+      if (log.firstLsn() == firstLsn) {
+        throw e;
+      } // else it was truncated before the replay began
+    }
+  }
+
+  long lastLsn() {
+    return lastLsn;
+  }
+
+  @Override
+  public void visit(long lsn, ByteBuffer record) throws FaultException {
+    if (lsn != lastLsn + 1) {
+      throw new FaultException(
+          ContentFault.HOLE, lastLsn, "lsn=" + lsn + RecoveryFinding.FOLLOWS + lastLsn);
+    }
+    if (!record.equals(script.record(lsn))) {
+      throw fault(lsn, record);
+    }
+    lastLsn = lsn;
+  }
+
+  private FaultException fault(long lsn, ByteBuffer record) {
+    for (int generation = 0; generation <= script.resumptions().size(); generation++) {
+      if (record.equals(StoreRecord.encode(script.batch(lsn, generation)))) {
+        return new FaultException(
+            ContentFault.PHANTOM, "lsn=" + lsn + " is a record that had been cut off");
+      }
+    }
+    for (long other = 1; other <= lsn; other++) {
+      if (record.equals(script.record(other))) {
+        return new FaultException(
+            ContentFault.PHANTOM, "lsn=" + lsn + " holds the record of " + other);
+      }
+    }
+    return new FaultException(
+        ContentFault.WRONG_BYTES,
+        lastLsn,
+        "lsn=" + lsn + " was never written: " + Bytes.of(record));
+  }
+}

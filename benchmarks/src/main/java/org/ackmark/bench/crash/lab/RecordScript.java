@@ -1,0 +1,142 @@
+package org.ackmark.bench.crash.lab;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+import org.ackmark.wal.store.Batch;
+import org.ackmark.wal.store.Bytes;
+import org.ackmark.wal.store.Change;
+import org.ackmark.wal.store.StoreRecord;
+
+/**
+ * The records that are written to a store. A seed determines them all, so that any process can
+ * compute the record of an LSN, and the store's content after it, without having seen a write.
+ * Immutable.
+ *
+ * <p>Each record is a batch of one to three changes to a few keys, which reveals partly applied
+ * batches. If a recovery cuts the log and writing continues, LSNs are used again. The new records
+ * differ from the old ones ({@link #resumedAfter}), which reveals old records that return.
+ *
+ * @param valueBytes largest size of most values. Below 8, each record is as small as a store can
+ *     write it, and some records are equal
+ * @param largeBytes largest size of the few large values; 0 for none
+ * @param resumptions the LSNs after which writing was resumed, in order of time
+ */
+public record RecordScript(long seed, int valueBytes, int largeBytes, List<Long> resumptions) {
+  /** Few keys, so that most records of a log affect the store's content. */
+  public static final int KEYS = 24;
+
+  private static final int MAX_CHANGES = 3;
+
+  /** Random values of this size are never equal. */
+  private static final int DISTINCT_BYTES = Long.BYTES;
+
+  private static final int DELETIONS_IN = 8; // one in this many changes
+  private static final int LARGE_IN = 24; // one in this many values
+
+  public RecordScript {
+    if (valueBytes < 1 || valueBytes > 1 << 20) {
+      throw new IllegalArgumentException("valueBytes=" + valueBytes);
+    }
+    if (largeBytes != 0 && (largeBytes <= valueBytes || largeBytes > 1 << 20)) {
+      throw new IllegalArgumentException("valueBytes=" + valueBytes + " largeBytes=" + largeBytes);
+    }
+    resumptions = List.copyOf(resumptions);
+  }
+
+  public RecordScript(long seed, int valueBytes) {
+    this(seed, valueBytes, 0);
+  }
+
+  public RecordScript(long seed, int valueBytes, int largeBytes) {
+    this(seed, valueBytes, largeBytes, List.of());
+  }
+
+  /** Returns a script with the same records up to {@code lsn}, and other records after it. */
+  public RecordScript resumedAfter(long lsn) {
+    List<Long> more = new ArrayList<>(resumptions);
+    more.add(lsn);
+    return new RecordScript(seed, valueBytes, largeBytes, more);
+  }
+
+  /** Returns how often writing had been resumed when the current record of that LSN was written. */
+  public int generation(long lsn) {
+    int generation = resumptions.size();
+    while (generation > 0 && resumptions.get(generation - 1) >= lsn) {
+      generation--;
+    }
+    return generation;
+  }
+
+  public Batch batch(long lsn) {
+    return batch(lsn, generation(lsn));
+  }
+
+  /** Returns the record that an LSN had in an earlier generation. */
+  Batch batch(long lsn, int generation) {
+    SplittableRandom random = random(lsn, generation);
+    Batch.Builder batch = Batch.builder();
+    Set<Integer> keys = new HashSet<>();
+    for (int left = changes(random); left > 0; left--) {
+      int key = random.nextInt(KEYS);
+      boolean deleted = random.nextInt(DELETIONS_IN) == 0;
+      if (keys.add(key)) {
+        batch.add(
+            deleted
+                ? new Change.Delete(key(key), Change.UNVERSIONED)
+                : new Change.Put(key(key), value(random), Change.UNVERSIONED));
+      }
+    }
+    return batch.build();
+  }
+
+  private int changes(SplittableRandom random) {
+    return valueBytes < DISTINCT_BYTES ? 1 : 1 + random.nextInt(MAX_CHANGES);
+  }
+
+  private SplittableRandom random(long lsn, int generation) {
+    return new SplittableRandom(seed ^ (lsn * 0x9E3779B97F4A7C15L) ^ ((long) generation << 56));
+  }
+
+  private Bytes value(SplittableRandom random) {
+    byte[] value = new byte[sizeBytes(random)];
+    random.nextBytes(value);
+    return Bytes.of(value);
+  }
+
+  /** Chooses a size. Large sizes are distributed evenly on a logarithmic scale. */
+  private int sizeBytes(SplittableRandom random) {
+    return largeBytes > 0 && random.nextInt(LARGE_IN) == 0
+        ? (int) (valueBytes * Math.pow((double) largeBytes / valueBytes, random.nextDouble()))
+        : random.nextInt(Math.min(DISTINCT_BYTES, valueBytes), valueBytes + 1);
+  }
+
+  private static Bytes key(int number) {
+    return Bytes.utf8("key-" + (char) ('a' + number));
+  }
+
+  public ByteBuffer record(long lsn) {
+    return StoreRecord.encode(batch(lsn));
+  }
+
+  /** Returns the store's content after the record of {@code lsn}: the last value of each key. */
+  public Map<Bytes, Bytes> stateAfter(long lsn) {
+    Map<Bytes, Optional<Bytes>> last = new HashMap<>();
+    for (long at = lsn; at > 0 && last.size() < KEYS; at--) {
+      for (Change change : batch(at).changes()) {
+        Optional<Bytes> value =
+            change instanceof Change.Put put ? Optional.of(put.value()) : Optional.empty();
+        last.putIfAbsent(change.key(), value);
+      }
+    }
+    Map<Bytes, Bytes> state = new HashMap<>();
+    last.forEach((key, value) -> value.ifPresent(v -> state.put(key, v)));
+    return state;
+  }
+}

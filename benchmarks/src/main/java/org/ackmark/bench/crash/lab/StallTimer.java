@@ -1,0 +1,37 @@
+package org.ackmark.bench.crash.lab;
+
+import java.util.function.LongSupplier;
+
+/**
+ * Distinguishes a stuck log from a slow one, or from one on a busy machine: it is stuck if it makes
+ * no progress for a long time. For one thread, which calls it repeatedly.
+ */
+final class StallTimer {
+  static final long MAX_NS = 20_000_000_000L;
+
+  /**
+   * Time between two calls. A longer gap counts only this much, because the log had no processor
+   * either.
+   */
+  static final long LOOK_NS = 20_000_000;
+
+  private final LongSupplier clock;
+  private long seen;
+  private long lookedNs;
+  private long spentNs;
+
+  /** Starts now, by a clock that may stand still while the log is stopped from outside. */
+  StallTimer(LongSupplier clock) {
+    this.clock = clock;
+    this.lookedNs = clock.getAsLong();
+  }
+
+  /** Returns whether the log is stuck. A changed {@code progress} restarts the time. */
+  boolean isOver(long progress) {
+    long nowNs = clock.getAsLong();
+    spentNs = progress == seen ? spentNs + Math.clamp(nowNs - lookedNs, 0, LOOK_NS) : 0;
+    lookedNs = nowNs;
+    seen = progress;
+    return spentNs >= MAX_NS;
+  }
+}

@@ -1,0 +1,42 @@
+package org.ackmark.bench.crash.lab;
+
+/**
+ * How much to test one log: until a number of distinct states were tested or a time has passed,
+ * whichever comes first. On a busy machine the time is extended if there are too few states for a
+ * conclusion.
+ *
+ * @param byClock whether the time is fixed, even on a busy machine
+ */
+public record StateBudget(long states, long timeNs, boolean byClock) {
+  private static final int MAX_TIMES = 4; // the time is extended at most by this factor
+
+  public StateBudget(long states, long timeNs) {
+    this(states, timeNs, false);
+  }
+
+  public StateBudget {
+    if (states < 1 || timeNs < 1) {
+      throw new IllegalArgumentException("states=" + states + " timeNs=" + timeNs);
+    }
+  }
+
+  /** Returns a fixed time, even on a busy machine. */
+  public static StateBudget ofTime(long timeNs) {
+    return new StateBudget(Long.MAX_VALUE, timeNs, true);
+  }
+
+  /** Returns a number of states, without a limit of time. */
+  public static StateBudget ofStates(long states) {
+    return new StateBudget(states, Long.MAX_VALUE);
+  }
+
+  /** Returns whether the effort is spent, for a tally that began at {@code startNs}. */
+  public boolean spent(CrashTally tally, long startNs) {
+    return spentAfter(tally, System.nanoTime() - startNs);
+  }
+
+  public boolean spentAfter(CrashTally tally, long tookNs) {
+    return tally.distinct() >= states
+        || tookNs >= timeNs && (byClock || tally.isTelling() || tookNs / MAX_TIMES >= timeNs);
+  }
+}

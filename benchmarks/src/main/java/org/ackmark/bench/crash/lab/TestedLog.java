@@ -1,0 +1,131 @@
+package org.ackmark.bench.crash.lab;
+
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import org.ackmark.bench.subject.CodeVersion;
+import org.ackmark.bench.subject.Logs;
+import org.ackmark.results.Parameters;
+import org.ackmark.results.crash.CrashedLog;
+import org.ackmark.wal.Guarantee;
+import org.ackmark.wal.Preallocation;
+import org.ackmark.wal.Variant;
+import org.ackmark.wal.WalOptions;
+import org.ackmark.wal.io.Disk;
+import org.ackmark.wal.io.PosixDisk;
+import org.ackmark.wal.spi.LogProvider;
+import org.ackmark.wal.store.StoreOptions;
+
+/**
+ * A log to test. Immutable.
+ *
+ * @param options the variant and its settings; ignored for a foreign log
+ * @param foreignLog name of the provider of a foreign log; null for a variant
+ */
+public record TestedLog(WalOptions options, String foreignLog) implements CrashSubject {
+  public static TestedLog of(WalOptions options) {
+    return new TestedLog(options, null);
+  }
+
+  public static TestedLog foreign(String name) {
+    return new TestedLog(WalOptions.of(Variant.SYNC), name);
+  }
+
+  /** Returns whether it is a variant, which runs on any disk. */
+  @JsonIgnore
+  public boolean isOurs() {
+    return foreignLog == null;
+  }
+
+  @Override
+  @JsonIgnore
+  public String label() {
+    return foreignLog == null ? options.variant().label() : foreignLog;
+  }
+
+  /** Returns what an acknowledged record survives, according to the log. */
+  @JsonIgnore
+  public Guarantee guarantee() {
+    return foreignLog == null ? options.variant().guarantee() : provider().guarantee();
+  }
+
+  /**
+   * Returns whether the log loses at most {@link WalOptions#lagNs} and {@link WalOptions#lagBytes}
+   * where its guarantee does not hold. Others state no limit.
+   */
+  public boolean statesWindow() {
+    return foreignLog == null && options.variant().policy() == Variant.Policy.INTERVAL;
+  }
+
+  @Override
+  @JsonIgnore
+  public CrashedLog log() {
+    boolean stated = statesWindow();
+    return new CrashedLog(
+        label(),
+        org.ackmark.results.Guarantee.valueOf(guarantee().name()),
+        stated ? Parameters.of(intervalKnobs()) : Parameters.none(),
+        foreignLog == null ? CodeVersion.ofLog() : CodeVersion.of(provider().getClass()),
+        stated ? options.lagNs() : null,
+        stated ? options.lagBytes() : null);
+  }
+
+  /**
+   * Returns the only settings that affect the loss: other logs sync before acknowledging, or never.
+   */
+  private Map<String, Long> intervalKnobs() {
+    return Map.of(
+        "intervalNs", options.intervalNs(),
+        "lagNs", options.lagNs(),
+        "lagBytes", options.lagBytes());
+  }
+
+  /**
+   * Returns a log that recovers the same files with less effort, and then works like another
+   * variant. All variants use the same recovery; this one fills no files with zeros for future
+   * records, and maps none.
+   */
+  public TestedLog recoveredAs(Variant variant) {
+    return isOurs()
+        ? of(options.withVariant(variant).withPreallocation(Preallocation.APPEND, 0))
+        : this;
+  }
+
+  /** Opens the log in an existing directory. Blocks while it recovers. */
+  public OpenedLog open(Path directory) throws IOException {
+    return foreignLog == null
+        ? open(new PosixDisk(directory))
+        : new OpenedForeignLog(provider().open(directory));
+  }
+
+  /**
+   * Opens the log on any disk. Blocks while it recovers.
+   *
+   * @throws IllegalStateException for a foreign log, which opens its own files
+   */
+  public OpenedLog open(Disk disk) throws IOException {
+    return open(disk, StoreOptions.DEFAULTS);
+  }
+
+  public OpenedLog open(Disk disk, StoreOptions how) throws IOException {
+    return OpenedWal.store(requireOurs(disk), options, how);
+  }
+
+  /** Opens the log of such a store without the store. */
+  public OpenedLog openLog(Disk disk) throws IOException {
+    return OpenedWal.alone(requireOurs(disk), options);
+  }
+
+  private Disk requireOurs(Disk disk) {
+    if (foreignLog != null) {
+      throw new IllegalStateException("log=" + foreignLog + " needs a real directory");
+    }
+    return disk;
+  }
+
+  private LogProvider provider() {
+    return Logs.foreign(foreignLog)
+        .orElseThrow(() -> new IllegalArgumentException("no provider of log=" + foreignLog));
+  }
+}

@@ -1,0 +1,35 @@
+package org.ackmark.bench.dump;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.ackmark.bench.command.ExitCode;
+import org.ackmark.bench.command.ResultCommand;
+import org.ackmark.bench.input.UsageException;
+import org.ackmark.results.json.JsonText;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+@Command(
+    name = "dump",
+    description = "Print a segment file of a log, valid or damaged. The file is not changed.",
+    footer = {"", "Example: ackmark dump /var/lib/service/log/segment-000000000007"})
+public final class DumpCommand extends ResultCommand {
+
+  @Parameters(paramLabel = "FILE", description = "The segment file to print.")
+  private Path file;
+
+  @Override
+  protected ExitCode run() throws IOException {
+    Dump dump = read();
+    print(json ? JsonText.pretty(dump) : DumpText.render(dump));
+    return ExitCode.OK;
+  }
+
+  private Dump read() throws IOException {
+    try {
+      return Dump.of(file);
+    } catch (NotASegmentException e) {
+      throw new UsageException(e.getMessage(), e);
+    }
+  }
+}

@@ -1,0 +1,36 @@
+package org.ackmark.bench.floor;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.ackmark.bench.floor.Pairing.CommitParts;
+import org.ackmark.results.json.JsonText;
+
+final class PairedJson {
+  private PairedJson() {}
+
+  /** Returns one object with the log, the quartiles, every pair, and the parts of the commits. */
+  static String render(Contest contest, Pairing pairing) {
+    Map<String, Object> tree = new LinkedHashMap<>();
+    tree.put("variant", contest.variant().label());
+    contest.replication().ifPresent(on -> tree.put("replication", on.label()));
+    tree.put("guarantee", contest.guarantee());
+    tree.put("threadKind", contest.kind().label());
+    tree.put("writers", contest.writers());
+    tree.put("recordBytes", contest.recordBytes());
+    tree.put("floorMethod", contest.floorMethod());
+    tree.put("floorBytes", contest.groupBytes());
+    tree.put("commitsPerSecond", pairing.commitsPerSecond());
+    tree.put("floorNs", pairing.floorNs());
+    tree.put("syncsPerCommit", pairing.syncsPerCommit());
+    tree.put(contest.fair() ? "efficiency" : "ratio", pairing.efficiency());
+    tree.put("pairs", pairing.pairs());
+    if (!pairing.parts().isEmpty()) {
+      tree.put("p50Ns", pairing.part(CommitParts::manyNs));
+      tree.put("networkNs", pairing.part(CommitParts::networkNs));
+      tree.put("syncNs", pairing.part(CommitParts::syncNs));
+      tree.put("queueNs", pairing.part(CommitParts::queueNs));
+      tree.put("parts", pairing.parts());
+    }
+    return JsonText.pretty(tree);
+  }
+}

@@ -1,0 +1,164 @@
+package org.ackmark.bench.floor;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.ackmark.bench.command.OptionValues;
+import org.ackmark.bench.command.Terminal;
+import org.ackmark.bench.input.Quantity;
+import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.machine.doctor.WorkDirectory;
+import org.ackmark.bench.machine.probe.DirectTrial;
+import org.ackmark.bench.replicas.Placement;
+import org.ackmark.bench.replicas.Protocol;
+import org.ackmark.bench.replicas.Replication;
+import org.ackmark.results.ThreadKind;
+import org.ackmark.wal.Variant;
+import org.ackmark.wal.io.PosixDisk;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.Spec;
+
+/** The options for measuring a variant against the device floor, in alternating slices. */
+final class PairedOptions {
+  private static final long SLICE_NS = 300_000_000;
+  private static final Set<Placement> FLOORED =
+      EnumSet.of(Placement.PROCESSES, Placement.NAMESPACES);
+  private static final int MIN_PAIRS = 4; // quartiles of fewer say nothing
+  private static final int MOST = 10_000; // of either
+  private static final long MAX_GROUP_BYTES = 16L << 20;
+
+  @Option(
+      names = "--against",
+      paramLabel = "VARIANT",
+      description = "Measure this variant against the device floor, in alternating slices.")
+  private Variant variant;
+
+  @Option(
+      names = "--writers",
+      defaultValue = "1",
+      description =
+          "With --against: commits under way at the same time (default: ${DEFAULT-VALUE}).")
+  private int writers;
+
+  @Option(
+      names = "--threads",
+      paramLabel = "KIND",
+      defaultValue = "callbacks",
+      description =
+          "With --against: how writers wait: platform, virtual (threads), callbacks or"
+              + " event-loop (default: ${DEFAULT-VALUE}).")
+  private ThreadKind threads;
+
+  @Option(
+      names = "--pairs",
+      defaultValue = "20",
+      description = "With --against: number of pairs of slices (default: ${DEFAULT-VALUE}).")
+  private int pairs;
+
+  @Option(
+      names = "--record",
+      paramLabel = "SIZE",
+      defaultValue = "1KiB",
+      description = "With --against: size of a record (default: ${DEFAULT-VALUE}).")
+  private String record;
+
+  @Option(
+      names = "--replication",
+      description =
+          "With --against: replicate the log, such as log-3-2-2-synced-processes. The floor is then"
+              + " a round trip and a sync on all replicas at once, and the time of a commit is"
+              + " split into network, sync and queue.")
+  private String replication;
+
+  @Spec(Spec.Target.MIXEE)
+  private CommandSpec spec;
+
+  /** Returns whether a variant was named. Fails if not, and an option was given that needs one. */
+  boolean asked() {
+    ParseResult parsed = spec.commandLine().getParseResult();
+    for (String option :
+        List.of("--writers", "--threads", "--pairs", "--record", "--replication")) {
+      if (variant == null && parsed.hasMatchedOption(option)) {
+        throw new UsageException(
+            option + " needs --against VARIANT: a plain probe has no log to give it to");
+      }
+    }
+    for (String option : List.of("--time", "--verify")) {
+      if (variant != null && parsed.hasMatchedOption(option)) {
+        throw new UsageException(option + " can't be combined with --against; leave one of them");
+      }
+    }
+    return variant != null;
+  }
+
+  Contest contest() {
+    OptionValues.within("--writers", writers, 1, MOST);
+    OptionValues.within("--pairs", pairs, MIN_PAIRS, MOST);
+    long recordBytes = OptionValues.read("--record", record, Quantity::bytes);
+    if (recordBytes < 1 || recordBytes > MAX_GROUP_BYTES / writers) {
+      throw new UsageException(
+          "--record is %s, times --writers must be from 1B to 16MiB: the floor is one write of a"
+                  .formatted(record)
+              + " record of each writer");
+    }
+    Optional<Replication> floored =
+        Optional.ofNullable(replication)
+            .map(text -> OptionValues.read("--replication", text, PairedOptions::floored));
+    return new Contest(variant, threads, writers, (int) recordBytes, floored);
+  }
+
+  private static Replication floored(String label) {
+    return Replication.labelled(label)
+        .filter(each -> each.protocol() == Protocol.LOG && each.quorum().n() > 1)
+        .filter(each -> FLOORED.contains(each.placement()))
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                label
+                    + ": a floor exists only for logs on processes or namespaces, such as"
+                    + " log-3-2-2-synced-processes"));
+  }
+
+  void run(Contest contest, WorkDirectory work, Terminal terminal, boolean json)
+      throws IOException, InterruptedException {
+    int replicas = contest.replication().map(each -> each.quorum().n()).orElse(1);
+    int logs = contest.parted() ? 2 * replicas : replicas;
+    work.requireFree(logs * SingleLog.occupiedBytes(contest));
+    Path folder = work.folder("against");
+    requireDirect(contest.variant(), folder);
+    long seconds = PairedRun.durationNs(contest, pairs, SLICE_NS) / 1_000_000_000 + 1;
+    terminal.err().println("warming up, then " + pairs + " pairs: about " + seconds + " s");
+    Pairing pairing =
+        new PairedRun(contest, each -> sides(folder, each))
+            .run(
+                pairs,
+                SLICE_NS,
+                done -> terminal.overwrite(done > 0 ? "pair " + done + "/" + pairs : "warming up"));
+    terminal.overwrite("");
+    String text = PairedText.render(contest, pairing, terminal.style());
+    terminal.out().print(json ? PairedJson.render(contest, pairing) : text);
+  }
+
+  private static Sides sides(Path folder, Contest contest)
+      throws IOException, InterruptedException {
+    return contest.replication().isPresent()
+        ? ReplicatedLog.open(folder, contest)
+        : SingleLog.open(new PosixDisk(folder), new PosixDisk(folder.resolve("log")), contest);
+  }
+
+  private static void requireDirect(Variant variant, Path folder) throws IOException {
+    if (variant.fileMethod() == null || !variant.fileMethod().direct()) {
+      return;
+    }
+    Optional<String> refusal = DirectTrial.refusal(folder);
+    if (refusal.isPresent()) {
+      throw new UsageException(
+          "%s needs O_DIRECT, which is refused here (%s); choose another variant or --dir"
+              .formatted(variant.label(), refusal.get()));
+    }
+  }
+}

@@ -1,0 +1,96 @@
+package org.ackmark.bench.floor;
+
+import java.util.List;
+import java.util.function.ToDoubleFunction;
+import org.ackmark.bench.machine.probe.Quartiles;
+
+/**
+ * The results of all pairs of slices: the log's commits compared with the floor.
+ *
+ * @param pairs one pair for each slice of the log
+ * @param parts parts of a commit's time, pair by pair; empty if it can't be split
+ */
+record Pairing(List<Pair> pairs, List<CommitParts> parts) {
+  Pairing {
+    pairs = List.copyOf(pairs);
+    parts = List.copyOf(parts);
+    if (pairs.isEmpty()) {
+      throw new IllegalArgumentException("pairs=0");
+    }
+    if (!parts.isEmpty() && parts.size() != pairs.size()) {
+      throw new IllegalArgumentException("pairs=" + pairs.size() + " parts=" + parts.size());
+    }
+  }
+
+  /**
+   * One slice of the log, between two slices of the floor.
+   *
+   * @param floorNs mean time of one write and sync, in the slices before and after it
+   * @param efficiency commits/s × floor ÷ writers
+   */
+  record Pair(double commitsPerSecond, double floorNs, double syncsPerCommit, double efficiency) {
+
+    static Pair of(long commits, long elapsedNs, long syncs, double floorNs, int writers) {
+      double rate = commits * 1e9 / elapsedNs;
+      return new Pair(rate, floorNs, (double) syncs / commits, rate * floorNs / 1e9 / writers);
+    }
+  }
+
+  /**
+   * Returns the quartiles of the paired ratios. A drift of the device would distort the ratio of
+   * the medians.
+   */
+  Quartiles efficiency() {
+    return quartiles(Pair::efficiency);
+  }
+
+  Quartiles commitsPerSecond() {
+    return quartiles(Pair::commitsPerSecond);
+  }
+
+  Quartiles floorNs() {
+    return quartiles(Pair::floorNs);
+  }
+
+  Quartiles syncsPerCommit() {
+    return quartiles(Pair::syncsPerCommit);
+  }
+
+  Quartiles part(ToDoubleFunction<CommitParts> figure) {
+    return Quartiles.of(parts.stream().mapToDouble(figure).toArray());
+  }
+
+  private Quartiles quartiles(ToDoubleFunction<Pair> figure) {
+    return Quartiles.of(pairs.stream().mapToDouble(figure).toArray());
+  }
+
+  /**
+   * The parts of the time of a replicated log's commit. All values are medians of the time from
+   * submit to acknowledgement, from neighbouring slices. The three parts add up to the time with
+   * all writers. A negative part is smaller than the difference between slices.
+   *
+   * @param manyNs time with all writers
+   * @param aloneNs time with one commit under way
+   * @param unsyncedNs time with one commit under way on the same replicas, if W replicas write it
+   *     but none syncs
+   * @param unsyncedSyncsPerCommit syncs of all replicas per commit in that slice
+   */
+  record CommitParts(
+      double manyNs, double aloneNs, double unsyncedNs, double unsyncedSyncsPerCommit) {
+
+    /** Returns the time for messages, threads and write calls of a single commit. */
+    double networkNs() {
+      return unsyncedNs;
+    }
+
+    /** Returns how much longer a single commit takes if W replicas sync it. */
+    double syncNs() {
+      return aloneNs - unsyncedNs;
+    }
+
+    /** Returns how much longer a commit takes with all writers under way. */
+    double queueNs() {
+      return manyNs - aloneNs;
+    }
+  }
+}

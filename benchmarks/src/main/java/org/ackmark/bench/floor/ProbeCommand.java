@@ -1,0 +1,129 @@
+package org.ackmark.bench.floor;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.ackmark.bench.command.DirectoryOption;
+import org.ackmark.bench.command.ExitCode;
+import org.ackmark.bench.command.OptionValues;
+import org.ackmark.bench.command.ResultCommand;
+import org.ackmark.bench.input.Quantity;
+import org.ackmark.bench.machine.MeasuredDirectory;
+import org.ackmark.bench.machine.doctor.WorkDirectory;
+import org.ackmark.bench.machine.probe.FioCheck;
+import org.ackmark.bench.machine.probe.FioReport;
+import org.ackmark.bench.machine.probe.Probe;
+import org.ackmark.bench.machine.probe.ProbePlan;
+import org.ackmark.bench.machine.probe.ProbeResult;
+import org.ackmark.bench.machine.probe.ProbeText;
+import org.ackmark.bench.machine.probe.Setting;
+import org.ackmark.bench.replicas.LoopbackProbe;
+import org.ackmark.bench.replicas.NicText;
+import org.ackmark.results.ProbePoint;
+import org.ackmark.results.Quantities;
+import org.ackmark.results.json.JsonText;
+import org.ackmark.results.json.Redactor;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+@Command(
+    name = "probe",
+    description =
+        "Measure what one write and its sync cost here by each method, and what a network round"
+            + " trip costs. Takes about 25 s.",
+    footer = {
+      "",
+      "Example: ackmark probe --dir /mnt/disk/ackmark-data --verify",
+      "         ackmark probe --against group --writers 64",
+      "         ackmark probe --against group --replication log-3-2-2-synced-processes"
+    })
+public final class ProbeCommand extends ResultCommand {
+  private static final long FIO_SLICE_MS = 500;
+  private static final long MIN_NS = 1_000_000_000;
+  private static final long NETWORK_WINDOW_NS = 200_000_000; // of each of nine points
+
+  @Mixin private DirectoryOption directory;
+
+  @Mixin private PairedOptions paired;
+
+  @Option(
+      names = "--time",
+      paramLabel = "TIME",
+      description = "Time for the whole disk probe, such as 5s.")
+  private String time;
+
+  @Option(names = "--no-network", description = "Do not probe the network; saves about 4 s.")
+  private boolean noNetwork;
+
+  @Option(names = "--verify", description = "Compare the probe with fio, if fio is installed.")
+  private boolean verify;
+
+  @Override
+  protected ExitCode run() throws IOException, InterruptedException {
+    ProbePlan plan =
+        time == null
+            ? ProbePlan.standard()
+            : OptionValues.read("--time", time, ProbeCommand::planOf);
+    Contest contest = paired.asked() ? paired.contest() : null;
+    return directory.measure("a probe", terminal, work -> measure(work, plan, contest));
+  }
+
+  private ExitCode measure(WorkDirectory work, ProbePlan plan, Contest contest)
+      throws IOException, InterruptedException {
+    if (contest != null) {
+      paired.run(contest, work, terminal, json);
+      return ExitCode.OK;
+    }
+    Path folder = work.folder("probe");
+    if (verify) {
+      return verify(FioCheck.run(folder, FIO_SLICE_MS));
+    }
+    probe(folder, plan);
+    return ExitCode.OK;
+  }
+
+  private static ProbePlan planOf(String time) {
+    long ns = Quantity.ns(time);
+    if (ns < MIN_NS) {
+      throw new IllegalArgumentException(
+          "must be at least 1s, to leave some time for each method and size");
+    }
+    return ProbePlan.standard().lasting(ns);
+  }
+
+  private ExitCode verify(FioReport report) {
+    print(json ? JsonText.pretty(report, Redactor.standard()) : report.text());
+    return report.agrees() ? ExitCode.OK : ExitCode.INCONCLUSIVE;
+  }
+
+  private void probe(Path folder, ProbePlan plan) throws IOException, InterruptedException {
+    MeasuredDirectory measured = MeasuredDirectory.of(folder);
+    ProbeResult result = new Probe(measured, plan).run(this::progress);
+    List<ProbePoint> network = noNetwork ? List.of() : network(folder);
+    terminal.overwrite("");
+    if (json) {
+      List<ProbePoint> all = Stream.concat(result.points().stream(), network.stream()).toList();
+      print(JsonText.pretty(all, Redactor.standard()));
+    } else {
+      print(ProbeText.render(measured, result, terminal.style()));
+      if (!network.isEmpty()) {
+        print(NicText.render("loopback", network, terminal.style()));
+      }
+    }
+  }
+
+  private List<ProbePoint> network(Path folder) throws IOException, InterruptedException {
+    terminal.overwrite("probing the network");
+    return LoopbackProbe.run(folder, NETWORK_WINDOW_NS);
+  }
+
+  private void progress(Setting setting, int done, int total) {
+    terminal.overwrite("probing " + done + "/" + total + " " + text(setting));
+  }
+
+  private static String text(Setting setting) {
+    return setting.method().label() + " " + Quantities.size(setting.sizeBytes());
+  }
+}

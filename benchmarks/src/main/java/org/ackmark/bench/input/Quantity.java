@@ -1,0 +1,185 @@
+package org.ackmark.bench.input;
+
+import java.math.BigDecimal;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.ToLongFunction;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Parses and writes sizes, durations and rates: {@code 1KiB}, {@code 64 MiB}, {@code 200us}, {@code
+ * 1.5s}, {@code 32MiB/s}. The unit is always required, even for zero. Pure.
+ *
+ * <p>For an invalid text, throws an {@link IllegalArgumentException} whose message continues a
+ * sentence that begins with the name of the key or option.
+ */
+public final class Quantity {
+  private static final Pattern NUMBER_AND_UNIT =
+      Pattern.compile("([+-]?[0-9]+(?:\\.[0-9]+)?)\\s*([^0-9\\s]\\S*)?");
+
+  private static final Pattern COMMA = Pattern.compile("[+-]?[0-9.]+,[0-9].*");
+
+  private static final int MAX_DIGITS = 100; // a million would take half a minute to read
+
+  private static final Quantity SIZE =
+      new Quantity(
+          "a size such as 1KiB",
+          "bytes",
+          List.of(
+              new Unit("B", 1),
+              new Unit("KiB", 1L << 10),
+              new Unit("MiB", 1L << 20),
+              new Unit("GiB", 1L << 30),
+              new Unit("TiB", 1L << 40)));
+
+  private static final Quantity DURATION =
+      new Quantity(
+          "a duration such as 200us",
+          "nanoseconds",
+          List.of(
+              new Unit("ns", 1),
+              new Unit("us", 1_000),
+              new Unit("ms", 1_000_000),
+              new Unit("s", 1_000_000_000),
+              new Unit("min", 60_000_000_000L),
+              new Unit("h", 3_600_000_000_000L)));
+
+  private static final Quantity RATE =
+      new Quantity(
+          "a rate such as 32MiB/s",
+          "bytes per second",
+          SIZE.units.stream().map(u -> new Unit(u.name + "/s", u.factor)).toList());
+
+  private static final Quantity PER_SECOND =
+      new Quantity(
+          "a rate such as 20k/s",
+          "records per second",
+          List.of(new Unit("/s", 1), new Unit("k/s", 1_000), new Unit("M/s", 1_000_000)));
+
+  private record Unit(String name, long factor) {}
+
+  private final String noun;
+  private final String smallest;
+  private final List<Unit> units;
+
+  private Quantity(String noun, String smallest, List<Unit> units) {
+    this.noun = noun;
+    this.smallest = smallest;
+    this.units = units;
+  }
+
+  /** Parses a size such as {@code 64 MiB}. */
+  public static long bytes(String text) {
+    return SIZE.read(text);
+  }
+
+  /** Parses a duration such as {@code 200us}. */
+  public static long ns(String text) {
+    return DURATION.read(text);
+  }
+
+  /** Parses a rate such as {@code 32MiB/s}. */
+  public static long bytesPerSecond(String text) {
+    return RATE.read(text);
+  }
+
+  /** Parses a number per second, such as {@code 20k/s}. */
+  public static long perSecond(String text) {
+    return PER_SECOND.read(text);
+  }
+
+  /** Writes a size in the largest unit that makes it a whole number. */
+  public static String ofBytes(long bytes) {
+    return SIZE.write(bytes);
+  }
+
+  /** Writes a duration in the largest unit that makes it a whole number. */
+  public static String ofNs(long ns) {
+    return DURATION.write(ns);
+  }
+
+  /** Returns the parser for a quantity of the same kind as this one, such as {@code 64MiB}. */
+  static ToLongFunction<String> like(String text) {
+    String unit = text.replaceFirst("[0-9.]+", "");
+    Quantity kind =
+        Stream.of(SIZE, DURATION, RATE, PER_SECOND)
+            .filter(each -> each.find(unit).isPresent())
+            .findFirst()
+            .orElseThrow();
+    return kind::read;
+  }
+
+  private long read(String text) {
+    if (COMMA.matcher(text.strip()).matches()) {
+      throw new IllegalArgumentException(
+          "has a comma in '" + text + "'; write decimals as in 1.5, and thousands without a mark");
+    }
+    Matcher matcher = NUMBER_AND_UNIT.matcher(text.strip());
+    if (!matcher.matches()) {
+      throw new IllegalArgumentException("must be " + noun + ", not '" + text + "'");
+    }
+    if (matcher.group(2) == null) {
+      throw new IllegalArgumentException(
+          "needs a unit (" + String.join(", ", unitNames()) + ") and '" + text + "' has none");
+    }
+    String first = matcher.group(2).replaceFirst("[0-9].*", "");
+    if (!first.equals(matcher.group(2)) && find(first).isPresent()) {
+      throw new IllegalArgumentException(
+          "has several units in '" + text + "'; write it in one, as 90s for 1m30s");
+    }
+    String unit = matcher.group(2);
+    long factor = find(unit).orElseThrow(() -> unknownUnit(unit)).factor;
+    if (matcher.group(1).length() > MAX_DIGITS) {
+      throw new IllegalArgumentException("has too many digits: " + text);
+    }
+    return whole(new BigDecimal(matcher.group(1)), factor, text);
+  }
+
+  private Optional<Unit> find(String unit) {
+    String written = unit.replace('\u00b5', 'u').replace('\u03bc', 'u');
+    String ascii = written.equals("m") ? "min" : written; // people write 10m for ten minutes
+    return units.stream().filter(u -> u.name.equals(ascii)).findFirst();
+  }
+
+  private IllegalArgumentException unknownUnit(String unit) {
+    if (this == SIZE && unit.matches("[kKmMgGtT]")) {
+      return new IllegalArgumentException(
+          "has the unknown unit '%s'; did you mean '%siB'?"
+              .formatted(unit, unit.toUpperCase(Locale.ROOT)));
+    }
+    return new IllegalArgumentException(
+        "has the unknown unit '" + unit + "'; " + NearestName.hint(unit, unitNames()));
+  }
+
+  private long whole(BigDecimal number, long factor, String text) {
+    BigDecimal value = number.multiply(BigDecimal.valueOf(factor));
+    if (value.signum() < 0) {
+      throw new IllegalArgumentException("must not be negative, but is " + text);
+    }
+    if (value.compareTo(BigDecimal.valueOf(Long.MAX_VALUE)) > 0) {
+      throw new IllegalArgumentException("is too large: " + text);
+    }
+    if (value.stripTrailingZeros().scale() > 0) {
+      throw new IllegalArgumentException(
+          "must be a whole number of " + smallest + ", but is " + text);
+    }
+    return value.longValueExact();
+  }
+
+  private String write(long value) {
+    Unit unit =
+        units.stream()
+            .filter(u -> value != 0 && value % u.factor == 0)
+            .max(Comparator.comparingLong(Unit::factor))
+            .orElse(units.getFirst());
+    return value / unit.factor + unit.name;
+  }
+
+  private List<String> unitNames() {
+    return units.stream().map(Unit::name).toList();
+  }
+}

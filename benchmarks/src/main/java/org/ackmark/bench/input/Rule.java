@@ -1,0 +1,115 @@
+package org.ackmark.bench.input;
+
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
+
+/**
+ * Parses and checks one value. For an invalid value, throws an {@link IllegalArgumentException}
+ * whose message continues a sentence that begins with the key.
+ */
+@FunctionalInterface
+public interface Rule<T> {
+
+  T read(String text);
+
+  /** The largest whole number: 18 digits always fit in 64 bits. */
+  long MAX_WHOLE = 999_999_999_999_999_999L;
+
+  static Rule<String> text() {
+    return text -> text;
+  }
+
+  /** Accepts a whole number without a unit. */
+  static Rule<Long> wholeNumber(long min, long max) {
+    return within(Rule::parsedWhole, Long.toString(min), Long.toString(max));
+  }
+
+  static Rule<Integer> count(int min, int max) {
+    Rule<Long> whole = wholeNumber(min, max);
+    return text -> Math.toIntExact(whole.read(text));
+  }
+
+  /**
+   * Accepts a size, a duration or a rate, with a unit. The bounds tell which, and are written as a
+   * user would write them: {@code between("1ms", "1h")} accepts durations.
+   */
+  static Rule<Long> between(String least, String most) {
+    return within(Quantity.like(most), least, most);
+  }
+
+  /** Also accepts {@code off}, which is 0. */
+  static Rule<Long> orOff(Rule<Long> rule) {
+    return text -> text.equals("off") ? Long.valueOf(0) : rule.read(text);
+  }
+
+  /** Accepts the name of a constant, such as {@code zero-filled}. */
+  static <E extends Enum<E>> Rule<E> constant(Class<E> type) {
+    return constant(List.of(type.getEnumConstants()));
+  }
+
+  /** Accepts the name of one of these constants. */
+  static <E extends Enum<E>> Rule<E> constant(Collection<E> constants) {
+    return choice(constants, Label::of);
+  }
+
+  /** Accepts the label of one of the given things. */
+  static <T> Rule<T> choice(Collection<T> things, Function<T, String> label) {
+    Map<String, T> byLabel = new LinkedHashMap<>();
+    things.forEach(thing -> byLabel.put(label.apply(thing), thing));
+    return text -> {
+      if (!byLabel.containsKey(text)) {
+        throw new IllegalArgumentException(
+            "can't be '" + text + "'; " + NearestName.hint(text, List.copyOf(byLabel.keySet())));
+      }
+      return byLabel.get(text);
+    };
+  }
+
+  /** Returns a rule with one more condition; {@code sentence} is its error message. */
+  default Rule<T> demanding(Predicate<T> demand, String sentence) {
+    return text -> {
+      T value = read(text);
+      if (!demand.test(value)) {
+        throw new IllegalArgumentException(sentence + ", but is '" + text + "'");
+      }
+      return value;
+    };
+  }
+
+  /** Returns a rule that also accepts capital letters, for names that have none. */
+  default Rule<T> inAnyCase() {
+    return text -> {
+      try {
+        return read(text.toLowerCase(Locale.ROOT));
+      } catch (IllegalArgumentException e) {
+        return read(text); // its message quotes the text as it was typed
+      }
+    };
+  }
+
+  private static long parsedWhole(String text) {
+    if (!text.matches("[+-]?[0-9]{1,18}")) {
+      throw new IllegalArgumentException("must be a whole number, not '" + text + "'");
+    }
+    return Long.parseLong(text);
+  }
+
+  private static Rule<Long> within(ToLongFunction<String> parse, String least, String most) {
+    long min = parse.applyAsLong(least);
+    long max = parse.applyAsLong(most);
+    return text -> {
+      long value = parse.applyAsLong(text);
+      if (value < min || value > max) {
+        throw new IllegalArgumentException(
+            "must be from %s to %s, but is %s".formatted(least, most, text));
+      }
+      return value;
+    };
+  }
+}

@@ -1,0 +1,126 @@
+package org.ackmark.bench.input;
+
+import java.io.StringReader;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.ackmark.bench.input.YamlNode.Entry;
+import org.ackmark.bench.input.YamlNode.Mapping;
+import org.ackmark.bench.input.YamlNode.Scalar;
+import org.ackmark.bench.input.YamlNode.Sequence;
+import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.error.Mark;
+import org.yaml.snakeyaml.error.MarkedYAMLException;
+import org.yaml.snakeyaml.error.YAMLException;
+import org.yaml.snakeyaml.nodes.MappingNode;
+import org.yaml.snakeyaml.nodes.Node;
+import org.yaml.snakeyaml.nodes.NodeTuple;
+import org.yaml.snakeyaml.nodes.ScalarNode;
+import org.yaml.snakeyaml.nodes.SequenceNode;
+import org.yaml.snakeyaml.nodes.Tag;
+
+/**
+ * Parses the text of a file. Does not guess types, so {@code off} remains a text of three letters.
+ * Rejects anchors and tags, and therefore also nodes that contain themselves. For one thread, once.
+ */
+public record YamlReader(String file, String noun) {
+  /**
+   * Reads a file that consists of one mapping. Blocks only while it reads.
+   *
+   * @param noun what messages call such a file
+   * @throws ProfileException if the file is missing, or is not a mapping
+   */
+  public static Mapping read(Path file, String noun) {
+    return read(file.toString(), noun, TextFile.read(file, noun));
+  }
+
+  /** Reads a text that consists of one mapping; messages call it {@code title}. */
+  public static Mapping read(String title, String noun, String text) {
+    return new YamlReader(title, noun).mapping(text);
+  }
+
+  private Mapping mapping(String text) {
+    Node root = composed(text);
+    if (root == null) {
+      throw new ProfileException(Place.of(file), "the " + noun + " is empty");
+    }
+    return node(root).mapping("a " + noun);
+  }
+
+  private Node composed(String text) {
+    try {
+      return new Yaml().compose(new StringReader(text));
+    } catch (MarkedYAMLException e) {
+      int line = e.getProblemMark() == null ? 0 : e.getProblemMark().getLine();
+      String context = e.getContext() == null ? "" : e.getContext() + ", ";
+      boolean odd = // the parser reports an error in a key only in the next line
+          text.lines().skip(Math.max(0, line - 1)).limit(2).anyMatch(l -> l.contains("\u00a0"));
+      throw new ProfileException(
+          place(e.getProblemMark()),
+          odd
+              ? "there is a no-break space here or in the line before, as copied from a web page;"
+                  + " replace it by a plain one"
+              : "not YAML: " + oneLine(context + e.getProblem()));
+    } catch (YAMLException e) {
+      throw new ProfileException(Place.of(file), "not YAML: " + oneLine(e.getMessage()));
+    }
+  }
+
+  private YamlNode node(Node node) {
+    refuseAnchorAndTag(node);
+    return switch (node) {
+      case ScalarNode scalar -> new Scalar(place(scalar), scalar.getValue());
+      case SequenceNode list ->
+          new Sequence(place(list), list.getValue().stream().map(this::node).toList());
+      case MappingNode mapping -> new Mapping(place(mapping), entries(mapping));
+      default -> throw new ProfileException(place(node), "not a value, a list or a mapping");
+    };
+  }
+
+  private void refuseAnchorAndTag(Node node) {
+    if (node.getAnchor() != null) {
+      throw new ProfileException(
+          place(node), "anchors such as '&" + node.getAnchor() + "' are not supported");
+    }
+    if (!node.getTag().getValue().startsWith(Tag.PREFIX)) {
+      throw new ProfileException(
+          place(node), "tags such as '" + node.getTag().getValue() + "' are not supported");
+    }
+  }
+
+  private Map<String, Entry> entries(MappingNode mapping) {
+    Map<String, Entry> entries = new LinkedHashMap<>();
+    for (NodeTuple tuple : mapping.getValue()) {
+      Scalar key = key(tuple.getKeyNode());
+      Entry first =
+          entries.putIfAbsent(key.text(), new Entry(key.place(), node(tuple.getValueNode())));
+      if (first != null) {
+        throw new ProfileException(
+            key.place(),
+            "key '%s' was already given in line %s".formatted(key.text(), first.keyPlace().line()));
+      }
+    }
+    return entries;
+  }
+
+  private Scalar key(Node node) {
+    if (node(node) instanceof Scalar scalar) {
+      return scalar;
+    }
+    throw new ProfileException(place(node), "a key must be plain text");
+  }
+
+  private Place place(Node node) {
+    return place(node.getStartMark());
+  }
+
+  private Place place(Mark mark) {
+    return mark == null
+        ? Place.of(file)
+        : new Place(file, mark.getLine() + 1, mark.getColumn() + 1);
+  }
+
+  private static String oneLine(String text) {
+    return text.strip().replaceAll("\\s+", " ");
+  }
+}

@@ -1,0 +1,217 @@
+package org.ackmark.bench.load;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.ackmark.bench.command.DoctorStrictness;
+import org.ackmark.bench.command.ExitCode;
+import org.ackmark.bench.command.OwnLogs;
+import org.ackmark.bench.command.RecordingCommand;
+import org.ackmark.bench.command.ReplicationOptions;
+import org.ackmark.bench.command.TunedOption;
+import org.ackmark.bench.command.Within;
+import org.ackmark.bench.input.Quantity;
+import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.objective.Slo;
+import org.ackmark.bench.session.SessionOptions;
+import org.ackmark.results.RunStatus;
+import org.ackmark.results.ThreadKind;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+@Command(
+    name = LoadCommand.NAME,
+    description = {
+      "Measure response times at fixed rates.",
+      "Each write counts from the time at which it was due, even if it was sent later.",
+      "Tries rates up to the capacity, or the rates you give, or finds the highest rate that meets"
+          + " an objective.",
+      "The log is on this machine, or replicated; then this machine has the leader."
+    },
+    footer = {
+      "",
+      "Example: ackmark load --dir /mnt/disk/ackmark-data --variant group",
+      "         ackmark load --rate 20k/s --rate 40k/s --duration 30s",
+      "         ackmark load --slo 'p99<2ms,max<50ms'",
+      "         ackmark load --quorum 3/2/2 --processes 3 --rate 5k/s",
+      "",
+      "Exit codes:",
+      "    0  ok",
+      "    1  no rate meets the objective",
+      "    2  usage or directory error",
+      "    3  inconclusive: too few values, or a disturbed machine",
+      "    4  the doctor refused to measure",
+      "    5  a load failed, or missed a given --rate",
+      "  130  interrupted; what was measured is kept"
+    })
+public final class LoadCommand extends RecordingCommand {
+  static final String NAME = "load";
+  private static final String WARM_UP = "2s";
+  private static final int MAX_OUTSTANDING = 1 << 20;
+  private static final int MAX_THREADS = 4096;
+
+  @Mixin private DoctorStrictness doctor;
+  @Mixin private TunedOption tuned;
+  @Mixin private ReplicationOptions replication;
+
+  @Option(names = "--variant", description = "Measure this variant; repeatable (default: group).")
+  private List<String> variants = new ArrayList<>();
+
+  @Option(
+      names = "-p",
+      paramLabel = "KEY=VALUE",
+      description = "Change a setting of the log, such as group.maxDelay=200us; repeatable.")
+  private List<String> overrides = new ArrayList<>();
+
+  @Option(
+      names = "--rate",
+      description =
+          "Measure at this rate, such as 20k/s; repeatable (default: several rates up to the"
+              + " capacity).")
+  @Within(least = "1/s", most = "100M/s")
+  private List<Long> rates = new ArrayList<>();
+
+  @Option(
+      names = "--slo",
+      paramLabel = "BOUNDS",
+      description = "Find the highest rate that keeps p50, p99, p99.9 or max below these times.")
+  private Slo slo;
+
+  @Option(
+      names = "--arrival",
+      paramLabel = "KIND",
+      defaultValue = "poisson",
+      description =
+          "Times between records: poisson (random) or constant (default: ${DEFAULT-VALUE}).")
+  private Arrival arrival;
+
+  @Option(
+      names = "--duration",
+      defaultValue = "5s",
+      description = "Measure each rate for this long (default: ${DEFAULT-VALUE}).")
+  @Within(least = "100ms", most = "24h")
+  private long duration;
+
+  @Option(
+      names = "--warm-up",
+      description =
+          "Run each rate for this long before measuring (default: 2s, or 15s if replicas have their"
+              + " own processes).")
+  @Within(least = "0ns", most = "24h")
+  private Long warmUp;
+
+  @Option(
+      names = "--record-bytes",
+      defaultValue = "1KiB",
+      description = "Size of a record (default: ${DEFAULT-VALUE}).")
+  @Within(least = "1B", most = "16MiB")
+  private long recordBytes;
+
+  @Option(
+      names = "--threads",
+      paramLabel = "KIND",
+      defaultValue = "callbacks",
+      description =
+          "What waits for acknowledgements: callbacks, or one virtual or platform thread for each"
+              + " record under way (default: ${DEFAULT-VALUE}).")
+  private ThreadKind threads;
+
+  @Option(
+      names = "--outstanding",
+      description =
+          "Most records under way. At this limit the sender waits, and records that become due"
+              + " meanwhile are late (default: 4096, or 64 if threads wait).")
+  private Integer outstanding;
+
+  @Option(names = "--dry-run", description = "Only show what would run, and for how long.")
+  private boolean dryRun;
+
+  @Override
+  protected ExitCode run() throws IOException, InterruptedException {
+    LoadPlan plan = resumes() ? resumed().plan() : plan();
+    LoadSession load = new LoadSession(plan);
+    if (dryRun) {
+      print(json ? LoadJson.dryRun(plan) : LoadText.dryRun(plan));
+      return dryRunVerdict(plan.session(), load);
+    }
+    OwnLogs.requireOpening(
+        plan.subjects().stream().flatMap(each -> each.foreign().stream()).toList(),
+        directory.path());
+    return record(
+        plan.session(),
+        load,
+        recorded -> ended(load.outcome(recorded.run().status(), recorded.results().path())));
+  }
+
+  private LoadCommand resumed() {
+    LoadCommand stopped = stopped(LoadCommand.class);
+    stopped.doctor.add(doctor);
+    return stopped;
+  }
+
+  private LoadPlan plan() {
+    if (replication.profile().isPresent()) { // no store reports when it acknowledges a record
+      throw new UsageException(
+          "--engine replicates stores, and load measures logs; use ackmark quorum run --engine");
+    }
+    List<String> given = tuned.variants(variants, List.of());
+    List<String> settings = tuned.overrides(overrides);
+    List<String> replicated = replication.overrides(tuned);
+    List<String> own = logs.named(given);
+    boolean beside = given.isEmpty() && own.isEmpty() && replicated.isEmpty();
+    return new LoadPlan(
+        session(replication.hosts(), doctor),
+        LoadPlan.subjects(
+            given.isEmpty() ? List.of("group") : given,
+            settings,
+            replicated,
+            beside ? logs.added() : own,
+            replication.hosts()),
+        settings,
+        arrival,
+        rates,
+        Optional.ofNullable(slo),
+        duration,
+        warmUp == null ? Quantity.ns(replication.warmUp().orElse(WARM_UP)) : warmUp,
+        (int) recordBytes,
+        threads,
+        underWay("--outstanding", outstanding, threads),
+        seed().orElseGet(SessionOptions::newSeed),
+        /* cleansAll= */ true);
+  }
+
+  /**
+   * Returns how many records may be under way.
+   *
+   * @param asked null for the default of these callers
+   */
+  public static int underWay(String option, Integer asked, ThreadKind threads) {
+    if (threads == ThreadKind.EVENT_LOOP) {
+      throw new UsageException(
+          "--threads event-loop is for closed loops; under an open load, callbacks already are one"
+              + " application thread that sends all records");
+    }
+    boolean callbacks = threads == ThreadKind.CALLBACKS;
+    int usual = callbacks ? 4096 : 64;
+    int most = callbacks ? MAX_OUTSTANDING : MAX_THREADS;
+    if (asked != null && (asked < 1 || asked > most)) {
+      throw new UsageException("%s must be from 1 to %s, but is %s".formatted(option, most, asked));
+    }
+    return asked == null ? usual : asked;
+  }
+
+  private ExitCode ended(LoadOutcome outcome) {
+    print(json ? LoadJson.text(outcome) : LoadText.render(outcome, terminal.style()));
+    tellWhere(outcome.results(), outcome.status(), NAME);
+    return report(outcome.results(), outcome.observations(), code(outcome));
+  }
+
+  private static ExitCode code(LoadOutcome outcome) {
+    if (outcome.status() != RunStatus.COMPLETE || outcome.missedGivenRate()) {
+      return outcome.status() == RunStatus.INTERRUPTED ? ExitCode.INTERRUPTED : ExitCode.FAILED;
+    }
+    return ExitCode.of(outcome.objective());
+  }
+}

@@ -1,0 +1,74 @@
+package org.ackmark.bench.machine;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.ackmark.results.environment.Device;
+
+/**
+ * A block device and the devices below it, as sysfs describes them.
+ *
+ * @param recorded the description that a run records
+ * @param kind type such as {@code virtio}, {@code scsi}, {@code partition}, {@code dm} or {@code
+ *     loop}; {@code other} if not known here
+ * @param detail function of a stacked device, such as {@code crypt} or {@code raid1}
+ * @param below the devices below it; none for a disk
+ * @param counting folders in {@code /sys} that count its requests and flushes: its own or, for an
+ *     NVMe drive with several paths, those of the hidden devices that lead to it
+ */
+public record BlockDevice(
+    Device recorded,
+    String kind,
+    Optional<String> detail,
+    Optional<Long> nrRequests,
+    Optional<Boolean> discards,
+    List<BlockDevice> below,
+    List<Path> counting) {
+  /** Returns the kernel's name, such as {@code nvme0n1}. */
+  public String name() {
+    return recorded.name();
+  }
+
+  /** Returns this device and all devices below it, from the top. */
+  public Stream<BlockDevice> chain() {
+    return Stream.concat(Stream.of(this), below.stream().flatMap(BlockDevice::chain));
+  }
+
+  /** Returns the disks at the bottom. */
+  public Stream<BlockDevice> disks() {
+    return below.isEmpty() ? Stream.of(this) : below.stream().flatMap(BlockDevice::disks);
+  }
+
+  /**
+   * Returns the devices that count the flushes of the disks: the disks themselves, or the multipath
+   * device of the device mapper above them, whose paths count none.
+   */
+  Stream<BlockDevice> countingFlushes() {
+    return below.isEmpty() || detail.equals(Optional.of("mpath"))
+        ? Stream.of(this)
+        : below.stream().flatMap(BlockDevice::countingFlushes);
+  }
+
+  public Optional<DeviceCounters> counters() {
+    return counters(counting);
+  }
+
+  static Optional<DeviceCounters> counters(List<Path> folders) {
+    return folders.stream()
+        .map(each -> DeviceCounters.read(each.resolve("stat")))
+        .reduce((one, other) -> one.flatMap(a -> other.map(a::plus)))
+        .orElseThrow();
+  }
+
+  /** Describes the devices: {@code dm-0 (crypt) on nvme0n1p2 on nvme0n1}. */
+  public String describe() {
+    String self = name() + detail.map(d -> " (" + d + ")").orElse("");
+    if (below.isEmpty()) {
+      return self;
+    }
+    return self
+        + below.stream().map(BlockDevice::describe).collect(Collectors.joining(" + ", " on ", ""));
+  }
+}

@@ -1,0 +1,46 @@
+package org.ackmark.bench.machine;
+
+import java.util.Optional;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/**
+ * Processor time since boot in ticks (proc(5), {@code /proc/stat}).
+ *
+ * @param stealTicks time that the hypervisor gave to other machines
+ * @param idleTicks time in which no thread was ready to run
+ */
+public record CpuTime(long totalTicks, long stealTicks, long idleTicks) {
+  private static final int IDLE = 4;
+  private static final int WAITING = 5; // for a device; the processor is idle too
+  private static final int STEAL = 8; // after "cpu", user, nice, system, idle, iowait, irq, softirq
+
+  public static Optional<CpuTime> read(KernelFiles files) {
+    try {
+      long[] ticks =
+          files.proc("stat").stream()
+              .flatMap(text -> text.lines().limit(1))
+              .filter(line -> line.startsWith("cpu "))
+              .flatMap(line -> Stream.of(line.split("\\s+", -1)).skip(1).limit(STEAL))
+              .mapToLong(Long::parseLong)
+              .toArray();
+      return ticks.length < STEAL
+          ? Optional.empty()
+          : Optional.of(
+              new CpuTime(
+                  LongStream.of(ticks).sum(),
+                  ticks[STEAL - 1],
+                  ticks[IDLE - 1] + ticks[WAITING - 1]));
+    } catch (NumberFormatException e) {
+      return Optional.empty();
+    }
+  }
+
+  /**
+   * Returns the percentage of time since {@code earlier} that was stolen; 0 if no time has passed.
+   */
+  public double stealPercentSince(CpuTime earlier) {
+    long total = totalTicks - earlier.totalTicks;
+    return total <= 0 ? 0 : 100.0 * (stealTicks - earlier.stealTicks) / total;
+  }
+}

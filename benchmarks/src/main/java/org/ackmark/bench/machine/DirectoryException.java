@@ -1,0 +1,28 @@
+package org.ackmark.bench.machine;
+
+import java.io.IOException;
+
+/** A directory can't be measured. The message says in one sentence which, why, and what to do. */
+public class DirectoryException extends IOException {
+  private static final long serialVersionUID = 1L;
+
+  public enum Reason {
+    MISSING,
+    NOT_A_DIRECTORY,
+    READ_ONLY,
+    TOO_SMALL,
+    FOREIGN_FILES,
+    IN_USE
+  }
+
+  private final Reason reason;
+
+  public DirectoryException(Reason reason, String message) {
+    super(message);
+    this.reason = reason;
+  }
+
+  public Reason reason() {
+    return reason;
+  }
+}

@@ -1,0 +1,92 @@
+package org.ackmark.bench.machine;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Reads facts from the kernel's files in {@code /proc} and {@code /sys}. A file that is missing,
+ * unreadable or empty is an absent fact, never an error. Thread-safe.
+ */
+public record KernelFiles(Path proc, Path sys) {
+  public static KernelFiles live() {
+    return under(Path.of("/"));
+  }
+
+  public static KernelFiles under(Path root) {
+    return new KernelFiles(root.resolve("proc"), root.resolve("sys"));
+  }
+
+  public Optional<String> proc(String name) {
+    return text(proc.resolve(name));
+  }
+
+  public Optional<String> sys(String name) {
+    return text(sys.resolve(name));
+  }
+
+  /** Translates an absolute path, such as {@code /sys/fs/cgroup}, to these roots. */
+  Optional<Path> locate(Path path) {
+    if (path.startsWith("/sys")) {
+      return Optional.of(sys.resolve(Path.of("/sys").relativize(path)));
+    }
+    return path.startsWith("/proc")
+        ? Optional.of(proc.resolve(Path.of("/proc").relativize(path)))
+        : Optional.empty();
+  }
+
+  /** Returns the text of {@code file} without surrounding white space. */
+  public static Optional<String> text(Path file) {
+    try {
+      String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8).strip();
+      return text.isEmpty() ? Optional.empty() : Optional.of(text);
+    } catch (IOException | SecurityException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** Returns the lines of {@code file}; none if it is absent. */
+  public static List<String> lines(Path file) {
+    return text(file).map(t -> t.lines().toList()).orElse(List.of());
+  }
+
+  public static Optional<Long> number(Path file) {
+    return text(file).flatMap(KernelFiles::parse);
+  }
+
+  /** Returns true if the file contains 1, false for any other number. */
+  static Optional<Boolean> flag(Path file) {
+    return number(file).map(value -> value == 1);
+  }
+
+  /** Returns the sorted names of a folder's entries; none if it is absent. */
+  public static List<String> names(Path folder) {
+    try (Stream<Path> entries = Files.list(folder)) {
+      return entries.map(p -> p.getFileName().toString()).sorted().toList();
+    } catch (IOException | SecurityException e) {
+      return List.of();
+    }
+  }
+
+  static Optional<Long> parse(String text) {
+    try {
+      return Optional.of(Long.valueOf(text));
+    } catch (NumberFormatException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** Parses a path; returns the root if the text is none. */
+  static Path path(String text) {
+    try {
+      return Path.of(text);
+    } catch (InvalidPathException e) {
+      return Path.of("/");
+    }
+  }
+}

@@ -1,0 +1,131 @@
+package org.ackmark.bench.machine;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.ackmark.results.environment.Device;
+
+/**
+ * The directory to measure, its file system and the devices below.
+ *
+ * @param mount the mount that holds it; absent if the kernel does not report it
+ * @param device the device below; absent in containers and on file systems without a block device
+ * @param options the options in force: those of the mount and, for ext4, those that its superblock
+ *     sets and the table of mounts omits
+ * @param journal whether ext4 keeps a journal; absent for other file systems
+ */
+public record MeasuredDirectory(
+    Path path,
+    Optional<Mount> mount,
+    Optional<BlockDevice> device,
+    List<String> options,
+    Optional<Boolean> journal,
+    Optional<Long> totalBytes,
+    Optional<Long> freeBytes) {
+  /** Examines a directory of this machine, which need not exist. */
+  public static MeasuredDirectory of(Path path) {
+    return of(path, KernelFiles.live());
+  }
+
+  /** Examines a directory, which need not exist. */
+  public static MeasuredDirectory of(Path path, KernelFiles files) {
+    MountTable mounts = MountTable.read(files);
+    Optional<Mount> mount = mounts.holding(path);
+    Optional<BlockDevice> device = mount.flatMap(new DeviceTree(files, mounts)::below);
+    boolean known = path.toFile().getTotalSpace() > 0;
+    return new MeasuredDirectory(
+        path,
+        mount,
+        device,
+        options(mount, device, files),
+        journal(mount, device, files),
+        known ? Optional.of(path.toFile().getTotalSpace()) : Optional.empty(),
+        known ? Optional.of(path.toFile().getUsableSpace()) : Optional.empty());
+  }
+
+  /**
+   * Returns a text from the devices below a directory and the boot id of this machine. It tells
+   * whether two directories, possibly on two hosts, share a device.
+   */
+  public static String deviceIdentity(Path directory) {
+    KernelFiles files = KernelFiles.live();
+    String boot = files.proc("sys/kernel/random/boot_id").orElse("an unknown boot");
+    return of(directory, files).disks().stream()
+        .map(BlockDevice::name)
+        .sorted()
+        .collect(Collectors.joining(",", boot.strip() + " ", ""));
+  }
+
+  /** Returns the file system's type, or {@code unknown}. */
+  public String fileSystem() {
+    return mount.map(Mount::type).orElse("unknown");
+  }
+
+  /** Returns the disks at the bottom; none if unknown. */
+  public List<BlockDevice> disks() {
+    return device.map(d -> d.disks().toList()).orElse(List.of());
+  }
+
+  /** Returns the devices that count the flushes of the disks; none if unknown. */
+  public List<BlockDevice> countingFlushes() {
+    return device.map(d -> d.countingFlushes().toList()).orElse(List.of());
+  }
+
+  /**
+   * Returns {@code write back} if a disk reports a volatile cache, {@code write through} if none
+   * does; absent if a disk does not report it.
+   */
+  public Optional<String> writeCache() {
+    List<String> told =
+        disks().stream().flatMap(d -> Stream.ofNullable(d.recorded().writeCache())).toList();
+    if (told.isEmpty() || told.size() < disks().size()) {
+      return Optional.empty();
+    }
+    return told.stream()
+        .filter(c -> !c.equals("write through"))
+        .findFirst()
+        .or(() -> told.stream().findFirst());
+  }
+
+  /** Returns one line with file system, devices, and properties of the first disk. */
+  public String describe() {
+    return fileSystem()
+        + (journal.equals(Optional.of(false)) ? " without journal" : "")
+        + " on "
+        + device.map(BlockDevice::describe).orElse("an unknown device")
+        + disks().stream().findFirst().map(MeasuredDirectory::describe).orElse("");
+  }
+
+  private static String describe(BlockDevice disk) {
+    Device recorded = disk.recorded();
+    return " (%s)  write_cache=%s  fua=%s  scheduler=%s"
+        .formatted(
+            Objects.requireNonNullElse(recorded.model(), disk.kind()),
+            Objects.requireNonNullElse(recorded.writeCache(), "unknown"),
+            recorded.fua() == null ? "unknown" : recorded.fua() ? "1" : "0",
+            Objects.requireNonNullElse(recorded.scheduler(), "unknown"));
+  }
+
+  private static List<String> options(
+      Optional<Mount> mount, Optional<BlockDevice> device, KernelFiles files) {
+    Stream<String> inForce =
+        device.stream()
+            .map(d -> files.proc().resolve("fs/ext4").resolve(d.name()).resolve("options"))
+            .flatMap(file -> KernelFiles.lines(file).stream());
+    return Stream.concat(mount.stream().flatMap(m -> m.options().stream()), inForce)
+        .distinct()
+        .toList();
+  }
+
+  private static Optional<Boolean> journal(
+      Optional<Mount> mount, Optional<BlockDevice> device, KernelFiles files) {
+    return mount
+        .filter(m -> m.type().equals("ext4"))
+        .flatMap(_ -> device)
+        .flatMap(d -> files.sys("fs/ext4/" + d.name() + "/journal_task"))
+        .map(task -> !task.equals("<none>"));
+  }
+}

@@ -1,0 +1,44 @@
+package org.ackmark.bench.machine;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import org.ackmark.wal.io.PosixDisk;
+
+/**
+ * One line of {@code /proc/self/mountinfo} (proc(5)).
+ *
+ * @param device device number as {@code major:minor}; a major number of 0 is no block device
+ * @param root folder within the file system that is mounted
+ * @param point path at which it is mounted
+ * @param type type of the file system, such as {@code ext4}
+ * @param source the mounted device or folder, such as {@code /dev/sda1}
+ * @param options options of the mount and of the file system, without duplicates
+ */
+public record Mount(
+    String device, String root, Path point, String type, String source, List<String> options) {
+  private static final Set<String> MEMORY = Set.of("tmpfs", "ramfs", "devtmpfs", "hugetlbfs");
+  private static final Set<String> NETWORK =
+      Set.of(
+          ("nfs nfs4 cifs smb3 smbfs ceph 9p virtiofs afs glusterfs lustre ocfs2 gfs2 beegfs gpfs"
+                  + " orangefs vboxsf vmhgfs")
+              .split(" ", -1));
+
+  /** NTFS and exFAT of a user process call themselves {@code fuseblk}: they have a block device. */
+  private static final Set<String> USER_PROCESS = Set.of("fuse", "fuseblk");
+
+  /** Returns whether its files are only in memory. */
+  public boolean memory() {
+    return MEMORY.contains(type);
+  }
+
+  /** Returns whether another machine or a user process serves its files. */
+  public boolean remote() {
+    return NETWORK.contains(type) || USER_PROCESS.contains(type) || type.startsWith("fuse.");
+  }
+
+  /** Whether each write goes to new blocks, so that nothing can be prepared for it. */
+  public boolean copiesOnWrite() {
+    return PosixDisk.copiesOnWrite(type);
+  }
+}

@@ -1,0 +1,81 @@
+package org.ackmark.bench.machine;
+
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Locale;
+import org.ackmark.bench.machine.DirectoryException.Reason;
+
+/**
+ * Checks whether files can be created in a directory by creating one, because root ignores
+ * permissions.
+ */
+public final class UsableDirectory {
+  private static final String NAME_PREFIX = ".ackmark-";
+
+  private UsableDirectory() {}
+
+  /**
+   * Checks that {@code bytes} can be written in {@code directory}. Blocks while it writes.
+   *
+   * @throws DirectoryException if they can't
+   */
+  public static void check(Path directory, long bytes) throws DirectoryException {
+    if (!Files.exists(directory)) {
+      throw new DirectoryException(
+          Reason.MISSING, directory + " does not exist; create it on the disk to measure");
+    }
+    if (!Files.isDirectory(directory)) {
+      throw new DirectoryException(
+          Reason.NOT_A_DIRECTORY,
+          directory + " is not a directory; name a folder on the disk to measure");
+    }
+    makeFile(directory);
+    checkSpace(directory, bytes);
+  }
+
+  private static void makeFile(Path directory) throws DirectoryException {
+    try {
+      Path file = Files.createTempFile(directory, NAME_PREFIX, ".tmp");
+      try {
+        Files.write(file, new byte[1]);
+      } finally { // on a full disk the file is created, but the write fails
+        Files.delete(file);
+      }
+    } catch (IOException e) {
+      DirectoryException refused =
+          new DirectoryException(
+              Reason.READ_ONLY,
+              "no file can be created in " + directory + " (" + cause(e) + "); choose another");
+      refused.initCause(e);
+      throw refused;
+    }
+  }
+
+  private static String cause(IOException e) {
+    return switch (e) {
+      case AccessDeniedException _ -> "permission denied";
+      case NoSuchFileException _ -> "its file system accepts no files";
+      case FileSystemException f when f.getReason() != null -> f.getReason();
+      default -> e.getMessage();
+    };
+  }
+
+  private static void checkSpace(Path directory, long bytes) throws DirectoryException {
+    long free = directory.toFile().getUsableSpace();
+    boolean known = directory.toFile().getTotalSpace() > 0; // else a full disk will fail a write
+    if (known && free < bytes) {
+      throw new DirectoryException(
+          Reason.TOO_SMALL,
+          String.format(
+              Locale.ROOT,
+              "%s has %d MiB free and %d MiB are needed; free some or choose another",
+              directory,
+              free >> 20,
+              (bytes >> 20) + 1));
+    }
+  }
+}

@@ -1,0 +1,57 @@
+package org.ackmark.bench.machine;
+
+import java.util.OptionalLong;
+import org.ackmark.results.Cost;
+
+/**
+ * A reading of a {@link UsageCounter}, or the difference of two. A part that is absent from one
+ * operand is absent from a sum or difference.
+ *
+ * @param deviceBytes bytes written to the block device
+ * @param cpuNs processor time, user and system
+ */
+public record Usage(OptionalLong deviceBytes, OptionalLong cpuNs) {
+  /** The start of a sum. */
+  public static final Usage ZERO = new Usage(OptionalLong.of(0), OptionalLong.of(0));
+
+  public static final Usage UNKNOWN = new Usage(OptionalLong.empty(), OptionalLong.empty());
+
+  /** Returns the usage between two readings. A counter that went back was reset, and is absent. */
+  public Usage since(Usage earlier) {
+    return new Usage(sum(deviceBytes, earlier.deviceBytes, -1), sum(cpuNs, earlier.cpuNs, -1));
+  }
+
+  public Usage plus(Usage other) {
+    return new Usage(sum(deviceBytes, other.deviceBytes, 1), sum(cpuNs, other.cpuNs, 1));
+  }
+
+  /** Returns the cost with this usage, divided by the commits that caused it. */
+  public Cost addTo(Cost cost, long commits) {
+    return cost.withUsage(deviceBytesPer(commits), cpuNsPer(commits));
+  }
+
+  /**
+   * Returns null if the count is absent or stood still: a device whose statistics are switched off
+   * shows the same number forever.
+   */
+  public Double deviceBytesPer(long commits) {
+    return each(deviceBytes, commits);
+  }
+
+  /** Returns null if the count is absent, or less than one step of the kernel's clock. */
+  public Double cpuNsPer(long commits) {
+    return each(cpuNs, commits);
+  }
+
+  private static Double each(OptionalLong total, long commits) {
+    return total.orElse(0) > 0 && commits > 0 ? (double) total.getAsLong() / commits : null;
+  }
+
+  private static OptionalLong sum(OptionalLong one, OptionalLong other, int sign) {
+    if (one.isEmpty() || other.isEmpty()) {
+      return OptionalLong.empty();
+    }
+    long sum = one.getAsLong() + sign * other.getAsLong();
+    return sum < 0 ? OptionalLong.empty() : OptionalLong.of(sum);
+  }
+}

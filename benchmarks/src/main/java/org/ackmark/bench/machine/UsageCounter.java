@@ -1,0 +1,80 @@
+package org.ackmark.bench.machine;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+
+/**
+ * Reads the kernel's counts of bytes written to a directory's device, and of processor time.
+ * Thread-safe. A reading opens a few small files, so take it outside of timed code.
+ *
+ * <p>The bytes are the sectors written to the block device that holds the file system. They include
+ * its journal and the writes of other processes to it, and count a mirror once. {@code write_bytes}
+ * in {@code /proc/self/io} would exclude other processes, but it counts memory when it becomes
+ * dirty: a whole large folio of which one block is written, and pages that are never written.
+ *
+ * <p>The processor time advances in steps of 10 ms. It includes the JVM's compiler and collector,
+ * but not the kernel's own threads, such as those for write-back and the journal.
+ */
+public final class UsageCounter {
+  private final Optional<BlockDevice> device;
+  private final List<ProcessHandle> processes;
+
+  private UsageCounter(Optional<BlockDevice> device, List<ProcessHandle> processes) {
+    this.device = device;
+    this.processes = List.copyOf(processes);
+  }
+
+  /** Returns the counter for a directory and this process. */
+  public static UsageCounter of(MeasuredDirectory directory) {
+    return new UsageCounter(
+        directory.device().flatMap(UsageCounter::counting), List.of(ProcessHandle.current()));
+  }
+
+  /**
+   * Returns a counter that includes the processes which this one has started so far. Its processor
+   * time is absent once one of them has ended.
+   */
+  public UsageCounter withDescendants() {
+    ProcessHandle self = ProcessHandle.current();
+    return new UsageCounter(device, Stream.concat(Stream.of(self), self.descendants()).toList());
+  }
+
+  /** Returns a counter of processor time only. */
+  public UsageCounter withoutDevice() {
+    return new UsageCounter(Optional.empty(), processes);
+  }
+
+  /** Some kernels count nothing for a stacked device or for a partition of a multipath drive. */
+  private static Optional<BlockDevice> counting(BlockDevice device) {
+    if (device.counters().filter(counted -> counted.writtenBytes() > 0).isPresent()) {
+      return Optional.of(device);
+    }
+    return device.below().size() == 1 ? counting(device.below().getFirst()) : Optional.empty();
+  }
+
+  public Usage read() {
+    return new Usage(deviceBytes(), cpuNs());
+  }
+
+  /** Returns the bytes written since boot; absent without a device that counts them. */
+  public OptionalLong deviceBytes() {
+    return device.flatMap(BlockDevice::counters).stream()
+        .mapToLong(DeviceCounters::writtenBytes)
+        .findFirst();
+  }
+
+  private OptionalLong cpuNs() {
+    long sum = 0;
+    for (ProcessHandle process : processes) {
+      Optional<Duration> used = process.info().totalCpuDuration();
+      if (used.isEmpty()) {
+        return OptionalLong.empty();
+      }
+      sum += used.get().toNanos();
+    }
+    return OptionalLong.of(sum);
+  }
+}

@@ -1,0 +1,169 @@
+package org.ackmark.bench.machine.device;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.ackmark.bench.machine.BlockDevice;
+import org.ackmark.bench.machine.KernelFiles;
+import org.ackmark.bench.machine.MeasuredDirectory;
+
+/**
+ * How to make and mount a small file system like that of a directory, so that crashes are tried on
+ * what the user has.
+ *
+ * @param makeOptions for {@link FileSystemType#make}
+ * @param mountOptions for {@link MountedFileSystem#mount}
+ * @param differences what could not be copied: each a phrase for the user
+ */
+public record FileSystemLike(
+    FileSystemType type,
+    List<String> makeOptions,
+    String mountOptions,
+    List<String> differences,
+    long sizeBytes) {
+
+  public FileSystemLike {
+    makeOptions = List.copyOf(makeOptions);
+    differences = List.copyOf(differences);
+  }
+
+  public FileSystemLike(
+      FileSystemType type,
+      List<String> makeOptions,
+      String mountOptions,
+      List<String> differences) {
+    this(type, makeOptions, mountOptions, differences, type.smallBytes());
+  }
+
+  public FileSystemLike ofSize(long bytes) {
+    return new FileSystemLike(type, makeOptions, mountOptions, differences, bytes);
+  }
+
+  /** Looks at the file system under {@code directory}, by its own tools where it takes them. */
+  public static FileSystemLike of(Path directory) {
+    return of(MeasuredDirectory.of(directory, KernelFiles.live()));
+  }
+
+  private static FileSystemLike of(MeasuredDirectory directory) {
+    List<String> differences = new ArrayList<>();
+    Optional<FileSystemType> same = FileSystemType.named(directory.fileSystem());
+    FileSystemType type = same.orElse(FileSystemType.EXT4);
+    if (same.isEmpty()) {
+      differences.add(directory.fileSystem() + ": a plain ext4 stands for it");
+      return new FileSystemLike(type, List.of(), "", differences);
+    }
+    LikeOptions mount = LikeOptions.of(type, directory.options());
+    if (!mount.unknown().isEmpty()) {
+      differences.add("mount options " + String.join(",", mount.unknown()));
+    }
+    directory.device().ifPresent(d -> differences.addAll(stacked(d)));
+    return new FileSystemLike(
+        type, makeOptions(type, directory, differences), mount.copied(), differences);
+  }
+
+  private static List<String> makeOptions(
+      FileSystemType type, MeasuredDirectory directory, List<String> differences) {
+    try {
+      FileSystemFeatures features =
+          switch (type) {
+            case EXT4 ->
+                FileSystemFeatures.ext4(ToolCommand.run("dumpe2fs", "-h", node(directory)));
+            case XFS -> FileSystemFeatures.xfs(ToolCommand.run("xfs_info", point(directory)));
+            case BTRFS ->
+                FileSystemFeatures.btrfs(
+                    ToolCommand.run("btrfs", "inspect-internal", "dump-super", node(directory)),
+                    ToolCommand.run("btrfs", "filesystem", "df", point(directory)));
+          };
+      differences.addAll(features.differences());
+      return features.makeOptions();
+    } catch (IOException e) {
+      differences.add("features of " + type.text() + ", which could not be read");
+      return List.of();
+    }
+  }
+
+  private static String node(MeasuredDirectory directory) throws IOException {
+    return "/dev/" + directory.device().orElseThrow(() -> new IOException("no device")).name();
+  }
+
+  private static String point(MeasuredDirectory directory) {
+    return directory.mount().orElseThrow().point().toString();
+  }
+
+  /** Encryption, RAID and volumes reorder and split writes in ways of their own. */
+  private static List<String> stacked(BlockDevice device) {
+    return device
+        .chain()
+        .filter(d -> !d.below().isEmpty() && !d.kind().equals("partition"))
+        .map(d -> d.name() + " (" + d.detail().orElse(d.kind()) + ") beneath it")
+        .toList();
+  }
+
+  /**
+   * Mount options of one file system that another like it can have.
+   *
+   * @param copied those that matter to what a crash leaves, or to the order of writes
+   * @param unknown neither these nor known not to matter
+   */
+  private record LikeOptions(String copied, List<String> unknown) {
+    private static final Set<String> COMMON =
+        Set.of("sync", "dirsync", "noatime", "nodiratime", "relatime", "strictatime", "lazytime");
+
+    private static final Set<String> EXT4 =
+        words(
+            """
+            data barrier nobarrier journal_checksum nojournal_checksum journal_async_commit commit
+            delalloc nodelalloc auto_da_alloc noauto_da_alloc discard nodiscard dioread_lock
+            dioread_nolock nodioread_nolock data_err errors max_batch_time min_batch_time stripe
+            """);
+
+    private static final Set<String> XFS =
+        Set.of("wsync", "discard", "logbufs", "logbsize", "allocsize", "largeio", "inode64");
+
+    private static final Set<String> BTRFS =
+        words(
+            """
+            compress compress-force nodatacow nodatasum flushoncommit notreelog barrier nobarrier
+            commit discard nodiscard space_cache nospace_cache ssd nossd ssd_spread autodefrag
+            max_inline
+            """);
+
+    /** Rights, quotas and the like. */
+    private static final Set<String> OF_NO_MATTER =
+        words(
+            """
+            rw nosuid nodev noexec seclabel resuid resgid user_xattr acl attr2 nouuid noquota subvol
+            subvolid no_prefetch_block_bitmaps bsddf minixdf grpid nogrpid block_validity
+            noblock_validity warn_on_error nowarn_on_error resv_strict i_version
+            inode_readahead_blks init_itable noinit_itable max_dir_size_kb
+            """);
+
+    private static Set<String> words(String text) {
+      return Set.of(text.strip().split("\\s+"));
+    }
+
+    static LikeOptions of(FileSystemType type, List<String> options) {
+      Set<String> known =
+          switch (type) {
+            case EXT4 -> EXT4;
+            case XFS -> XFS;
+            case BTRFS -> BTRFS;
+          };
+      List<String> copied = new ArrayList<>();
+      List<String> unknown = new ArrayList<>();
+      for (String option : options) {
+        String name = option.replaceFirst("=.*", "");
+        if (Stream.of(COMMON, known).anyMatch(names -> names.contains(name))) {
+          copied.add(option);
+        } else if (!OF_NO_MATTER.contains(name)) {
+          unknown.add(option);
+        }
+      }
+      return new LikeOptions(String.join(",", copied), List.copyOf(unknown));
+    }
+  }
+}

@@ -1,0 +1,85 @@
+package org.ackmark.bench.machine.device;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/** The journalling file systems for crash tests, and how to create them. */
+public enum FileSystemType {
+  /**
+   * Blocks of 4 KiB, as on any disk of today's size. Tables are written by mkfs, not by a thread of
+   * the kernel during the test.
+   */
+  EXT4("e2fsprogs", 64, "", "-F -b 4096 -E nodiscard,lazy_itable_init=0,lazy_journal_init=0"),
+
+  /** A small log is read sooner at mount. The copy of a mounted file system has its identity. */
+  XFS("xfsprogs", 64, "nouuid", "-f -K -l size=8m"),
+
+  /** btrfs stores metadata twice, which takes much space: 128 MiB are full after 20 MiB of data. */
+  BTRFS("btrfs-progs", 256, "nodiscard", "-f -K");
+
+  /**
+   * mkfs.xfs refuses less than 300 MiB to users, as such a file system is slow; not to the kernel's
+   * tests, which it knows by these.
+   */
+  private static final Map<String, String> AS_TEST =
+      Map.of("TEST_DIR", "/", "TEST_DEV", "/", "QA_CHECK_FS", "1");
+
+  private final String tools;
+  private final int smallMib;
+  private final String needed;
+  private final String makeOptions;
+
+  FileSystemType(String tools, int smallMib, String needed, String makeOptions) {
+    this.tools = tools;
+    this.smallMib = smallMib;
+    this.needed = needed;
+    this.makeOptions = makeOptions;
+  }
+
+  public String text() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+
+  /** Returns the type with that {@link #text}; empty if it is not supported. */
+  public static Optional<FileSystemType> named(String text) {
+    return Arrays.stream(values()).filter(t -> t.text().equals(text)).findFirst();
+  }
+
+  /** Returns the size of the smallest useful image, which is the fastest to mount. */
+  public long smallBytes() {
+    return (long) smallMib << 20;
+  }
+
+  /**
+   * Creates an empty file system on a device or an image file, with {@code mkfs}.
+   *
+   * @param more further arguments for mkfs, usually none
+   */
+  public void make(Path device, List<String> more) throws IOException {
+    List<String> command = new ArrayList<>(List.of(program(), "-q"));
+    command.addAll(List.of(makeOptions.split(" ")));
+    command.addAll(more);
+    command.add(device.toString());
+    ToolCommand.run(command, AS_TEST);
+  }
+
+  String program() {
+    return "mkfs." + text();
+  }
+
+  /** Returns the package that contains the program in most distributions. */
+  String tools() {
+    return tools;
+  }
+
+  /** {@code options} and those without which a crash image can't be mounted, or not cheaply. */
+  String withNeeded(String options) {
+    return options.isEmpty() || needed.isEmpty() ? options + needed : needed + "," + options;
+  }
+}

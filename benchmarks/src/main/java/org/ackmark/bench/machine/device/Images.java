@@ -1,0 +1,43 @@
+package org.ackmark.bench.machine.device;
+
+import java.io.FileNotFoundException;
+import java.io.IOException;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** The images of a folder by name and by the number that the kernel knows them by. */
+final class Images {
+  private final Map<String, Long> nodes = new ConcurrentHashMap<>();
+  private final Map<Long, BlockImage> images = new ConcurrentHashMap<>();
+
+  /** Numbers aren't used again: the kernel may remember an old one. */
+  private final AtomicLong lastNode = new AtomicLong(FuseFormat.ROOT);
+
+  long add(String name, BlockImage image) {
+    long node = lastNode.incrementAndGet();
+    images.put(node, image);
+    if (nodes.putIfAbsent(name, node) != null) {
+      images.remove(node);
+      throw new IllegalArgumentException("there is a device of name=" + name);
+    }
+    return node;
+  }
+
+  void remove(String name) {
+    images.remove(nodes.remove(name));
+  }
+
+  /** The number of the image {@code name}; 0 if there is none. */
+  long named(String name) {
+    return nodes.getOrDefault(name, 0L);
+  }
+
+  BlockImage at(long node) throws IOException {
+    BlockImage image = images.get(node);
+    if (image == null) {
+      throw new FileNotFoundException("node=" + node);
+    }
+    return image;
+  }
+}

@@ -1,0 +1,187 @@
+package org.ackmark.bench.machine.device;
+
+import static java.lang.foreign.ValueLayout.JAVA_INT;
+
+import java.io.IOException;
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.locks.LockSupport;
+import org.ackmark.bench.machine.KernelFiles;
+import org.ackmark.bench.machine.MountTable;
+
+/**
+ * A loop device (loop(4)) that is this process's alone: the kernel detaches it when this process
+ * ends, unless something is mounted on it.
+ *
+ * <p>This process keeps it open for that, so the kernel keeps its pages between mounts: after a
+ * change beneath it, {@link #forget} is needed.
+ */
+record LoopDevice(Path path, int fd) implements AutoCloseable {
+  /** Its backing file sees the file system's writes as they are, not by pages. */
+  static final int DIRECT_IO = 16;
+
+  private static final int AUTOCLEAR = 4;
+
+  /** Since Linux 5.8; before, the same takes several calls. */
+  private static final long LOOP_CONFIGURE = 0x4C0A;
+
+  private static final long LOOP_SET_FD = 0x4C00;
+  private static final long LOOP_CLR_FD = 0x4C01;
+  private static final long LOOP_SET_STATUS64 = 0x4C04;
+  private static final long LOOP_SET_DIRECT_IO = 0x4C08;
+  private static final long LOOP_CTL_GET_FREE = 0x4C82;
+  private static final long BLKFLSBUF = 0x1261;
+
+  /** {@code struct loop_config} of linux/loop.h, and the flags within its {@code info}. */
+  private static final int CONFIG_BYTES = 304;
+
+  private static final int CONFIG_INFO_OFFSET = 8;
+  private static final int INFO_BYTES = 232;
+  private static final int INFO_FLAGS_OFFSET = 52;
+
+  /** Others look for a free device too, and may take the one that was free for this process. */
+  private static final int TRIES = 100;
+
+  static final int O_EXCL = 0x80;
+  private static final int DETACH_MS = 10_000;
+
+  private static final int RETRY_NS = 100_000;
+
+  /** Puts a file beneath a free device: 0, or an error's negated number. */
+  interface Configuration {
+    int of(int fd, int backingFd, int flags);
+  }
+
+  /** A device over the open file {@code backingFd}, which the kernel then holds open itself. */
+  static LoopDevice over(int backingFd, int flags) throws IOException {
+    return over(backingFd, flags, orInSteps(LoopDevice::configureAtOnce));
+  }
+
+  static LoopDevice over(int backingFd, int flags, Configuration configuration) throws IOException {
+    int control = open("/dev/loop-control");
+    try {
+      for (int i = 0; i < TRIES; i++) {
+        long number =
+            SystemCalls.checked(
+                SystemCalls.ioctl(control, LOOP_CTL_GET_FREE, 0), "get a free loop device");
+        Path path = node(number);
+        int fd = open(path.toString());
+        int result = configuration.of(fd, backingFd, flags | AUTOCLEAR);
+        if (result == 0) {
+          return new LoopDevice(path, fd);
+        }
+        SystemCalls.close(fd);
+        if (result != -SystemCalls.EBUSY) {
+          SystemCalls.checked(result, "configure " + path);
+        }
+      }
+      throw new IOException("others took each free loop device: tries=" + TRIES);
+    } finally {
+      SystemCalls.close(control);
+    }
+  }
+
+  /**
+   * Writes what the kernel holds of the contents, and drops it: before they are changed beneath it,
+   * and after, as others may look at the device in between.
+   *
+   * @throws IOException if a file system is mounted on it
+   */
+  void forget() throws IOException {
+    long deadline = System.nanoTime() + DETACH_MS * 1_000_000L;
+    int exclusive = openAlone();
+    while (exclusive == -SystemCalls.EBUSY && !isMounted() && System.nanoTime() < deadline) {
+      LockSupport.parkNanos(RETRY_NS); // another process may look at it for a moment
+      exclusive = openAlone();
+    }
+    SystemCalls.checked(exclusive, "use " + path + " while nothing is mounted on it");
+    SystemCalls.close(exclusive);
+    SystemCalls.checked(SystemCalls.ioctl(fd, BLKFLSBUF, 0), "drop the pages of " + path);
+  }
+
+  private boolean isMounted() throws IOException {
+    return MountTable.read(KernelFiles.live()).mounts().stream()
+        .anyMatch(mount -> mount.source().equals(path.toString()));
+  }
+
+  private int openAlone() {
+    return SystemCalls.open(path.toString(), SystemCalls.O_RDONLY | O_EXCL);
+  }
+
+  @Override
+  public void close() throws IOException {
+    String backing = backing(path);
+    SystemCalls.checked(SystemCalls.close(fd), "close " + path);
+    long deadline = System.nanoTime() + DETACH_MS * 1_000_000L;
+    while (!backing.isEmpty() && backing.equals(backing(path))) {
+      if (System.nanoTime() > deadline) {
+        throw new IOException(path + " is still in use: it detaches when that ends");
+      }
+      LockSupport.parkNanos(RETRY_NS);
+    }
+  }
+
+  /** The file beneath a loop device, as the kernel names it; empty if it has none. */
+  static String backing(Path device) {
+    try {
+      return Files.readString(
+              Path.of("/sys/block", device.getFileName().toString(), "loop/backing_file"))
+          .strip();
+    } catch (IOException e) {
+      return "";
+    }
+  }
+
+  /** Returns a configuration that takes the older calls where the kernel does not know the new. */
+  static Configuration orInSteps(Configuration atOnce) {
+    return (fd, backingFd, flags) -> {
+      int result = atOnce.of(fd, backingFd, flags);
+      boolean unknown = result == -SystemCalls.EINVAL || result == -SystemCalls.ENOTTY;
+      return unknown ? configureInSteps(fd, backingFd, flags) : result;
+    };
+  }
+
+  private static int configureAtOnce(int fd, int backingFd, int flags) {
+    try (Arena arena = Arena.ofConfined()) {
+      MemorySegment config = arena.allocate(CONFIG_BYTES, Long.BYTES);
+      config.set(JAVA_INT, 0, backingFd);
+      config.set(JAVA_INT, CONFIG_INFO_OFFSET + INFO_FLAGS_OFFSET, flags);
+      return SystemCalls.ioctl(fd, LOOP_CONFIGURE, config.address());
+    }
+  }
+
+  private static int configureInSteps(int fd, int backingFd, int flags) {
+    int result = SystemCalls.ioctl(fd, LOOP_SET_FD, backingFd);
+    if (result != 0) {
+      return result;
+    }
+    try (Arena arena = Arena.ofConfined()) {
+      MemorySegment info = arena.allocate(INFO_BYTES, Long.BYTES);
+      info.set(JAVA_INT, INFO_FLAGS_OFFSET, flags & AUTOCLEAR);
+      result = SystemCalls.ioctl(fd, LOOP_SET_STATUS64, info.address());
+    }
+    if (result == 0 && (flags & DIRECT_IO) != 0) {
+      result = SystemCalls.ioctl(fd, LOOP_SET_DIRECT_IO, 1);
+    }
+    if (result != 0) {
+      SystemCalls.ioctl(fd, LOOP_CLR_FD, 0);
+    }
+    return result;
+  }
+
+  private static int open(String path) throws IOException {
+    int fd = SystemCalls.open(path, SystemCalls.O_RDWR);
+    return (int) SystemCalls.checked(fd, "open " + path);
+  }
+
+  /** The device's file; a container's {@code /dev} lacks those made after its start. */
+  private static Path node(long number) throws IOException {
+    Path path = Path.of("/dev/loop" + number);
+    if (!Files.exists(path)) {
+      ToolCommand.run("mknod", "-m", "600", path.toString(), "b", "7", Long.toString(number));
+    }
+    return path;
+  }
+}

@@ -1,0 +1,133 @@
+package org.ackmark.bench.machine.device;
+
+import java.io.IOException;
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.BitSet;
+
+/**
+ * A block device on this process's memory: for crash states that are mounted by the thousand.
+ *
+ * <p>The kernel serves it alone, so it is far faster than a {@link Device}, and any process may use
+ * the files on it, this one too. Its writes are neither seen nor lost. For one thread at a time:
+ * each lane has its own.
+ */
+public final class MemoryDevice implements AutoCloseable {
+  private static final int PAGE_BYTES = PagedImage.PAGE_BYTES;
+
+  private final Arena arena = Arena.ofShared();
+  private final int file;
+  private final MemorySegment memory;
+  private final LoopDevice loop;
+
+  private MemoryDevice(int file, long sizeBytes) throws IOException {
+    this.file = file;
+    try (FileChannel channel =
+        FileChannel.open(
+            Path.of("/proc/self/fd/" + file), StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+      memory =
+          channel.map(FileChannel.MapMode.READ_WRITE, 0, sizeBytes, arena); // and sets the size
+    }
+    loop = LoopDevice.over(file, 0);
+  }
+
+  /** A device of zeros; {@code name} is for messages. Needs loop devices, not FUSE. */
+  public static MemoryDevice open(String name, long sizeBytes) throws IOException {
+    int file = SystemCalls.memoryFile(MountOwner.self().text() + "." + name);
+    SystemCalls.checked(file, "make a file in memory");
+    try {
+      return new MemoryDevice(file, sizeBytes);
+    } catch (IOException e) {
+      SystemCalls.close(file);
+      throw e;
+    }
+  }
+
+  public Path path() {
+    return loop.path();
+  }
+
+  /**
+   * Makes the device, which must not be mounted, hold exactly {@code image}, of its own size. Only
+   * what differs is copied, so it also undoes cheaply what the last mount wrote.
+   */
+  public void load(PagedImage image) throws IOException {
+    if (image.sizeBytes() != memory.byteSize()) {
+      throw new IllegalArgumentException("sizeBytes=" + image.sizeBytes());
+    }
+    loop.forget();
+    byte[][] pages = image.pages();
+    BitSet present = present();
+    for (int page = 0; page < pages.length; page++) {
+      if (pages[page] != null) {
+        copy(pages[page], page, present.get(page));
+      }
+    }
+    for (int page = present.nextSetBit(0); page >= 0; ) {
+      int end = page;
+      while (end < pages.length && present.get(end) && pages[end] == null) {
+        end++;
+      }
+      if (end > page) {
+        punch(page, end - page);
+      }
+      page = present.nextSetBit(end == page ? page + 1 : end);
+    }
+    loop.forget();
+  }
+
+  /** What the device holds now; not while it is mounted. */
+  public PagedImage contents() throws IOException {
+    loop.forget();
+    byte[][] pages = new byte[(int) (memory.byteSize() / PAGE_BYTES)][];
+    present().stream().forEach(page -> pages[page] = slice(page).toArray(ValueLayout.JAVA_BYTE));
+    return PagedImage.of(pages);
+  }
+
+  /** Detaches the device; what is mounted on it must be unmounted first. */
+  @Override
+  public void close() throws IOException {
+    try {
+      loop.close();
+    } finally {
+      arena.close();
+      SystemCalls.close(file);
+    }
+  }
+
+  private void copy(byte[] bytes, int page, boolean compare) {
+    MemorySegment wanted = MemorySegment.ofArray(bytes);
+    MemorySegment held = slice(page);
+    if (!compare || held.mismatch(wanted) >= 0) {
+      held.copyFrom(wanted);
+    }
+  }
+
+  private MemorySegment slice(int page) {
+    return memory.asSlice((long) page * PAGE_BYTES, PAGE_BYTES);
+  }
+
+  private void punch(int page, int count) throws IOException {
+    SystemCalls.checked(
+        SystemCalls.punchHole(file, (long) page * PAGE_BYTES, (long) count * PAGE_BYTES),
+        "free memory of " + path());
+  }
+
+  /** The pages that take memory: to look at others would make them take some. */
+  private BitSet present() throws IOException {
+    BitSet pages = new BitSet();
+    long end = 0;
+    while (true) {
+      long start = SystemCalls.lseek(file, end, SystemCalls.SEEK_DATA);
+      if (start < 0) {
+        return pages; // no more data
+      }
+      end = SystemCalls.checked(SystemCalls.lseek(file, start, SystemCalls.SEEK_HOLE), "seek");
+      pages.set((int) (start / PAGE_BYTES), (int) (end / PAGE_BYTES));
+    }
+  }
+}

@@ -1,0 +1,166 @@
+package org.ackmark.bench.machine.device;
+
+import static java.lang.foreign.ValueLayout.JAVA_INT;
+import static java.util.Map.entry;
+
+import java.io.IOException;
+import java.lang.foreign.Arena;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.IntSupplier;
+
+/**
+ * A mounted file system. Uses mount(2) and umount2(2) directly. For one thread at a time.
+ *
+ * <p>A mount replays the journal, and reads and writes the device for it. It therefore blocks while
+ * the device does, and throws an {@link IOException} if the kernel rejects the file system.
+ */
+public final class MountedFileSystem implements AutoCloseable {
+  private static final int MNT_DETACH = 2;
+
+  /** {@code FS_IOC_SHUTDOWN}, and its flag for "don't even write the journal". */
+  private static final long SHUTDOWN = 0x8004587dL;
+
+  private static final int NO_LOG_FLUSH = 2;
+
+  /** Others look at new mounts for a moment; who uses files longer is a mistake of the caller. */
+  private static final int BUSY_MS = 10_000;
+
+  private static final int RETRY_NS = 100_000;
+
+  private final Path device;
+  private final Path folder;
+
+  private MountedFileSystem(Path device, Path folder) {
+    this.device = device;
+    this.folder = folder;
+  }
+
+  /**
+   * Mounts {@code device} at {@code folder}, which is made if it isn't there, and removed with the
+   * mount.
+   *
+   * @param options as after {@code mount -o}, or empty: {@code barrier=0} makes ext4 lose on power
+   *     loss. Those that a crash image needs, such as xfs's {@code nouuid}, are added.
+   * @throws FileSystemException if the device stays busy or the folder can't be made, which says
+   *     nothing about the file system
+   */
+  public static MountedFileSystem mount(
+      Path device, Path folder, FileSystemType type, String options) throws IOException {
+    Files.createDirectories(folder);
+    MountOptions parsed = MountOptions.parse(type.withNeeded(options));
+    try {
+      UnmountAtExit.orMount(() -> mount(device, folder, type.text(), parsed));
+    } catch (IOException e) {
+      LeftoverMounts.removeFolder(folder);
+      throw e;
+    }
+    return new MountedFileSystem(device, folder);
+  }
+
+  private static void mount(Path device, Path folder, String type, MountOptions options)
+      throws IOException {
+    // A child process holds this one's descriptors until it has started its program, also the one
+    // with which LoopDevice.forget had the device to itself.
+    int result =
+        whileBusy(() ->
+            SystemCalls.mount(
+                device.toString(), folder.toString(), type, options.flags(), options.data()));
+    if (result == -SystemCalls.EBUSY) {
+      throw new FileSystemException(device.toString(), null, "another process uses the device");
+    }
+    SystemCalls.checked(result, "mount " + device + " with " + type + " at " + folder);
+  }
+
+  /** Repeats a system call that fails with EBUSY, for a limited time. Returns its last result. */
+  private static int whileBusy(IntSupplier call) {
+    long deadline = System.nanoTime() + BUSY_MS * 1_000_000L;
+    int result = call.getAsInt();
+    while (result == -SystemCalls.EBUSY && System.nanoTime() < deadline) {
+      LockSupport.parkNanos(RETRY_NS);
+      result = call.getAsInt();
+    }
+    return result;
+  }
+
+  public Path folder() {
+    return folder;
+  }
+
+  /**
+   * Simulates a crash of the kernel: data that it has not written to the device by now is lost.
+   * Afterwards every access fails with EIO until the next mount.
+   *
+   * @throws IOException on btrfs, which does not support it
+   */
+  public void shutDown() throws IOException {
+    int fd = SystemCalls.open(folder.toString(), SystemCalls.O_RDONLY);
+    SystemCalls.checked(fd, "open " + folder);
+    try (Arena arena = Arena.ofConfined()) {
+      long flags = arena.allocateFrom(JAVA_INT, NO_LOG_FLUSH).address();
+      SystemCalls.checked(SystemCalls.ioctl(fd, SHUTDOWN, flags), "shut down " + folder);
+    } finally {
+      SystemCalls.close(fd);
+    }
+  }
+
+  /**
+   * Unmounts the file system, which writes dirty data.
+   *
+   * @throws IOException if its files are still in use; then it is no longer visible in the folder,
+   *     but stays mounted on its device until they are closed
+   */
+  @Override
+  public void close() throws IOException {
+    int result = whileBusy(() -> SystemCalls.unmount(folder.toString(), 0));
+    if (result == -SystemCalls.EBUSY) {
+      SystemCalls.unmount(folder.toString(), MNT_DETACH);
+    }
+    LeftoverMounts.removeFolder(folder);
+    SystemCalls.checked(result, "unmount " + device + " from " + folder);
+  }
+
+  /**
+   * Options as users write them, as mount(2) takes them.
+   *
+   * @param flags of the mount, common to all file systems
+   * @param data the file system's own, separated by commas
+   */
+  private record MountOptions(long flags, String data) {
+    /** linux/mount.h. */
+    private static final Map<String, Long> FLAGS =
+        Map.ofEntries(
+            entry("rw", 0L),
+            entry("defaults", 0L),
+            entry("ro", 1L),
+            entry("nosuid", 1L << 1),
+            entry("nodev", 1L << 2),
+            entry("noexec", 1L << 3),
+            entry("sync", 1L << 4),
+            entry("dirsync", 1L << 7),
+            entry("noatime", 1L << 10),
+            entry("nodiratime", 1L << 11),
+            entry("relatime", 1L << 21),
+            entry("strictatime", 1L << 24),
+            entry("lazytime", 1L << 25));
+
+    static MountOptions parse(String text) {
+      long flags = 0;
+      List<String> data = new ArrayList<>();
+      for (String option : text.split(",", -1)) {
+        Long flag = FLAGS.get(option);
+        if (flag != null) {
+          flags |= flag;
+        } else if (!option.isBlank()) {
+          data.add(option);
+        }
+      }
+      return new MountOptions(flags, String.join(",", data));
+    }
+  }
+}

@@ -1,0 +1,113 @@
+package org.ackmark.bench.machine.device;
+
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.BitSet;
+
+/**
+ * What a device holds, in pages of which those never written take no memory.
+ *
+ * <p>Copies share pages until one of them is written: a crash state costs what it differs by. Safe
+ * for concurrent use. Served by a {@link BlockRig} it is a device that loses nothing; as the state
+ * of a {@link MemoryDevice} it is what a crash left.
+ */
+public final class PagedImage implements BlockImage {
+  /** The kernel's page, and a file system's usual block. */
+  public static final int PAGE_BYTES = 4096;
+
+  private static final byte[] ZEROS = new byte[PAGE_BYTES];
+
+  private final byte[][] pages;
+
+  /** Pages that no copy shares: they are written in place. */
+  private final BitSet own = new BitSet();
+
+  private PagedImage(byte[][] pages) {
+    this.pages = pages;
+  }
+
+  public static PagedImage ofSize(long sizeBytes) {
+    if (sizeBytes <= 0 || sizeBytes % PAGE_BYTES != 0) {
+      throw new IllegalArgumentException("not whole pages: sizeBytes=" + sizeBytes);
+    }
+    return new PagedImage(new byte[Math.toIntExact(sizeBytes / PAGE_BYTES)][]);
+  }
+
+  /** An image of these pages, which nobody changes any more: null stands for zeros. */
+  static PagedImage of(byte[][] pages) {
+    byte[][] held = new byte[pages.length][];
+    for (int page = 0; page < pages.length; page++) {
+      held[page] = Arrays.equals(pages[page], ZEROS) ? null : pages[page];
+    }
+    return new PagedImage(held);
+  }
+
+  /** An image with the same contents, which costs an array of references. */
+  public PagedImage copy() {
+    return new PagedImage(pages());
+  }
+
+  @Override
+  public long sizeBytes() {
+    return (long) pages.length * PAGE_BYTES;
+  }
+
+  @Override
+  public synchronized void read(long offset, ByteBuffer target) {
+    long at = offset;
+    while (target.hasRemaining()) {
+      int start = (int) (at % PAGE_BYTES);
+      int length = Math.min(PAGE_BYTES - start, target.remaining());
+      byte[] page = pages[(int) (at / PAGE_BYTES)];
+      target.put(page == null ? ZEROS : page, start, length);
+      at += length;
+    }
+  }
+
+  @Override
+  public synchronized void write(long offset, ByteBuffer source) {
+    long at = offset;
+    while (source.hasRemaining()) {
+      int start = (int) (at % PAGE_BYTES);
+      int length = Math.min(PAGE_BYTES - start, source.remaining());
+      source.get(writable((int) (at / PAGE_BYTES)), start, length);
+      at += length;
+    }
+  }
+
+  /** Does nothing: there is no cache before this memory. */
+  @Override
+  public void flush() {}
+
+  @Override
+  public synchronized void zero(long offset, long lengthBytes) {
+    long end = offset + lengthBytes;
+    for (long at = offset; at < end; ) {
+      int start = (int) (at % PAGE_BYTES);
+      int length = (int) Math.min(PAGE_BYTES - start, end - at);
+      int page = (int) (at / PAGE_BYTES);
+      if (length == PAGE_BYTES) {
+        pages[page] = null;
+      } else if (pages[page] != null) {
+        Arrays.fill(writable(page), start, start + length, (byte) 0);
+      }
+      at += length;
+    }
+  }
+
+  /** Each page's bytes, which nobody may change from now on; null stands for zeros. */
+  public synchronized byte[][] pages() {
+    own.clear();
+    return pages.clone();
+  }
+
+  private byte[] writable(int index) {
+    byte[] page = pages[index];
+    if (page == null || !own.get(index)) {
+      page = page == null ? new byte[PAGE_BYTES] : page.clone();
+      pages[index] = page;
+      own.set(index);
+    }
+    return page;
+  }
+}

@@ -1,0 +1,204 @@
+package org.ackmark.bench.machine.device;
+
+import static java.lang.foreign.ValueLayout.ADDRESS;
+import static java.lang.foreign.ValueLayout.JAVA_INT;
+import static java.lang.foreign.ValueLayout.JAVA_LONG;
+
+import java.io.IOException;
+import java.lang.foreign.Arena;
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
+import java.lang.foreign.MemoryLayout;
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.StructLayout;
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.VarHandle;
+import java.util.ArrayList;
+import java.util.List;
+import org.ackmark.wal.io.NoSpaceException;
+
+/**
+ * The foreign functions of the benchmarks: system calls that make devices and mounts.
+ *
+ * <p>Each answers as the kernel does: a result, or the negated number of an error, which {@link
+ * #checked} turns into an exception. Safe from any thread; those that do I/O block for it.
+ * Semantics: the man pages of section 2.
+ */
+@SuppressWarnings("restricted") // the one place of this module that links native code
+final class SystemCalls {
+  static final int O_RDONLY = 0;
+  static final int O_RDWR = 2;
+  static final int SEEK_DATA = 3;
+  static final int SEEK_HOLE = 4;
+
+  static final int EPERM = 1;
+  static final int ENOENT = 2;
+  static final int EINTR = 4;
+  static final int EIO = 5;
+  static final int EAGAIN = 11;
+  static final int EBUSY = 16;
+  static final int ENODEV = 19;
+  static final int EINVAL = 22;
+  static final int ENOTTY = 25;
+  static final int ENOSPC = 28;
+  static final int ENOSYS = 38;
+  static final int EOPNOTSUPP = 95;
+
+  private static final int O_CLOEXEC = 0x80000;
+  private static final int MFD_CLOEXEC = 1;
+
+  /** {@code FALLOC_FL_KEEP_SIZE | FALLOC_FL_PUNCH_HOLE}. */
+  private static final int PUNCH_HOLE = 3;
+
+  private static final int PR_SET_IO_FLUSHER = 57;
+
+  private static final StructLayout STATE = Linker.Option.captureStateLayout();
+  private static final VarHandle ERRNO =
+      STATE.varHandle(MemoryLayout.PathElement.groupElement("errno"));
+  private static final ThreadLocal<MemorySegment> CALL_STATE =
+      ThreadLocal.withInitial(() -> Arena.ofAuto().allocate(STATE));
+
+  private static final MethodHandle OPEN =
+      link("open", 2, FunctionDescriptor.of(JAVA_INT, ADDRESS, JAVA_INT, JAVA_INT));
+  private static final MethodHandle CLOSE =
+      link("close", FunctionDescriptor.of(JAVA_INT, JAVA_INT));
+  private static final MethodHandle READ =
+      link("read", FunctionDescriptor.of(JAVA_LONG, JAVA_INT, ADDRESS, JAVA_LONG));
+  private static final MethodHandle WRITE =
+      link("write", FunctionDescriptor.of(JAVA_LONG, JAVA_INT, ADDRESS, JAVA_LONG));
+  private static final MethodHandle IOCTL =
+      link("ioctl", 2, FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_LONG, JAVA_LONG));
+  private static final MethodHandle LSEEK =
+      link("lseek", FunctionDescriptor.of(JAVA_LONG, JAVA_INT, JAVA_LONG, JAVA_INT));
+  private static final MethodHandle FALLOCATE =
+      link("fallocate", FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_INT, JAVA_LONG, JAVA_LONG));
+  private static final MethodHandle MEMFD_CREATE =
+      link("memfd_create", FunctionDescriptor.of(JAVA_INT, ADDRESS, JAVA_INT));
+  private static final MethodHandle MOUNT =
+      link("mount", FunctionDescriptor.of(JAVA_INT, ADDRESS, ADDRESS, ADDRESS, JAVA_LONG, ADDRESS));
+  private static final MethodHandle UMOUNT =
+      link("umount2", FunctionDescriptor.of(JAVA_INT, ADDRESS, JAVA_INT));
+  private static final MethodHandle PRCTL =
+      link(
+          "prctl",
+          1,
+          FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG));
+  private static final MethodHandle STRERROR =
+      Linker.nativeLinker()
+          .downcallHandle(symbol("strerror"), FunctionDescriptor.of(ADDRESS, JAVA_INT));
+
+  private SystemCalls() {}
+
+  /** {@code result}, unless it is an error: then it tells {@code what} was tried. */
+  static long checked(long result, String what) throws IOException {
+    if (result >= 0) {
+      return result;
+    }
+    String message = what + ": " + describe((int) -result);
+    throw -result == ENOSPC ? new NoSpaceException(message) : new IOException(message);
+  }
+
+  /** Texts are passed as C strings. */
+  private static long call(MethodHandle function, Object... arguments) {
+    MemorySegment state = CALL_STATE.get();
+    try (Arena arena = Arena.ofConfined()) {
+      List<Object> all = new ArrayList<>(List.of(state));
+      for (Object argument : arguments) {
+        all.add(argument instanceof String text ? arena.allocateFrom(text) : argument);
+      }
+      long result = ((Number) function.invokeWithArguments(all)).longValue();
+      return result < 0 ? -(int) ERRNO.get(state, 0L) : result;
+    } catch (Throwable t) {
+      throw unexpected(t);
+    }
+  }
+
+  static int open(String path, int flags) {
+    return (int) call(OPEN, path, flags | O_CLOEXEC, 0);
+  }
+
+  static int close(int fd) {
+    return (int) call(CLOSE, fd);
+  }
+
+  static long read(int fd, MemorySegment target, long lengthBytes) {
+    return call(READ, fd, target, lengthBytes);
+  }
+
+  static long write(int fd, MemorySegment source, long lengthBytes) {
+    return call(WRITE, fd, source, lengthBytes);
+  }
+
+  /** {@code argument} is a number, or the address of native memory. */
+  static int ioctl(int fd, long request, long argument) {
+    return (int) call(IOCTL, fd, request, argument);
+  }
+
+  static long lseek(int fd, long offset, int whence) {
+    return call(LSEEK, fd, offset, whence);
+  }
+
+  /** Frees the blocks of a range, which then reads as zeros. */
+  static int punchHole(int fd, long offset, long lengthBytes) {
+    return (int) call(FALLOCATE, fd, PUNCH_HOLE, offset, lengthBytes);
+  }
+
+  /** An empty file in memory, gone when nobody has it open. */
+  static int memoryFile(String name) {
+    return (int) call(MEMFD_CREATE, name, MFD_CLOEXEC);
+  }
+
+  static int mount(String source, String folder, String type, long flags, String options) {
+    return (int) call(MOUNT, source, folder, type, flags, options);
+  }
+
+  static int unmount(String folder, int flags) {
+    return (int) call(UMOUNT, folder, flags);
+  }
+
+  /**
+   * Marks this thread as one that writes for others: when memory is short, the kernel doesn't make
+   * it wait for the very writes that it serves. Of no consequence where it isn't known.
+   */
+  static int markAsFlusher() {
+    return (int) call(PRCTL, PR_SET_IO_FLUSHER, 1L, 0L, 0L, 0L);
+  }
+
+  private static String describe(int errno) {
+    try {
+      MemorySegment text = (MemorySegment) STRERROR.invokeExact(errno);
+      return text.reinterpret(256).getString(0) + " (errno=" + errno + ")";
+    } catch (Throwable t) {
+      throw unexpected(t);
+    }
+  }
+
+  private static MemorySegment symbol(String name) {
+    return Linker.nativeLinker()
+        .defaultLookup()
+        .find(name)
+        .orElseThrow(() -> new UnsupportedOperationException("the C library has no " + name));
+  }
+
+  private static MethodHandle link(String name, FunctionDescriptor descriptor) {
+    return Linker.nativeLinker()
+        .downcallHandle(symbol(name), descriptor, Linker.Option.captureCallState("errno"));
+  }
+
+  private static MethodHandle link(String name, int fixedArguments, FunctionDescriptor descriptor) {
+    return Linker.nativeLinker()
+        .downcallHandle(
+            symbol(name),
+            descriptor,
+            Linker.Option.captureCallState("errno"),
+            Linker.Option.firstVariadicArg(fixedArguments));
+  }
+
+  /** A downcall throws nothing of its own. */
+  private static IllegalStateException unexpected(Throwable t) {
+    if (t instanceof Error e) {
+      throw e;
+    }
+    return new IllegalStateException(t);
+  }
+}

@@ -1,0 +1,56 @@
+package org.ackmark.bench.machine.device;
+
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
+
+/**
+ * Unmounts everything when this process ends, also by Ctrl-C, and prevents new mounts from then on.
+ */
+final class UnmountAtExit {
+  /** Limits how long a mount that hangs can delay the end of the process. */
+  private static final int PATIENCE_SECONDS = 5;
+
+  private static final ReadWriteLock RUNNING = new ReentrantReadWriteLock();
+
+  static {
+    Runtime.getRuntime().addShutdownHook(new Thread(UnmountAtExit::leaveNothing, "unmount"));
+  }
+
+  private UnmountAtExit() {}
+
+  interface Mounting {
+    void run() throws IOException;
+  }
+
+  /**
+   * Runs {@code mounting}.
+   *
+   * @throws InterruptedIOException if this process is ending
+   */
+  static void orMount(Mounting mounting) throws IOException {
+    if (!RUNNING.readLock().tryLock()) {
+      throw new InterruptedIOException("not mounted, because this process is ending");
+    }
+    try {
+      mounting.run();
+    } finally {
+      RUNNING.readLock().unlock();
+    }
+  }
+
+  private static void leaveNothing() {
+    try {
+      MountOwner self = MountOwner.self();
+      boolean alone = RUNNING.writeLock().tryLock(PATIENCE_SECONDS, TimeUnit.SECONDS);
+      LeftoverMounts.remove(self::equals);
+      if (!alone) {
+        System.err.println("a mount was still in progress; the next crash test will remove it");
+      }
+    } catch (IOException | InterruptedException e) {
+      System.err.println("could not unmount: " + e.getMessage());
+    }
+  }
+}

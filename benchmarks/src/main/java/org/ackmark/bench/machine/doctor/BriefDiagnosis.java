@@ -1,0 +1,66 @@
+package org.ackmark.bench.machine.doctor;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.ackmark.bench.process.TerminalWidth;
+import org.ackmark.results.Finding;
+import org.ackmark.results.Finding.Severity;
+import org.ackmark.results.table.Wrapping;
+
+/**
+ * Renders a diagnosis with a line for each warning, and one line for all that is usual in a virtual
+ * machine. A refusal is rendered in full, because the user must act on it.
+ */
+public final class BriefDiagnosis {
+  private static final String SYNC_TIME = "D15";
+  private static final String DISCARD = "D17";
+  private static final String VIRTUAL = "D27";
+
+  private BriefDiagnosis() {}
+
+  /** Returns the lines; nothing if all is fine on a physical machine. */
+  public static String render(Diagnosis diagnosis) {
+    return render(diagnosis, TerminalWidth.columns());
+  }
+
+  static String render(Diagnosis diagnosis, int width) {
+    if (diagnosis.refused()) {
+      return DoctorText.render(diagnosis, width);
+    }
+    boolean virtual =
+        diagnosis.findings().stream().anyMatch(f -> f.id().equals(VIRTUAL) && f.fix() != null);
+    List<Finding> usual =
+        diagnosis.findings().stream().filter(f -> virtual && isUsualWhenVirtual(f)).toList();
+    List<String> lines = new ArrayList<>();
+    diagnosis.of(Severity.WARNING).stream()
+        .filter(warning -> !usual.contains(warning))
+        .forEach(warning -> lines.addAll(lines(warning, width)));
+    if (virtual) {
+      String ids = usual.stream().map(Finding::id).collect(Collectors.joining(", "));
+      String text = "a virtual machine: durability depends on the hypervisor (" + ids + ")";
+      lines.addAll(Wrapping.beside("note     ", text, width));
+    }
+    if (!lines.isEmpty()) {
+      lines.add("verdict: fit to measure on; ackmark doctor shows the fixes");
+    }
+    return lines.stream().map(line -> line + System.lineSeparator()).collect(Collectors.joining());
+  }
+
+  /** Virtual disks claim to rotate. A sync that is faster than any device is never usual. */
+  private static boolean isUsualWhenVirtual(Finding finding) {
+    return finding.fix() != null
+        && switch (finding.id()) {
+          case SYNC_TIME -> finding.evidence().contains("rotational=1");
+          case DISCARD, VIRTUAL -> true;
+          default -> false;
+        };
+  }
+
+  private static List<String> lines(Finding warning, int width) {
+    String begin = "warning  " + warning.id() + " ";
+    String whole = warning.title() + " (" + warning.evidence() + ")";
+    boolean fits = begin.length() + whole.length() <= width;
+    return Wrapping.beside(begin, fits ? whole : warning.title(), width);
+  }
+}

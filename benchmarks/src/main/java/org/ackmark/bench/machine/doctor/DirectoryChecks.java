@@ -1,0 +1,85 @@
+package org.ackmark.bench.machine.doctor;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import org.ackmark.bench.machine.DirectoryException;
+import org.ackmark.bench.machine.DirectoryException.Reason;
+import org.ackmark.results.Quantities;
+
+/** Checks whether the directory is writable, has enough space, and is not used by others. */
+final class DirectoryChecks {
+  private static final double MIN_FREE_PERCENT = 10;
+  private static final String TITLE_FREE = "space on the file system";
+
+  private DirectoryChecks() {}
+
+  static Map<String, Function<ExaminedMachine, Symptom>> all() {
+    return Map.of(
+        "D01", DirectoryChecks::usable,
+        "D03", DirectoryChecks::room,
+        "D04", DirectoryChecks::free,
+        "D32", DirectoryChecks::alone);
+  }
+
+  /**
+   * Returns whether the directory can't be tested at all. Other files in it do not prevent tests.
+   */
+  static boolean isDecisive(DirectoryException e) {
+    return e.reason() != Reason.FOREIGN_FILES && e.reason() != Reason.IN_USE;
+  }
+
+  private static Symptom usable(ExaminedMachine s) {
+    Optional<DirectoryException> unusable =
+        s.unusable().filter(e -> isDecisive(e) && e.reason() != Reason.TOO_SMALL);
+    return unusable
+        .map(e -> refusal("the directory can't be measured", e))
+        .orElseGet(() -> Symptom.fine("files can be made in the directory", "one was made"));
+  }
+
+  private static Symptom room(ExaminedMachine s) {
+    Optional<DirectoryException> small = s.unusable().filter(e -> e.reason() == Reason.TOO_SMALL);
+    return small
+        .map(e -> refusal("too little room for the run", e))
+        .orElseGet(() -> {
+          String needed = Quantities.size(s.options().requiredBytes()) + " needed";
+          return Symptom.fine("room for the run", needed);
+        });
+  }
+
+  /** Splits the exception's message: after the last semicolon it says what to do. */
+  private static Symptom refusal(String title, DirectoryException e) {
+    String sentence = e.getMessage();
+    int end = sentence.lastIndexOf("; ");
+    return end < 0
+        ? Symptom.refusal(title, sentence, "choose another with --dir")
+        : Symptom.refusal(title, sentence.substring(0, end), sentence.substring(end + 2));
+  }
+
+  private static Symptom free(ExaminedMachine s) {
+    if (s.directory().totalBytes().isEmpty()) {
+      return Symptom.unknown(TITLE_FREE);
+    }
+    double percent = 100.0 * s.directory().freeBytes().get() / s.directory().totalBytes().get();
+    String evidence = Quantities.percent(percent) + " free";
+    return percent >= MIN_FREE_PERCENT
+        ? Symptom.fine(TITLE_FREE, evidence)
+        : Symptom.warning(
+            "the file system is nearly full",
+            evidence,
+            "free at least 10 %: full file systems and SSDs are slower");
+  }
+
+  private static Symptom alone(ExaminedMachine s) {
+    Optional<DirectoryException> shared = s.unusable().filter(e -> !isDecisive(e));
+    if (shared.isPresent()) {
+      return refusal("the directory is not free for a run", shared.get());
+    }
+    return s.otherRuns().isEmpty()
+        ? Symptom.fine("no other run", "no lock of another ackmark or JMH is held")
+        : Symptom.warning(
+            "another run is under way",
+            String.join("; ", s.otherRuns()),
+            "let it end first: both would be disturbed");
+  }
+}

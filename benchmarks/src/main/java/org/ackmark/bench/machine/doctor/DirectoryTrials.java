@@ -1,0 +1,66 @@
+package org.ackmark.bench.machine.doctor;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.ackmark.bench.machine.FlushCounter;
+import org.ackmark.bench.machine.KernelFiles;
+import org.ackmark.bench.machine.MeasuredDirectory;
+import org.ackmark.bench.machine.limit.MachineUse;
+import org.ackmark.bench.machine.probe.DirectTrial;
+import org.ackmark.bench.machine.probe.FlushTrial;
+
+/**
+ * The results of tests in the directory; absent if they are not possible.
+ *
+ * @param underLoad what the machine did under load; absent if it was not watched
+ * @param directRefusal why {@code O_DIRECT} is refused; absent if it is accepted
+ * @param directCached whether {@code O_DIRECT} is accepted, but writes go through the page cache
+ * @param failure why a test failed; absent if none did
+ */
+record DirectoryTrials(
+    Optional<IdleWatch> watch,
+    Optional<FlushTrial> flush,
+    Optional<MachineUse> underLoad,
+    Optional<String> directRefusal,
+    boolean directCached,
+    Optional<String> failure) {
+  private static final int SYNCS = 100;
+
+  /** The result without any tests. */
+  static final DirectoryTrials NONE = failed(Optional.empty(), null);
+
+  /**
+   * Watches the idle disk, then writes to a file of 1 MiB, and watches the machine under load for
+   * half as long.
+   */
+  static DirectoryTrials run(MeasuredDirectory directory, KernelFiles files, long watchNs) {
+    Optional<IdleWatch> watch =
+        watchNs == 0
+            ? Optional.empty()
+            : Optional.of(IdleWatch.run(directory.disks(), files, watchNs));
+    Path path = directory.path();
+    try {
+      Optional<FlushCounter> counter = FlushCounter.of(directory);
+      return new DirectoryTrials(
+          watch,
+          Optional.of(FlushTrial.run(path, counter, SYNCS)),
+          watchNs == 0 ? Optional.empty() : Optional.of(StallTrial.run(directory, watchNs / 2)),
+          DirectTrial.refusal(path),
+          DirectTrial.isCached(path),
+          Optional.empty());
+    } catch (IOException e) {
+      return failed(watch, e.getMessage());
+    }
+  }
+
+  private static DirectoryTrials failed(Optional<IdleWatch> watch, String failure) {
+    return new DirectoryTrials(
+        watch,
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        false,
+        Optional.ofNullable(failure));
+  }
+}

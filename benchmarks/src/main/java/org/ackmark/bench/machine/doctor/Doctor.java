@@ -1,0 +1,102 @@
+package org.ackmark.bench.machine.doctor;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.ackmark.bench.machine.DirectoryException;
+import org.ackmark.bench.machine.KernelFiles;
+import org.ackmark.bench.machine.MeasuredDirectory;
+import org.ackmark.bench.machine.Mount;
+import org.ackmark.bench.machine.Surroundings;
+import org.ackmark.results.Finding;
+import org.ackmark.results.environment.Environment;
+
+/** Examines whether a machine and a directory are fit to measure on. Blocks for some seconds. */
+public final class Doctor {
+  private static final Map<String, Function<ExaminedMachine, Symptom>> CHECKS =
+      Stream.of(
+              DirectoryChecks.all(),
+              FileSystemChecks.all(),
+              DeviceChecks.all(),
+              SyncChecks.all(),
+              MachineChecks.all(),
+              NetworkChecks.all())
+          .collect(TreeMap::new, Map::putAll, Map::putAll);
+
+  /** These find out whether the directory is writable, is on a disk, and has enough space. */
+  private static final Set<String> DECISIVE = Set.of("D01", "D02", "D03");
+
+  private final KernelFiles files;
+
+  public Doctor(KernelFiles files) {
+    this.files = files;
+  }
+
+  /**
+   * Runs all checks. Creates a few small files in a writable directory and deletes them. An
+   * unusable directory leads to a refusal, not to an exception. If the directory does not exist
+   * yet, its parent is examined.
+   */
+  public Diagnosis examine(Path path, DoctorOptions options) {
+    Optional<DirectoryException> unusable = unusable(path, options.requiredBytes());
+    Path there = Files.exists(path) ? path : path.toAbsolutePath().getParent();
+    MeasuredDirectory directory = MeasuredDirectory.of(there, files);
+    boolean pointless =
+        unusable.filter(DirectoryChecks::isDecisive).isPresent()
+            || directory.mount().map(Mount::memory).orElse(false);
+    DirectoryTrials trials =
+        pointless ? DirectoryTrials.NONE : DirectoryTrials.run(directory, files, options.watchNs());
+    List<String> otherRuns = OtherRuns.find(path, files);
+    Environment machine = Surroundings.read(files, List.of(), Instant.now());
+    return diagnose(new ExaminedMachine(machine, directory, unusable, otherRuns, trials, options));
+  }
+
+  /**
+   * Examines the directory as a run does before it begins, but does not wait to see whether the
+   * disk is idle. Leaves no file.
+   *
+   * @throws IOException if the run could not use the directory
+   */
+  public static Diagnosis foresee(Path path, long bytes, boolean strict, boolean allowBusy)
+      throws IOException {
+    WorkDirectory.check(path, bytes);
+    return new Doctor(KernelFiles.live())
+        .examine(path, new DoctorOptions(strict, allowBusy, bytes, 0));
+  }
+
+  /** Runs the decisive checks first, and the others only if none of them refuses. */
+  static Diagnosis diagnose(ExaminedMachine subject) {
+    List<Finding> first = answers(subject, true);
+    boolean hopeless = first.stream().anyMatch(f -> f.severity() == Finding.Severity.REFUSAL);
+    List<Finding> rest = hopeless ? List.of() : answers(subject, false);
+    return new Diagnosis(
+        Stream.concat(first.stream(), rest.stream()).toList(), subject.options().strict());
+  }
+
+  private static List<Finding> answers(ExaminedMachine subject, boolean decisive) {
+    return CHECKS.entrySet().stream()
+        .filter(check -> DECISIVE.contains(check.getKey()) == decisive)
+        .map(check -> check.getValue().apply(subject).finding(check.getKey()))
+        .toList();
+  }
+
+  private static Optional<DirectoryException> unusable(Path path, long bytes) {
+    try {
+      WorkDirectory.check(path, bytes);
+      return Optional.empty();
+    } catch (DirectoryException e) {
+      return Optional.of(e);
+    } catch (IOException e) {
+      String why = path + " can't be read (" + e.getMessage() + "); choose another";
+      return Optional.of(new DirectoryException(DirectoryException.Reason.READ_ONLY, why));
+    }
+  }
+}

@@ -1,0 +1,53 @@
+package org.ackmark.bench.machine.doctor;
+
+import java.util.Locale;
+import java.util.stream.Collectors;
+import org.ackmark.bench.process.TerminalWidth;
+import org.ackmark.results.Finding;
+import org.ackmark.results.Finding.Severity;
+import org.ackmark.results.table.Wrapping;
+
+/** Renders a diagnosis for a terminal: problems first, and the rest as a count. */
+public final class DoctorText {
+  private DoctorText() {}
+
+  /** Returns a paragraph for each finding with advice, and the verdict. */
+  public static String render(Diagnosis diagnosis) {
+    return render(diagnosis, TerminalWidth.columns());
+  }
+
+  static String render(Diagnosis diagnosis, int width) {
+    StringBuilder text = new StringBuilder();
+    diagnosis.of(Severity.REFUSAL).forEach(f -> text.append(paragraph("REFUSED", f, width)));
+    diagnosis.of(Severity.WARNING).forEach(f -> text.append(paragraph("warning", f, width)));
+    diagnosis.of(Severity.OK).stream()
+        .filter(f -> f.fix() != null)
+        .forEach(f -> text.append(paragraph("note", f, width)));
+    return text + verdict(diagnosis) + System.lineSeparator();
+  }
+
+  private static String verdict(Diagnosis diagnosis) {
+    int refusals = diagnosis.of(Severity.REFUSAL).size();
+    int warnings = diagnosis.of(Severity.WARNING).size();
+    int fine = diagnosis.of(Severity.OK).size();
+    String counts =
+        String.format(Locale.ROOT, "%d refused, %d warnings, %d fine", refusals, warnings, fine);
+    if (!diagnosis.refused()) {
+      return "verdict: fit to measure on (" + counts + ")";
+    }
+    return "verdict: not fit to measure on ("
+        + counts
+        + (refusals == 0 ? "; strict: warnings refuse" : "")
+        + ")";
+  }
+
+  private static String paragraph(String mark, Finding finding, int width) {
+    String evidence = finding.title() + " (" + finding.evidence() + ")";
+    // a note has no problem to fix, only advice
+    String fix = (finding.severity() == Severity.OK ? "; " : ". Fix: ") + finding.fix() + ".";
+    String begin = String.format("%-8s %-3s ", mark, finding.id());
+    return Wrapping.beside(begin, evidence + fix, width).stream()
+        .map(line -> line + System.lineSeparator())
+        .collect(Collectors.joining());
+  }
+}

@@ -1,0 +1,39 @@
+package org.ackmark.bench.machine.doctor;
+
+import java.util.List;
+import java.util.Optional;
+import org.ackmark.bench.machine.BlockDevice;
+import org.ackmark.bench.machine.DirectoryException;
+import org.ackmark.bench.machine.MeasuredDirectory;
+import org.ackmark.results.environment.Environment;
+
+/**
+ * The facts that the checks judge.
+ *
+ * @param unusable why no file can be created in the directory; absent if files can
+ */
+record ExaminedMachine(
+    Environment machine,
+    MeasuredDirectory directory,
+    Optional<DirectoryException> unusable,
+    List<String> otherRuns,
+    DirectoryTrials trials,
+    DoctorOptions options) {
+  /** Returns a fact about the machine; empty if the kernel does not reveal it. */
+  Optional<Long> number(String fact) {
+    return machine.facts().value(fact).map(Long.class::cast);
+  }
+
+  /** Returns whether that option of the file system is in force. */
+  boolean mountedWith(String option) {
+    return directory.options().contains(option);
+  }
+
+  List<BlockDevice> disks() {
+    return directory.disks();
+  }
+
+  String diskNames() {
+    return String.join(", ", disks().stream().map(BlockDevice::name).toList());
+  }
+}

@@ -1,0 +1,177 @@
+package org.ackmark.bench.machine.doctor;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.ackmark.bench.machine.limit.MachineUse;
+import org.ackmark.bench.machine.limit.Pauses;
+import org.ackmark.bench.machine.limit.Wait;
+import org.ackmark.results.Quantities;
+
+/** Checks whether the machine, its kernel and this JVM run steadily, as in production. */
+final class MachineChecks {
+  private static final double STEAL_PERCENT = 1;
+  private static final long USUAL_DIRTY_RATIO_PERCENT = 20; // the kernel's default
+  private static final Set<String> SLOW_CLOCKS =
+      Set.of("hpet", "acpi_pm", "jiffies", "refined-jiffies");
+
+  private static final String SLOW_ARGUMENTS =
+      "-agent -javaagent -Xint -Xcomp -Xrun -Xdebug -XX:TieredStopAtLevel -XX:-TieredCompilation";
+
+  private MachineChecks() {}
+
+  static Map<String, Function<ExaminedMachine, Symptom>> all() {
+    return Map.ofEntries(
+        Map.entry("D21", MachineChecks::dirtyRatio),
+        Map.entry("D23", MachineChecks::processorLimit),
+        Map.entry("D24", MachineChecks::governor),
+        Map.entry("D25", MachineChecks::turbo),
+        Map.entry("D26", MachineChecks::steal),
+        Map.entry("D27", MachineChecks::virtual),
+        Map.entry("D28", MachineChecks::battery),
+        Map.entry("D29", MachineChecks::clock),
+        Map.entry("D30", MachineChecks::assertions),
+        Map.entry("D31", MachineChecks::slowing),
+        Map.entry("D39", MachineChecks::stalls));
+  }
+
+  private static Symptom dirtyRatio(ExaminedMachine s) {
+    if (s.number("dirtyRatioPercent").isEmpty()) {
+      return Symptom.unknown("write-back of dirty pages");
+    }
+    long percent = s.number("dirtyRatioPercent").get();
+    String evidence =
+        percent == 0
+            ? "vm.dirty_bytes=" + s.number("dirtyBytes").orElse(0L)
+            : "vm.dirty_ratio=" + percent;
+    return percent <= USUAL_DIRTY_RATIO_PERCENT
+        ? Symptom.fine("write-back of dirty pages", evidence)
+        : Symptom.warning(
+            "much unsynced data may wait in memory: unsynced variants look faster, then stall",
+            evidence,
+            "sysctl vm.dirty_ratio=20");
+  }
+
+  private static Symptom processorLimit(ExaminedMachine s) {
+    Double cpus = s.machine().cgroup().cpus();
+    if (cpus == null) {
+      return Symptom.fine("no limit on processor time", "none in cpu.max or cpu.cfs_quota_us");
+    }
+    return Symptom.warning(
+        "the control group limits processor time: threads stall at the limit",
+        String.format(Locale.ROOT, "%.2f processors", cpus),
+        "run outside it, unless you want to measure with this limit");
+  }
+
+  private static Symptom governor(ExaminedMachine s) {
+    String governor = s.machine().cpu().governor();
+    if (governor == null) {
+      return Symptom.fine("frequency governor", "none: firmware or hypervisor decides");
+    }
+    return governor.equals("performance")
+        ? Symptom.fine("frequency governor", governor)
+        : Symptom.warning(
+            "the processor slows down while it waits for the disk",
+            "governor " + governor,
+            "cpupower frequency-set -g performance");
+  }
+
+  private static Symptom turbo(ExaminedMachine s) {
+    return s.machine()
+        .facts()
+        .value("turbo")
+        .map(on ->
+            on.equals(true)
+                ? Symptom.note(
+                    "turbo is on: the frequency depends on temperature and on other cores",
+                    "intel_pstate/no_turbo or cpufreq/boost",
+                    "switch it off to compare differences of a few per cent")
+                : Symptom.fine("turbo is off", "intel_pstate/no_turbo or cpufreq/boost"))
+        .orElseGet(() -> Symptom.unknown("turbo"));
+  }
+
+  private static Symptom steal(ExaminedMachine s) {
+    Optional<Double> steal = s.trials().watch().flatMap(IdleWatch::stealPercent);
+    if (steal.isEmpty()) {
+      return Symptom.unknown("processor time stolen by the hypervisor");
+    }
+    String evidence = "steal " + Quantities.percent(steal.get());
+    return steal.get() <= STEAL_PERCENT
+        ? Symptom.fine("no processor time is stolen", evidence)
+        : Symptom.warning(
+            "the hypervisor gives processor time to other machines",
+            evidence,
+            "use a dedicated machine, or more blocks");
+  }
+
+  private static Symptom stalls(ExaminedMachine s) {
+    Optional<MachineUse> use =
+        s.trials().underLoad().filter(seen -> seen.pauses().containsKey(Wait.PAUSED_MACHINE));
+    if (use.isEmpty()) {
+      return Symptom.unknown("stalls under load");
+    }
+    Pauses pauses = use.get().pauses(Wait.PAUSED_MACHINE);
+    String evidence =
+        pauses.count() == 0 ? "no pause" : "stood still " + pauses.describe(use.get().elapsedNs());
+    return use.get().stalls()
+        ? Symptom.warning(
+            "the machine stalls under load, which can set the p99 of a log",
+            evidence,
+            "look for a CPU quota of the container or the host; fewer syncs may stay below it")
+        : Symptom.fine("the machine does not stall under load", evidence);
+  }
+
+  private static Symptom virtual(ExaminedMachine s) {
+    return switch (s.machine().kernel().virtualization()) {
+      case null -> Symptom.unknown("virtual machine or not");
+      case "none" -> Symptom.fine("not a virtual machine", "no hypervisor flag in /proc/cpuinfo");
+      case String hypervisor ->
+          Symptom.note(
+              "a virtual machine: whether a flush is durable depends on the hypervisor",
+              hypervisor,
+              "ask the provider whether flushes reach stable storage");
+    };
+  }
+
+  private static Symptom battery(ExaminedMachine s) {
+    return s.machine().facts().value("onBattery").equals(Optional.of(true))
+        ? Symptom.warning(
+            "the machine runs on its battery", "class/power_supply says Discharging", "plug it in")
+        : Symptom.fine("not on battery", "none is discharging");
+  }
+
+  private static Symptom clock(ExaminedMachine s) {
+    String clock = s.machine().kernel().clockSource();
+    if (clock == null) {
+      return Symptom.unknown("clock source");
+    }
+    return SLOW_CLOCKS.contains(clock)
+        ? Symptom.warning(
+            "reading the clock is slow", "clock source " + clock, "use tsc, if it is stable here")
+        : Symptom.fine("clock source", clock);
+  }
+
+  private static Symptom assertions(ExaminedMachine s) {
+    return s.machine().jdk().assertionsEnabled()
+        ? Symptom.warning("assertions are checked", "started with -ea", "start without -ea")
+        : Symptom.fine("assertions are off", "not started with -ea");
+  }
+
+  private static Symptom slowing(ExaminedMachine s) {
+    List<String> slowing =
+        s.machine().jdk().arguments().stream()
+            .filter(
+                argument -> Stream.of(SLOW_ARGUMENTS.split(" ", -1)).anyMatch(argument::startsWith))
+            .toList();
+    return slowing.isEmpty()
+        ? Symptom.fine("no agent or slow mode in the JVM", "its arguments")
+        : Symptom.warning(
+            "the JVM runs with an agent or in a slow mode",
+            String.join(" ", slowing),
+            "start without it");
+  }
+}

@@ -1,0 +1,42 @@
+package org.ackmark.bench.machine.doctor;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.stream.Stream;
+import org.ackmark.bench.machine.MeasuredDirectory;
+import org.ackmark.bench.machine.limit.MachineUse;
+import org.ackmark.bench.machine.limit.MachineWatch;
+import org.ackmark.bench.machine.probe.FlushTrial;
+import org.ackmark.wal.io.Joining;
+
+/**
+ * Loads the machine as a busy log does, and watches whether it stands still. A host that limits a
+ * machine's processor time stops it only then, so an idle machine shows nothing.
+ */
+final class StallTrial {
+  /** A large machine may have other work, which the trial must leave room for. */
+  private static final int MAX_THREADS = 8;
+
+  private StallTrial() {}
+
+  /** Keeps one thread syncing and the processors computing for this long. Leaves no file. */
+  static MachineUse run(MeasuredDirectory directory, long durationNs) throws IOException {
+    long startNs = System.nanoTime();
+    Runnable compute =
+        () -> {
+          while (System.nanoTime() - startNs < durationNs) {
+            // no spin-wait hint: a hypervisor would give this processor away
+          }
+        };
+    List<Thread> computing =
+        Stream.generate(() -> Thread.ofPlatform().daemon().name("ackmark-load").start(compute))
+            .limit(Math.min(MAX_THREADS, Runtime.getRuntime().availableProcessors()))
+            .toList();
+    try (MachineWatch watch = MachineWatch.start(directory, System::nanoTime)) {
+      FlushTrial.keepSyncing(directory.path(), durationNs);
+      return watch.stop().use();
+    } finally {
+      Joining.uninterruptibly(computing);
+    }
+  }
+}

@@ -1,0 +1,104 @@
+package org.ackmark.bench.machine.doctor;
+
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import org.ackmark.bench.machine.probe.FlushTrial;
+import org.ackmark.results.Quantities;
+
+/** Tests whether syncs reach the device, and whether other processes use the disk. */
+final class SyncChecks {
+  private static final double MIN_FLUSHES_PER_SYNC = 0.9;
+  private static final double REFUSED_BUSY_PERCENT = 30;
+
+  /** A disk with 15,000 revolutions per minute needs 2 ms for half a revolution. */
+  private static final long FASTEST_ROTATION_NS = 1_000_000;
+
+  /** The fastest devices need 8 µs; only persistent memory needs less. */
+  private static final long FASTEST_DEVICE_NS = 4_000;
+
+  private static final String REACHES = "syncs reach the device";
+
+  private SyncChecks() {}
+
+  static Map<String, Function<ExaminedMachine, Symptom>> all() {
+    return Map.of(
+        "D14", SyncChecks::reaches,
+        "D15", SyncChecks::plausible,
+        "D16", SyncChecks::quiet);
+  }
+
+  private static Symptom reaches(ExaminedMachine s) {
+    if (s.trials().failure().isPresent()) {
+      return Symptom.refusal(
+          "a write or a sync failed",
+          s.trials().failure().get(),
+          "choose another disk; dmesg may show what is wrong with this one");
+    }
+    Optional<FlushTrial> trial = s.trials().flush().filter(t -> t.flushes().isPresent());
+    if (trial.isEmpty()) {
+      return Symptom.unknown(REACHES);
+    }
+    String evidence =
+        String.format(
+            Locale.ROOT,
+            "%d fdatasync, %d device flushes",
+            trial.get().syncs(),
+            trial.get().flushes().getAsLong());
+    boolean through = s.directory().writeCache().equals(Optional.of("write through"));
+    return through || trial.get().flushesPerSync().orElse(0.0) >= MIN_FLUSHES_PER_SYNC
+        ? Symptom.fine(REACHES, evidence)
+        : Symptom.warning(
+            "syncs do not reach the device, though it has a cache",
+            evidence,
+            "look for barriers switched off, or a hypervisor that ignores flushes");
+  }
+
+  private static Symptom plausible(ExaminedMachine s) {
+    Optional<FlushTrial> trial = s.trials().flush();
+    if (trial.isEmpty()) {
+      return Symptom.unknown("time of a sync");
+    }
+    long medianNs = trial.get().medianNs();
+    String evidence = "fdatasync takes " + Quantities.time(medianNs);
+    boolean memory = s.disks().stream().anyMatch(d -> d.kind().equals("pmem"));
+    if (medianNs < FASTEST_DEVICE_NS && !memory) {
+      return Symptom.warning(
+          "a sync is faster than any device",
+          evidence,
+          "look for a layer that acknowledges without writing");
+    }
+    boolean rotates =
+        s.disks().stream().anyMatch(d -> Boolean.TRUE.equals(d.recorded().rotational()));
+    return rotates && medianNs < FASTEST_ROTATION_NS
+        ? Symptom.warning(
+            "a sync is faster than a spinning disk can rotate",
+            evidence + ", yet " + s.diskNames() + " says rotational=1",
+            "in a virtual machine the flag means little; elsewhere find the cache that"
+                + " acknowledges")
+        : Symptom.fine("time of a sync", evidence);
+  }
+
+  private static Symptom quiet(ExaminedMachine s) {
+    Optional<Double> busy = s.trials().watch().flatMap(IdleWatch::busyPercent);
+    if (busy.isEmpty()) {
+      return Symptom.unknown("other work on the disk");
+    }
+    String evidence =
+        String.format(
+            Locale.ROOT,
+            "%s %.0f %% busy, %d requests",
+            s.diskNames(),
+            busy.get(),
+            s.trials().watch().get().requests());
+    if (busy.get() <= IdleWatch.QUIET_PERCENT) {
+      return Symptom.fine("no other process uses the disk", evidence);
+    }
+    String stop = "stop what uses it (iotop, pidstat -d)";
+    String fix = s.options().allowBusy() ? stop : stop + ", or add --allow-busy";
+    return busy.get() > REFUSED_BUSY_PERCENT && !s.options().allowBusy()
+        ? Symptom.refusal("the disk is busy", evidence, fix)
+        : Symptom.warning("other processes use the disk", evidence, fix);
+  }
+}

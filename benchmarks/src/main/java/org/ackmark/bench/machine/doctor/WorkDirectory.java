@@ -1,0 +1,179 @@
+package org.ackmark.bench.machine.doctor;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.ackmark.bench.machine.DirectoryException;
+import org.ackmark.bench.machine.DirectoryException.Reason;
+import org.ackmark.bench.machine.KernelFiles;
+import org.ackmark.bench.machine.UsableDirectory;
+import org.ackmark.bench.machine.device.BlockRig;
+
+/**
+ * The directory that a run works in, claimed for this process until closed. A marker file in it
+ * says that it is ackmark's, and lists every folder that was created there. The next run deletes
+ * the folders of a killed run, and never anything else. Thread-safe.
+ */
+public final class WorkDirectory implements AutoCloseable {
+  /** The default name, in the current directory. */
+  public static final String DEFAULT_NAME = "ackmark-data";
+
+  static final String LOCK_NAME = ".ackmark-lock";
+  private static final String FRESH_FILE_SYSTEM = "lost+found";
+
+  /**
+   * Directories claimed by this process. Opening and closing the lock file again would release its
+   * lock.
+   */
+  private static final Set<Path> CLAIMED = ConcurrentHashMap.newKeySet();
+
+  private final Path path;
+  private final FileChannel lock;
+  private final Marker marker;
+
+  private WorkDirectory(Path path, FileChannel lock, Marker marker) {
+    this.path = path;
+    this.lock = lock;
+    this.marker = marker;
+  }
+
+  /**
+   * Checks that {@link #claim} would accept a directory, and that it has enough space. Leaves no
+   * file in it, and does not create it.
+   *
+   * @throws DirectoryException if a claim would throw one
+   */
+  public static void check(Path directory, long bytes) throws IOException {
+    Path absolute = directory.toAbsolutePath().normalize();
+    if (isToBeMade(absolute)) {
+      UsableDirectory.check(absolute.getParent(), bytes);
+      return;
+    }
+    UsableDirectory.check(directory, bytes);
+    Path path = absolute.toRealPath();
+    refuseForeign(path, Marker.folders(path));
+    if (OtherRuns.holder(path.resolve(LOCK_NAME), KernelFiles.live()).isPresent()) {
+      throw inUse(directory);
+    }
+  }
+
+  private static boolean isToBeMade(Path absolute) {
+    Path parent = absolute.getParent();
+    return !Files.exists(absolute) && parent != null && Files.isDirectory(parent);
+  }
+
+  /**
+   * Claims a directory, creates it if its parent exists, and deletes the folders of a killed run.
+   *
+   * @throws DirectoryException if it can't be used, is in use, or holds files of others
+   */
+  public static WorkDirectory claim(Path directory) throws IOException {
+    Path path = prepared(directory);
+    if (!CLAIMED.add(path)) {
+      throw inUse(directory);
+    }
+    FileChannel lock = null;
+    try {
+      refuseForeign(path, Marker.folders(path));
+      lock = locked(path, directory);
+      Marker marker = Marker.open(path);
+      if (!Marker.folders(path).isEmpty()) {
+        BlockRig.removeRemains(); // such as a file system of a crash lab
+      }
+      marker.deleteFolders();
+      return new WorkDirectory(path, lock, marker);
+    } catch (IOException | RuntimeException e) {
+      CLAIMED.remove(path);
+      if (lock != null) {
+        lock.close();
+      }
+      throw e;
+    }
+  }
+
+  private static Path prepared(Path directory) throws IOException {
+    Path absolute = directory.toAbsolutePath().normalize();
+    if (isToBeMade(absolute)) {
+      UsableDirectory.check(absolute.getParent(), 0);
+      Files.createDirectory(absolute);
+    }
+    UsableDirectory.check(directory, 0);
+    return absolute.toRealPath();
+  }
+
+  private static void refuseForeign(Path path, List<String> folders) throws IOException {
+    List<String> foreign = new ArrayList<>();
+    try (var entries = Files.list(path)) {
+      entries.map(p -> p.getFileName().toString()).sorted().forEach(foreign::add);
+    }
+    foreign.removeIf(name -> ours(name) || folders.contains(name));
+    if (!foreign.isEmpty()) {
+      throw new DirectoryException(
+          Reason.FOREIGN_FILES,
+          path
+              + " holds files that are not ackmark's ("
+              + String.join(", ", foreign.subList(0, Math.min(3, foreign.size())))
+              + (foreign.size() > 3 ? ", …" : "")
+              + "); use a folder of its own, such as "
+              + path.resolve(DEFAULT_NAME));
+    }
+  }
+
+  /** Accepts marker and lock, and the file with which another claim tests whether it can write. */
+  private static boolean ours(String name) {
+    return name.startsWith(Marker.NAME) || name.equals(FRESH_FILE_SYSTEM);
+  }
+
+  private static FileChannel locked(Path path, Path asked) throws IOException {
+    FileChannel channel =
+        FileChannel.open(
+            path.resolve(LOCK_NAME), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+    try {
+      FileLock lock = channel.tryLock();
+      if (lock == null) {
+        throw inUse(asked);
+      }
+      return channel;
+    } catch (IOException e) {
+      channel.close();
+      throw e;
+    }
+  }
+
+  private static DirectoryException inUse(Path directory) {
+    return new DirectoryException(
+        Reason.IN_USE, directory + " is in use by another ackmark; wait for it, or use another");
+  }
+
+  public Path path() {
+    return path;
+  }
+
+  /**
+   * Creates an empty folder. It is deleted when this is closed or, after a crash, by the next run.
+   */
+  public Path folder(String name) throws IOException {
+    return marker.makeFolder(name);
+  }
+
+  public void requireFree(long bytes) throws DirectoryException {
+    UsableDirectory.check(path, bytes);
+  }
+
+  /** Deletes the folders and releases the directory; the marker stays. */
+  @Override
+  public void close() throws IOException {
+    try (lock) {
+      marker.deleteFolders();
+    } finally {
+      CLAIMED.remove(path);
+    }
+  }
+}

@@ -1,0 +1,20 @@
+package org.ackmark.bench.machine.limit;
+
+import org.ackmark.bench.machine.WriteCaps;
+
+/**
+ * What the kernel counted at a device, of all processes. Immutable.
+ *
+ * @param writesPerSecond write requests, including those that only flush; null if not known
+ * @param flushesPerSecond null if the device counts none
+ * @param steady whether it completed nearly the same number of writes in each half second
+ * @param caps what control groups allow this process
+ * @param copiesOnWrite whether its file system writes trees of metadata with each sync
+ */
+public record DeviceUse(
+    Double writesPerSecond,
+    double bytesPerSecond,
+    Double flushesPerSecond,
+    boolean steady,
+    WriteCaps caps,
+    boolean copiesOnWrite) {}

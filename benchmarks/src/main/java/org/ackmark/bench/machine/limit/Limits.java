@@ -1,0 +1,202 @@
+package org.ackmark.bench.machine.limit;
+
+import java.util.EnumSet;
+import java.util.Optional;
+import java.util.Set;
+import org.ackmark.results.Limit;
+import org.ackmark.results.Limit.Cause;
+import org.ackmark.results.Quantities;
+
+/** Names the limit of a rate, or of the slowest commits. Pure. */
+public final class Limits {
+  /** Pauses that take this share of the time matter to a rate. */
+  private static final double LARGE_SHARE = 0.10;
+
+  /** A quota that withholds this share of the time reaches the p99. */
+  private static final double MIN_THROTTLED_SHARE = 0.01;
+
+  /** Steal also counts the wake-ups of a machine that often waits for its disk. */
+  private static final double LARGE_LOST_PERCENT = 25;
+
+  private static final double BUSY_CPU_SHARE = 0.85;
+  private static final double BUSY_DEVICE_SHARE = 0.5;
+  private static final Set<Cause> PAUSED = EnumSet.of(Cause.PAUSED_MACHINE, Cause.CPU_QUOTA);
+
+  private final MachineUse machine;
+  private final LogUse log;
+  private final DeviceLimit device;
+
+  public Limits(MachineUse machine, LogUse log) {
+    this.machine = machine;
+    this.log = log;
+    this.device = new DeviceLimit(machine.device(), log);
+  }
+
+  /** Returns why the log was not faster, although it always had records to write. */
+  public Limit ofRate() {
+    return withStalls(pausedRate().orElseGet(this::runningRate));
+  }
+
+  /** Returns why an open load missed its rate, although the log always had room for more. */
+  public Limit ofLateSender() {
+    Limit limit = ofRate();
+    boolean cpusLeft = limit.cause() == Cause.PROCESSOR && !uses(machine.cpus());
+    return cpusLeft ? sender("One thread could not append at this rate.") : limit;
+  }
+
+  private Optional<Limit> pausedRate() {
+    boolean lost =
+        machine.lostCpuPercent() != null && machine.lostCpuPercent() >= LARGE_LOST_PERCENT;
+    if (machine.throttledShare() >= LARGE_SHARE) {
+      return Optional.of(quota());
+    }
+    if (machine.share(Wait.JVM_PAUSE) >= LARGE_SHARE) {
+      return Optional.of(collections());
+    }
+    if (machine.share(Wait.PAUSED_MACHINE) < LARGE_SHARE && !lost) {
+      return Optional.empty();
+    }
+    // Heavy writers also make a host pause the machine, but cost the log more at the device.
+    boolean mostlyAtDevice = log.busyShare() >= 2 * machine.share(Wait.PAUSED_MACHINE);
+    return device.otherWriters().filter(_ -> mostlyAtDevice).or(() -> Optional.of(pausedMachine()));
+  }
+
+  private Limit runningRate() {
+    if (uses(machine.cpus()) || (!log.commitsWait() && uses(1))) {
+      return processor();
+    }
+    if (log.busyShare() >= BUSY_DEVICE_SHARE) {
+      return device.limit();
+    }
+    if ((log.seenWhole() && uses(1)) || machine.share(Wait.PROCESSOR) >= LARGE_SHARE) {
+      return processor();
+    }
+    return device
+        .declaredCap()
+        .or(device::otherWriters)
+        .orElseGet(() ->
+            new Limit(Cause.UNKNOWN, "Neither device nor processor was seen to be used up.", null));
+  }
+
+  private boolean uses(int cpus) {
+    return machine.usedCpus() != null && machine.usedCpus() >= BUSY_CPU_SHARE * cpus;
+  }
+
+  /** Returns why the slowest commits of a load that kept its rate were slow. */
+  public Limit ofSlowCommits(SlowCommits slow) {
+    String waits =
+        "The %s of %s or more, by what they waited for: %s."
+            .formatted(
+                Quantities.count(slow.count(), "commit"),
+                Quantities.time(slow.fromNs()),
+                slow.breakdown());
+    return withStalls(cause(slow).withMoreEvidence(waits));
+  }
+
+  private Limit cause(SlowCommits slow) {
+    // A host that stops a machine also stops the threads that do its I/O, and not always together.
+    // So some of the commits that it holds up seem to wait for the device.
+    boolean mostlyPaused = machine.stalls() && 2 * slow.count(Wait.PAUSED_MACHINE) > slow.count();
+    Wait wait = mostlyPaused ? Wait.PAUSED_MACHINE : slow.majority();
+    boolean throttled = machine.throttledShare() >= MIN_THROTTLED_SHARE;
+    if (machine.throttledShare() >= LARGE_SHARE || (throttled && wait == Wait.PAUSED_MACHINE)) {
+      return quota();
+    }
+    return switch (wait) {
+      case JVM_PAUSE -> collections();
+      case PAUSED_MACHINE -> machine.pauses().containsKey(wait) ? pausedMachine() : unknown();
+      case PROCESSOR -> processor();
+      case ROLL ->
+          new Limit(
+              Cause.SEGMENT_ROLL,
+              "The log waited for its next segment.",
+              "Take larger segments, and recycle them.");
+      case DEVICE -> device.limit();
+      case SENDER ->
+          sender("Records were sent late: append blocked, or the sender got no processor.");
+      case QUEUE -> log.seenWhole() ? queue() : unknown();
+      case UNKNOWN -> device.declaredCap().or(device::otherWriters).orElseGet(Limits::unknown);
+    };
+  }
+
+  private Limit withStalls(Limit limit) {
+    return machine.stalls() && !PAUSED.contains(limit.cause())
+        ? limit.withMoreEvidence(
+            "The machine also stood still " + pauses(Wait.PAUSED_MACHINE) + ".")
+        : limit;
+  }
+
+  private Limit quota() {
+    String allowed =
+        machine.cpuQuota() == null ? "" : " to " + Quantities.plain(machine.cpuQuota()) + " CPUs";
+    String withheld =
+        Quantities.time(machine.throttledNs())
+            + " of processor time in "
+            + Quantities.time(machine.elapsedNs());
+    return new Limit(
+        Cause.CPU_QUOTA,
+        "The control group limits this process" + allowed + ", and withheld " + withheld + ".",
+        "Raise the quota, or use less processor time: a group delay saves syncs and wake-ups.");
+  }
+
+  private Limit pausedMachine() {
+    String stolen =
+        machine.lostCpuPercent() == null || machine.lostCpuPercent() < 1
+            ? ""
+            : " Of the requested processor time, %s was stolen."
+                .formatted(Quantities.percent(machine.lostCpuPercent()));
+    String stood =
+        machine.pauses(Wait.PAUSED_MACHINE).count() == 0
+            ? ""
+            : "The process stood still %s, and the JVM reports no collection then."
+                .formatted(pauses(Wait.PAUSED_MACHINE));
+    return new Limit(
+        Cause.PAUSED_MACHINE,
+        (stood + stolen).strip(),
+        "A host may do that at its CPU quota: try fewer syncs (a group delay), or dedicated"
+            + " processors.");
+  }
+
+  private Limit collections() {
+    return new Limit(
+        Cause.JVM_PAUSE,
+        "The JVM reports collections that stopped it " + pauses(Wait.JVM_PAUSE) + ".",
+        "Allocate less, or try -XX:+UseZGC.");
+  }
+
+  private Limit processor() {
+    String used =
+        machine.usedCpus() == null
+            ? ""
+            : "The process used %s of %s processors."
+                .formatted(Quantities.ratio(machine.usedCpus()), machine.cpus());
+    String waited =
+        machine.pauses(Wait.PROCESSOR).count() == 0
+            ? ""
+            : " A thread found no free processor " + pauses(Wait.PROCESSOR) + ".";
+    return new Limit(
+        Cause.PROCESSOR,
+        (used + waited).strip(),
+        "Stop other programs, or take faster or more processors.");
+  }
+
+  private static Limit sender(String evidence) {
+    return new Limit(
+        Cause.SENDER, evidence, "This measures the sender, not the log: try a lower rate.");
+  }
+
+  private static Limit queue() {
+    return new Limit(
+        Cause.QUEUE,
+        "Commits waited behind other records, or for their group to fill.",
+        "Lower the rate or the group delay.");
+  }
+
+  private static Limit unknown() {
+    return new Limit(Cause.UNKNOWN, "No measured cause explains most of the slow commits.", null);
+  }
+
+  private String pauses(Wait kind) {
+    return machine.pauses(kind).describe(machine.elapsedNs());
+  }
+}

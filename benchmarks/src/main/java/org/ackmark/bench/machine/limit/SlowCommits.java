@@ -1,0 +1,44 @@
+package org.ackmark.bench.machine.limit;
+
+import static java.util.stream.Collectors.joining;
+
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.Map;
+import org.ackmark.results.Quantities;
+
+/**
+ * The slowest commits of a load, counted by what they waited for. Immutable.
+ *
+ * @param fromNs response time from which a commit counted as slow
+ */
+public record SlowCommits(long fromNs, Map<Wait, Long> byWait) {
+  public SlowCommits {
+    byWait = Map.copyOf(byWait);
+  }
+
+  public long count() {
+    return byWait.values().stream().mapToLong(Long::longValue).sum();
+  }
+
+  public long count(Wait wait) {
+    return byWait.getOrDefault(wait, 0L);
+  }
+
+  /** Returns what two thirds of them waited for; unknown if there is no such thing. */
+  Wait majority() {
+    return Arrays.stream(Wait.values())
+        .filter(wait -> 3 * count(wait) >= 2 * count())
+        .findFirst()
+        .orElse(Wait.UNKNOWN);
+  }
+
+  /** Returns {@code device 40, queue 7}: the most frequent first, and none that did not occur. */
+  public String breakdown() {
+    return Arrays.stream(Wait.values())
+        .filter(wait -> count(wait) > 0)
+        .sorted(Comparator.comparingLong(wait -> -count(wait)))
+        .map(wait -> wait.words() + " " + Quantities.number(count(wait)))
+        .collect(joining(", "));
+  }
+}

@@ -1,0 +1,110 @@
+package org.ackmark.bench.machine.limit;
+
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.io.UncheckedIOException;
+import java.lang.management.GarbageCollectorMXBean;
+import java.lang.management.ManagementFactory;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
+import org.ackmark.bench.machine.LostCpu;
+
+/**
+ * The real clocks of a {@link PauseMeter}. Only the thread that has created them may read them.
+ * Those that it reads after each sleep allocate nothing, so the meter causes no collections.
+ */
+final class SystemClocks implements PauseMeter.Clocks, AutoCloseable {
+  /**
+   * Time on a processor, time in the run queue, slices: Documentation/scheduler/sched-stats.rst.
+   */
+  private static final String SCHEDULER_FILE = "/proc/thread-self/schedstat";
+
+  /** ZGC and Shenandoah report their concurrent work as cycles, beside their pauses. */
+  private final GarbageCollectorMXBean[] pausing =
+      ManagementFactory.getGarbageCollectorMXBeans().stream()
+          .filter(collector -> !collector.getName().endsWith("Cycles"))
+          .toArray(GarbageCollectorMXBean[]::new);
+
+  private final LongSupplier clock;
+  private final LostCpu lostCpu;
+  private final RandomAccessFile scheduler = openScheduler(); // null if the kernel has none
+  private final byte[] line = new byte[64];
+
+  SystemClocks(LongSupplier clock, LostCpu lostCpu) {
+    this.clock = clock;
+    this.lostCpu = lostCpu;
+  }
+
+  private static RandomAccessFile openScheduler() {
+    try {
+      return new RandomAccessFile(SCHEDULER_FILE, "r");
+    } catch (IOException e) {
+      return null;
+    }
+  }
+
+  /** Returns whether a wait for a processor can be told from a pause of the machine. */
+  boolean seesRunQueue() {
+    return scheduler != null;
+  }
+
+  @Override
+  public long nowNs() {
+    return clock.getAsLong();
+  }
+
+  @Override
+  public void sleepUntil(long ns) {
+    for (long leftNs = ns - nowNs(); leftNs > 0; leftNs = ns - nowNs()) {
+      LockSupport.parkNanos(leftNs);
+    }
+  }
+
+  @Override
+  public long collectionNs() {
+    long ms = 0;
+    for (GarbageCollectorMXBean collector : pausing) {
+      ms += Math.max(0, collector.getCollectionTime());
+    }
+    return TimeUnit.MILLISECONDS.toNanos(ms);
+  }
+
+  @Override
+  public long runQueueNs() {
+    if (scheduler == null) {
+      return 0;
+    }
+    try {
+      scheduler.seek(0);
+      return secondNumber(line, scheduler.read(line));
+    } catch (IOException e) {
+      throw new UncheckedIOException("read " + SCHEDULER_FILE, e);
+    }
+  }
+
+  static long secondNumber(byte[] text, int length) {
+    long number = 0;
+    int spaces = 0;
+    for (int i = 0; i < length && spaces < 2; i++) {
+      if (text[i] == ' ') {
+        spaces++;
+      } else if (spaces == 1) {
+        number = 10 * number + text[i] - '0';
+      }
+    }
+    return number;
+  }
+
+  @Override
+  public long throttledNs() {
+    return lostCpu.withheldNs();
+  }
+
+  @Override
+  public void close() throws IOException {
+    if (scheduler != null) {
+      scheduler.close();
+    }
+  }
+}

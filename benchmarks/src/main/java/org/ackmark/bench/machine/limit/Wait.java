@@ -1,0 +1,39 @@
+package org.ackmark.bench.machine.limit;
+
+import java.util.List;
+
+/** What a slow commit can have waited for. */
+public enum Wait {
+  /** A collection that the JVM itself reports. */
+  JVM_PAUSE("slowByJvmPause", "JVM pause"),
+  /** The process stood still: the host, a CPU quota or a signal stopped it. */
+  PAUSED_MACHINE("slowByPausedMachine", "paused machine"),
+  /** Threads were ready to run, but others had the processors. */
+  PROCESSOR("slowByProcessor", "processor"),
+  ROLL("slowByRoll", "segment roll"),
+  DEVICE("slowByDevice", "device"),
+  /** The record was sent late. */
+  SENDER("slowBySender", "sender"),
+  QUEUE("slowByQueue", "queue"),
+  UNKNOWN("slowByUnknown", "unknown");
+
+  /** The waits in which no thread gets on, and which {@link PauseMeter} tells apart. */
+  public static final List<Wait> PAUSES = List.of(JVM_PAUSE, PAUSED_MACHINE, PROCESSOR);
+
+  private final String metric;
+  private final String words;
+
+  Wait(String metric, String words) {
+    this.metric = metric;
+    this.words = words;
+  }
+
+  /** Returns the name of the metric that counts such commits. */
+  public String metric() {
+    return metric;
+  }
+
+  public String words() {
+    return words;
+  }
+}

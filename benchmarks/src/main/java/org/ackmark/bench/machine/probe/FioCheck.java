@@ -1,0 +1,140 @@
+package org.ackmark.bench.machine.probe;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.ackmark.bench.machine.UsableDirectory;
+import org.ackmark.bench.machine.probe.FioReport.FioComparison;
+import org.ackmark.wal.io.Disk;
+import org.ackmark.wal.io.PosixDisk;
+
+/**
+ * Compares the probe with fio, if fio is installed: the same writes to the same kind of file, in
+ * alternating slices. Blocks while they write.
+ */
+public final class FioCheck {
+  private static final String FILE_NAME = "fio-overwritten";
+  private static final long FILE_BYTES = 64L << 20;
+  private static final int SIZE_BYTES = ProbePlan.USUAL_SIZE_BYTES;
+  private static final int PAIRS = 9;
+  private static final JsonMapper JSON = new JsonMapper();
+
+  /** Methods of the probe with the options by which fio makes the same calls. */
+  private static final List<Job> JOBS =
+      List.of(
+          new Job(ProbeMethod.FDATASYNC, List.of("--fdatasync=1")),
+          new Job(ProbeMethod.DIRECT_DSYNC, List.of("--direct=1", "--sync=dsync")));
+
+  private record Job(ProbeMethod method, List<String> options) {}
+
+  private final Path directory;
+  private final Disk disk;
+  private final long sliceMs;
+  private final int pairs;
+
+  private FioCheck(Path directory, long sliceMs, int pairs) throws IOException {
+    this.directory = directory;
+    this.disk = new PosixDisk(directory);
+    this.sliceMs = sliceMs;
+    this.pairs = pairs;
+  }
+
+  /** Measures nine pairs of slices for two jobs of 4 KiB; throws if a write of the probe fails. */
+  public static FioReport run(Path directory, long sliceMs) throws IOException {
+    return run(directory, sliceMs, PAIRS);
+  }
+
+  static FioReport run(Path directory, long sliceMs, int pairs) throws IOException {
+    UsableDirectory.check(directory, 2 * FILE_BYTES);
+    try {
+      fio(List.of("fio", "--version"));
+      FioCheck check = new FioCheck(directory, sliceMs, pairs);
+      return new FioReport(null, check.compare());
+    } catch (UnavailableException e) {
+      return new FioReport(e.getMessage(), List.of());
+    }
+  }
+
+  private List<FioComparison> compare() throws IOException, UnavailableException {
+    ZeroedFile.delete(disk, FILE_NAME);
+    List<FioComparison> all = new ArrayList<>();
+    try {
+      ZeroedFile.create(disk, FILE_NAME, FILE_BYTES);
+      for (Job job : JOBS) {
+        all.add(compare(job));
+      }
+    } finally {
+      disk.delete(FILE_NAME);
+    }
+    return all;
+  }
+
+  private FioComparison compare(Job job) throws IOException, UnavailableException {
+    double[] ours = new double[pairs];
+    double[] theirs = new double[pairs];
+    double[] percent = new double[pairs];
+    try (Floor floor = Floor.open(disk, job.method.fileMethod(), SIZE_BYTES, FILE_BYTES)) {
+      floor.slice(sliceMs * 100_000); // a tenth of a slice, to warm up
+      for (int i = 0; i < pairs; i++) {
+        if (i % 2 == 0) {
+          ours[i] = floor.slice(sliceMs * 1_000_000).opsPerSecond();
+          theirs[i] = fioOpsPerSecond(job);
+        } else { // in reverse order, so that a drift favours neither
+          theirs[i] = fioOpsPerSecond(job);
+          ours[i] = floor.slice(sliceMs * 1_000_000).opsPerSecond();
+        }
+        percent[i] = 100 * (ours[i] / theirs[i] - 1);
+      }
+    }
+    return new FioComparison(
+        job.method.label(),
+        SIZE_BYTES,
+        Quartiles.of(ours).median(),
+        Quartiles.of(theirs).median(),
+        Quartiles.of(percent));
+  }
+
+  /** Lets fio overwrite the file in order for a slice. */
+  private double fioOpsPerSecond(Job job) throws IOException, UnavailableException {
+    List<String> command =
+        new ArrayList<>(
+            List.of(
+                "fio",
+                "--name=verify",
+                "--filename=" + directory.resolve(FILE_NAME),
+                "--size=" + FILE_BYTES,
+                "--bs=" + SIZE_BYTES,
+                "--rw=write",
+                "--overwrite=1",
+                "--ioengine=psync",
+                "--time_based=1",
+                "--runtime=" + sliceMs + "ms",
+                "--output-format=json"));
+    command.addAll(job.options);
+    return opsPerSecond(fio(command));
+  }
+
+  /** Returns the operations per second in fio's output, which may have notes before the JSON. */
+  static double opsPerSecond(String output) throws IOException, UnavailableException {
+    int start = output.indexOf('{');
+    JsonNode job = start < 0 ? null : JSON.readTree(output.substring(start)).at("/jobs/0");
+    if (job == null || job.path("error").asInt(-1) != 0) {
+      throw new UnavailableException("fio reported an error: " + Program.firstLine(output));
+    }
+    double opsPerSecond = job.at("/write/iops").asDouble();
+    if (opsPerSecond <= 0) {
+      throw new UnavailableException("fio wrote nothing");
+    }
+    return opsPerSecond;
+  }
+
+  private static String fio(List<String> command) throws IOException, UnavailableException {
+    return Program.run(
+        "fio is not installed (Debian and Ubuntu: apt-get install fio; Fedora: dnf install fio)",
+        "fio failed",
+        command);
+  }
+}

@@ -1,0 +1,106 @@
+package org.ackmark.bench.machine.probe;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.ackmark.bench.machine.FlushCounter;
+import org.ackmark.bench.machine.probe.ProbeMethod.Layout;
+import org.ackmark.results.ProbePoint;
+import org.ackmark.results.latency.LatencyHistogram;
+import org.ackmark.wal.io.InvalidArgumentException;
+import org.ackmark.wal.io.LogFile;
+
+/** One setting of a probe, and its slices. For one thread. */
+final class PointRun {
+  private final Setting setting;
+  private final Optional<FlushCounter> flushCounter;
+  private final LatencyHistogram latencies = new LatencyHistogram();
+  private final List<Slice> slices = new ArrayList<>();
+  private long flushes;
+  private boolean flushesKnown;
+  private String skipped; // null unless the method is not possible here
+
+  PointRun(Setting setting, Optional<FlushCounter> flushCounter) {
+    this.setting = setting;
+    this.flushCounter = flushCounter;
+    this.flushesKnown = flushCounter.isPresent();
+  }
+
+  Setting setting() {
+    return setting;
+  }
+
+  LatencyHistogram latencies() {
+    return latencies;
+  }
+
+  List<Slice> slices() {
+    return List.copyOf(slices);
+  }
+
+  /**
+   * Measures another slice, unless the method is not possible here. The written bytes are on the
+   * device when this returns.
+   *
+   * @throws IOException if a write or a sync failed
+   */
+  void slice(ProbeFiles files, long sliceNs, long sliceBytes) throws IOException {
+    boolean direct = setting.method().fileMethod().direct();
+    if (direct && setting.sizeBytes() % files.blockBytes() != 0) {
+      skipped = "O_DIRECT writes multiples of " + files.blockBytes() + " B";
+    }
+    if (skipped != null) {
+      return;
+    }
+    try (LogFile file = files.open(setting.method())) {
+      measure(file, files.limitBytes(setting.method()), sliceNs, sliceBytes);
+      file.sync();
+    } catch (UnavailableException e) {
+      skipped = e.getMessage();
+    } catch (InvalidArgumentException e) {
+      if (!direct) {
+        throw e;
+      }
+      skipped = "O_DIRECT refused by the file system: " + e.getMessage();
+    }
+  }
+
+  private void measure(LogFile file, long fileBytes, long sliceNs, long sliceBytes)
+      throws IOException {
+    long maxOperations = Math.max(1, sliceBytes / setting.sizeBytes());
+    OptionalLong before = flushCount();
+    ProbeMethod method = setting.method();
+    boolean circular = method.layout() == Layout.ZEROED;
+    WriteLoop loop =
+        new WriteLoop(file, setting.sizeBytes(), fileBytes, method.callsSync(), circular);
+    slices.add(
+        setting.queueDepth() == 1
+            ? loop.run(sliceNs, maxOperations, latencies)
+            : loop.run(setting.queueDepth(), sliceNs, maxOperations, latencies));
+    OptionalLong after = flushCount();
+    flushesKnown &= before.isPresent() && after.isPresent();
+    flushes += after.orElse(0) - before.orElse(0);
+  }
+
+  private OptionalLong flushCount() {
+    return flushCounter.map(FlushCounter::read).orElse(OptionalLong.empty());
+  }
+
+  ProbePoint point() {
+    String label = setting.method().label();
+    if (skipped != null) {
+      return ProbePoint.skipped(label, setting.sizeBytes(), setting.queueDepth(), skipped);
+    }
+    Slice all = slices.stream().reduce(new Slice(0, 0), Slice::plus);
+    boolean told = flushesKnown && setting.method().durable();
+    return ProbePoint.measured(
+        label,
+        setting.sizeBytes(),
+        setting.queueDepth(),
+        all.opsPerSecond(),
+        latencies.latency(),
+        told ? (double) flushes / all.operations() : null);
+  }
+}

@@ -1,0 +1,40 @@
+package org.ackmark.bench.machine.probe;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import org.ackmark.results.ProbePoint;
+
+/**
+ * The device floor of a directory.
+ *
+ * @param points in the plan's order
+ * @param driftPercent difference between the fastest and the slowest round of the first durable
+ *     setting; absent if there was one round
+ */
+public record ProbeResult(List<ProbePoint> points, OptionalDouble driftPercent) {
+
+  public ProbeResult {
+    points = List.copyOf(points);
+  }
+
+  public Optional<ProbePoint> measured(ProbeMethod method, int sizeBytes, int queueDepth) {
+    return points.stream()
+        .filter(p -> p.method().equals(method.label()))
+        .filter(p -> p.sizeBytes() == sizeBytes && p.queueDepth() == queueDepth)
+        .filter(p -> p.skipped() == null)
+        .findFirst();
+  }
+
+  static OptionalDouble driftPercent(List<PointRun> runs) {
+    List<Slice> slices =
+        runs.stream()
+            .filter(r -> r.setting().method().durable() && r.slices().size() > 1)
+            .map(PointRun::slices)
+            .findFirst()
+            .orElse(List.of());
+    double least = slices.stream().mapToDouble(Slice::meanNs).min().orElse(0);
+    double most = slices.stream().mapToDouble(Slice::meanNs).max().orElse(0);
+    return least > 0 ? OptionalDouble.of(100 * (most / least - 1)) : OptionalDouble.empty();
+  }
+}

@@ -1,0 +1,16 @@
+package org.ackmark.bench.machine.probe;
+
+/**
+ * One combination of parameters that the probe measures.
+ *
+ * @param queueDepth number of writes in flight: threads that each write and sync the same file
+ */
+public record Setting(ProbeMethod method, int sizeBytes, int queueDepth) {
+
+  public Setting {
+    if (sizeBytes < 1 || queueDepth < 1) {
+      throw new IllegalArgumentException(
+          "sizeBytes=" + sizeBytes + " queueDepth=" + queueDepth + ", both must be at least 1");
+    }
+  }
+}

@@ -1,0 +1,18 @@
+package org.ackmark.bench.machine.probe;
+
+/** The writes of one time slice, one after another or several at once. */
+public record Slice(long operations, long elapsedNs) {
+
+  /** Returns the elapsed time per operation. With one write at a time, this is its cost. */
+  public double meanNs() {
+    return (double) elapsedNs / operations;
+  }
+
+  public double opsPerSecond() {
+    return operations * 1e9 / elapsedNs;
+  }
+
+  public Slice plus(Slice other) {
+    return new Slice(operations + other.operations, elapsedNs + other.elapsedNs);
+  }
+}

@@ -1,0 +1,107 @@
+package org.ackmark.bench.machine.probe;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import org.ackmark.results.latency.LatencyHistogram;
+import org.ackmark.wal.io.Joining;
+import org.ackmark.wal.io.LogFile;
+
+/**
+ * Writes one block after another, and syncs each before the next. At the end of the file it starts
+ * again, if blocks may be overwritten. For one thread.
+ */
+final class WriteLoop {
+  private final LogFile file;
+  private final int sizeBytes;
+  private final long blocks;
+  private final boolean callsSync;
+  private final boolean circular;
+  private final AtomicLong next; // block; shared by loops that write together
+  private final Payload payload;
+
+  WriteLoop(LogFile file, int sizeBytes, long fileBytes, boolean callsSync, boolean circular) {
+    this(file, sizeBytes, fileBytes / sizeBytes, callsSync, circular, new AtomicLong());
+  }
+
+  private WriteLoop(
+      LogFile file,
+      int sizeBytes,
+      long blocks,
+      boolean callsSync,
+      boolean circular,
+      AtomicLong next) {
+    this.file = file;
+    this.sizeBytes = sizeBytes;
+    this.blocks = blocks;
+    this.callsSync = callsSync;
+    this.circular = circular;
+    this.next = next;
+    this.payload = new Payload(sizeBytes);
+  }
+
+  /**
+   * Writes until {@code durationNs} have passed, {@code maxOperations} are done, or the file is
+   * full, but at least once.
+   *
+   * @param latencies receives the time of each operation; their sum is the elapsed time
+   * @throws IOException if a write or a sync failed
+   */
+  Slice run(long durationNs, long maxOperations, LatencyHistogram latencies) throws IOException {
+    long start = System.nanoTime();
+    long before = start;
+    long operations = 0;
+    do {
+      file.write(payload.next(), 0, sizeBytes, next.getAndIncrement() % blocks * sizeBytes);
+      if (callsSync) {
+        file.sync();
+      }
+      long after = System.nanoTime();
+      latencies.record(after - before);
+      before = after;
+      operations++;
+    } while (before - start < durationNs
+        && operations < maxOperations
+        && (circular || next.get() < blocks));
+    return new Slice(operations, before - start);
+  }
+
+  /**
+   * Writes likewise with {@code depth} threads, one for each write in flight. Each takes the next
+   * block and syncs it; the kernel may serve several syncs with one flush.
+   */
+  Slice run(int depth, long durationNs, long maxOperations, LatencyHistogram latencies)
+      throws IOException {
+    CountDownLatch go = new CountDownLatch(1);
+    AtomicReference<Exception> failure = new AtomicReference<>();
+    List<LatencyHistogram> each = new ArrayList<>();
+    List<Thread> threads = new ArrayList<>();
+    for (int i = 0; i < depth; i++) {
+      WriteLoop loop = new WriteLoop(file, sizeBytes, blocks, callsSync, circular, next);
+      LatencyHistogram own = new LatencyHistogram();
+      each.add(own);
+      Runnable writer =
+          () -> {
+            try {
+              go.await();
+              loop.run(durationNs, maxOperations / depth, own);
+            } catch (IOException | InterruptedException e) {
+              failure.compareAndSet(null, e);
+            }
+          };
+      threads.add(Thread.ofPlatform().name("probe-writer-" + i).start(writer));
+    }
+    long start = System.nanoTime();
+    go.countDown();
+    Joining.uninterruptibly(threads); // they use the file until they end
+    long elapsedNs = System.nanoTime() - start;
+    if (failure.get() != null) {
+      throw failure.get() instanceof IOException e ? e : new IOException(failure.get());
+    }
+    each.forEach(latencies::add);
+    return new Slice(each.stream().mapToLong(LatencyHistogram::count).sum(), elapsedNs);
+  }
+}

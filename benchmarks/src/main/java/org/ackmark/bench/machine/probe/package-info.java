@@ -1,0 +1,13 @@
+/**
+ * The device floor: the cost of one write and its sync in a directory, without a log.
+ *
+ * <pre>
+ *   Probe ── ProbePlan ── Setting (ProbeMethod × size × depth)
+ *      └──── PointRun ── WriteLoop ── LogFile (the log's own system calls)
+ *   Floor     one setting, measured in slices that can alternate with a log's slices
+ *   FioCheck  the same jobs with fio, if it is installed
+ * </pre>
+ *
+ * <p>Every return code is checked: a failed write or sync ends the probe.
+ */
+package org.ackmark.bench.machine.probe;

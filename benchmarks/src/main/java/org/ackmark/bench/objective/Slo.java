@@ -1,0 +1,155 @@
+package org.ackmark.bench.objective;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.ackmark.bench.input.NearestForm;
+import org.ackmark.bench.input.NearestName;
+import org.ackmark.bench.input.Quantity;
+import org.ackmark.results.Latency;
+import org.ackmark.results.Objective.Outcome;
+import org.ackmark.results.latency.Quantile;
+
+/**
+ * A service-level objective: upper bounds for response times, such as {@code p99<2ms,max<50ms}.
+ * Immutable.
+ *
+ * @param terms the bounds, all of which must hold
+ */
+public record Slo(List<Term> terms) {
+  private static final Pattern TERM = Pattern.compile("\\s*([A-Za-z0-9.]*)\\s*<(=?)\\s*(.*?)\\s*");
+
+  /** The figure of a latency distribution that a term bounds. */
+  public enum Figure {
+    P50("p50", Quantile.P50),
+    P99("p99", Quantile.P99),
+    P999("p99.9", Quantile.P999),
+    MAX("max", null);
+
+    private final String label;
+    private final Quantile quantile; // null for the maximum
+
+    Figure(String label, Quantile quantile) {
+      this.label = label;
+      this.quantile = quantile;
+    }
+
+    public String label() {
+      return label;
+    }
+
+    public long leastCount() {
+      return quantile == null ? 1 : quantile.leastCount();
+    }
+
+    /** Returns the figure's value; null if there were too few values. */
+    public Long of(Latency latency) {
+      return switch (this) {
+        case P50 -> latency.p50Ns();
+        case P99 -> latency.p99Ns();
+        case P999 -> latency.p999Ns();
+        case MAX -> latency.maxNs();
+      };
+    }
+
+    private static List<String> labels() {
+      return Arrays.stream(values()).map(Figure::label).toList();
+    }
+
+    private static Optional<Figure> labelled(String label) {
+      return Arrays.stream(values()).filter(f -> f.label.equals(label)).findFirst();
+    }
+  }
+
+  /** An upper bound, which is itself allowed if {@code inclusive}. */
+  public record Term(Figure figure, long limitNs, boolean inclusive) {
+    /**
+     * Returns whether the bound holds. If there are too few values for the figure, a lower figure
+     * that is already too long decides.
+     */
+    public Outcome outcome(Latency response) {
+      Long ns = figure.of(response);
+      if (ns != null) {
+        return allows(ns) ? Outcome.MET : Outcome.NOT_MET;
+      }
+      boolean surelyLonger =
+          Arrays.stream(Figure.values())
+              .filter(lower -> lower.compareTo(figure) < 0)
+              .map(lower -> lower.of(response))
+              .anyMatch(known -> known != null && !allows(known));
+      return surelyLonger ? Outcome.NOT_MET : Outcome.INCONCLUSIVE;
+    }
+
+    private boolean allows(long ns) {
+      return ns < limitNs || (inclusive && ns == limitNs);
+    }
+
+    @Override
+    public String toString() {
+      return figure.label() + sign() + Quantity.ofNs(limitNs);
+    }
+
+    public String sign() {
+      return inclusive ? "<=" : "<";
+    }
+  }
+
+  /**
+   * Parses an objective.
+   *
+   * @throws IllegalArgumentException whose message continues a sentence that begins with the
+   *     option's name
+   */
+  public static Slo parse(String text) {
+    List<Term> terms = new ArrayList<>();
+    for (String part : text.split(",", -1)) {
+      terms.add(NearestForm.ofBound(part, Slo::term));
+    }
+    return new Slo(terms);
+  }
+
+  private static Term term(String text) {
+    Matcher matcher = TERM.matcher(text);
+    if (!matcher.matches()) {
+      throw new IllegalArgumentException(
+          "must be bounds such as p99<2ms, separated by commas, not '" + text.strip() + "'");
+    }
+    String name = matcher.group(1);
+    Figure figure =
+        Figure.labelled(name)
+            .orElseThrow(() ->
+                new IllegalArgumentException(
+                    "can't bound '" + name + "'; " + NearestName.hint(name, Figure.labels())));
+    return new Term(figure, limitNs(figure, matcher.group(3)), !matcher.group(2).isEmpty());
+  }
+
+  private static long limitNs(Figure figure, String text) {
+    try {
+      long ns = Quantity.ns(text);
+      if (ns > 0) {
+        return ns;
+      }
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException(
+          "has a bound of " + figure.label() + " that " + e.getMessage(), e);
+    }
+    throw new IllegalArgumentException("has a bound of " + figure.label() + " that must not be 0");
+  }
+
+  public Outcome outcome(Latency response) {
+    return Outcome.ofAll(terms.stream().map(term -> term.outcome(response)));
+  }
+
+  public long leastCount() {
+    return terms.stream().mapToLong(term -> term.figure().leastCount()).max().orElse(1);
+  }
+
+  @Override
+  public String toString() {
+    return terms.stream().map(Term::toString).collect(Collectors.joining(","));
+  }
+}

@@ -1,0 +1,169 @@
+package org.ackmark.bench.process;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URISyntaxException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.jar.JarFile;
+import java.util.stream.Stream;
+import org.ackmark.results.ResultsException;
+import org.ackmark.results.Run;
+import org.ackmark.results.files.RunDirectory;
+import org.ackmark.results.json.Redactor;
+
+/**
+ * The source checkout from which this program was built, if it still exists, and its commit. A
+ * packed program has no checkout, wherever it is unpacked; its jar names the commit.
+ */
+public final class Checkout {
+  private static final String VERSION_FILE =
+      "/META-INF/maven/org.ackmark/ackmark-benchmarks/pom.properties";
+  private static final String COMMIT = "Ackmark-Commit"; // written by benchmarks/pom.xml
+  private static final String CHANGED = "+changes";
+  private static final long PATIENCE_S = 5;
+
+  private Checkout() {}
+
+  /** Returns the folder of the checkout; empty if the program runs outside of one. */
+  public static Optional<Path> root() {
+    return packedFrom() == null
+        ? above(at -> Files.exists(at.resolve("ackmark")) && Files.exists(at.resolve("pom.xml")))
+        : Optional.empty();
+  }
+
+  /** Returns the folder of the command {@code ackmark}; empty if the program runs without it. */
+  public static Optional<Path> home() {
+    return above(at -> Files.isRegularFile(at.resolve("ackmark")));
+  }
+
+  private static Optional<Path> above(Predicate<Path> wanted) {
+    return Stream.iterate(location(), Objects::nonNull, Path::getParent).filter(wanted).findFirst();
+  }
+
+  private static Path location() {
+    try {
+      return Path.of(Checkout.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+    } catch (URISyntaxException e) {
+      return null;
+    }
+  }
+
+  public static Path runs() {
+    return root().orElse(Path.of("")).resolve("results").resolve("runs");
+  }
+
+  public static Path calibrations() {
+    return runs().resolveSibling("calibrations");
+  }
+
+  /** Returns the folder of the runs that are committed with the source. */
+  public static Path recorded() {
+    return root().orElse(Path.of("")).resolve("results").resolve("recorded");
+  }
+
+  public static String version() {
+    try (InputStream in = Checkout.class.getResourceAsStream(VERSION_FILE)) {
+      Properties properties = new Properties();
+      if (in != null) {
+        properties.load(in);
+      }
+      return properties.getProperty("version", "development");
+    } catch (IOException e) {
+      return "development";
+    }
+  }
+
+  /** Returns the version and the commit as one text, such as {@code 0.1.0 (3c4199164f0e)}. */
+  public static String versionAndCommit() {
+    Run.Git git = git();
+    return git == null
+        ? version()
+        : "%s (%.12s%s)".formatted(version(), git.commit(), git.dirty() ? " with changes" : "");
+  }
+
+  /** Returns the commit as {@link #git} reads it from a jar; empty if it is not known. */
+  public static String commitForJar() {
+    Run.Git git = git();
+    return git == null ? "" : git.commit() + (git.dirty() ? CHANGED : "");
+  }
+
+  /**
+   * Checks that a run can write its results to a folder, or to the default folder for runs if none
+   * is given.
+   *
+   * @throws ResultsException if it can't write there
+   */
+  public static void requireRoomForResults(Optional<Path> out) {
+    RunDirectory.requireWritable(out.orElseGet(Checkout::runs));
+    if (out.filter(Files::exists).isPresent()) {
+      RunDirectory.createAt(out.get(), Redactor.none());
+    }
+  }
+
+  /** Returns the commit of this program; null if neither its jar nor git names it. */
+  public static Run.Git git() {
+    Run.Git packedFrom = packedFrom();
+    return packedFrom == null ? checkedOut() : packedFrom;
+  }
+
+  /** The commit that {@code ackmark package} wrote into the jar; null in a checkout. */
+  private static Run.Git packedFrom() {
+    Path jar = location();
+    if (jar == null || !Files.isRegularFile(jar)) {
+      return null;
+    }
+    try (JarFile file = new JarFile(jar.toFile())) {
+      String commit = file.getManifest().getMainAttributes().getValue(COMMIT);
+      if (commit == null || commit.isBlank()) {
+        return null;
+      }
+      return new Run.Git(commit.replace(CHANGED, ""), commit.endsWith(CHANGED));
+    } catch (IOException e) {
+      return null;
+    }
+  }
+
+  private static Run.Git checkedOut() {
+    return commit("HEAD")
+        .map(commit ->
+            new Run.Git(commit, !git("status", "--porcelain").orElse("unknown").isEmpty()))
+        .orElse(null);
+  }
+
+  /** Returns the commit of a git reference; empty if git does not know it. */
+  public static Optional<String> commit(String ref) {
+    return git("rev-parse", "--verify", "--quiet", ref + "^{commit}")
+        .filter(commit -> !commit.isEmpty());
+  }
+
+  private static Optional<String> git(String... words) {
+    Optional<Path> root = root();
+    if (root.isEmpty()) {
+      return Optional.empty();
+    }
+    try {
+      List<String> command = new ArrayList<>(List.of("git", "-C", root.get().toString()));
+      command.addAll(List.of(words));
+      Process git =
+          new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD).start();
+      String output = new String(git.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+      return git.waitFor(PATIENCE_S, TimeUnit.SECONDS) && git.exitValue() == 0
+          ? Optional.of(output.strip())
+          : Optional.empty();
+    } catch (IOException e) {
+      return Optional.empty();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return Optional.empty();
+    }
+  }
+}

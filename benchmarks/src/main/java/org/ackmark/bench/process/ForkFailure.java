@@ -1,0 +1,29 @@
+package org.ackmark.bench.process;
+
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.openjdk.jmh.runner.RunnerException;
+
+/**
+ * Describes in one line why a fork failed. JMH puts the benchmark's exception among the suppressed
+ * exceptions of its own. Pure.
+ */
+public final class ForkFailure {
+  private ForkFailure() {}
+
+  /** Returns the benchmark's exception, such as {@code IOException: no space left}, else JMH's. */
+  public static String in(RunnerException e) {
+    return Stream.iterate((Throwable) e, t -> t != null, Throwable::getCause)
+        .flatMap(t -> Stream.of(t.getSuppressed()))
+        .findFirst()
+        .map(ForkFailure::sentence)
+        .orElseGet(() -> sentence(Optional.ofNullable(e.getCause()).orElse(e)));
+  }
+
+  /** Returns the exception's class and the first line of its message. */
+  public static String sentence(Throwable t) {
+    String message = t.getMessage();
+    String name = t.getClass().getSimpleName();
+    return message == null ? name : name + ": " + message.lines().findFirst().orElse("").strip();
+  }
+}

@@ -1,0 +1,62 @@
+package org.ackmark.bench.process;
+
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Handles Ctrl-C during a run or a probe: ends the measuring processes, lets the command store and
+ * print what was measured, and only then lets this JVM end. The command's own thread creates it,
+ * and it stays registered with the JVM until closed.
+ */
+public final class Interruption implements AutoCloseable {
+  private static final long PATIENCE_S = 20;
+
+  /** This class registers a shutdown hook when first used, which fails once the JVM is ending. */
+  private static final String REGISTERS_LATE =
+      "net.openhft.chronicle.core.io.BackgroundResourceReleaser";
+
+  private final Thread runner = Thread.currentThread();
+  private final CountDownLatch written = new CountDownLatch(1);
+  private final Thread hook = new Thread(this::stop, "ackmark-interruption");
+  private boolean requested; // guarded by this
+
+  public Interruption() {
+    try {
+      Class.forName(REGISTERS_LATE);
+    } catch (ClassNotFoundException | LinkageError e) {
+      // not on the class path: the variants that need it report that
+    }
+    Runtime.getRuntime().addShutdownHook(hook);
+  }
+
+  private void stop() {
+    synchronized (this) {
+      requested = true;
+      runner.interrupt();
+    }
+    ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly);
+    try {
+      written.await(PATIENCE_S, TimeUnit.SECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Returns whether to stop. If so, clears the interrupt status of the calling thread. */
+  public synchronized boolean requested() {
+    if (requested) {
+      Thread.interrupted();
+    }
+    return requested;
+  }
+
+  @Override
+  public void close() {
+    written.countDown();
+    try {
+      Runtime.getRuntime().removeShutdownHook(hook);
+    } catch (IllegalStateException e) {
+      // the JVM is ending: the hook is running, and has been released
+    }
+  }
+}

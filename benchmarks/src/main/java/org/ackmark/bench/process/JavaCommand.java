@@ -1,0 +1,52 @@
+package org.ackmark.bench.process;
+
+import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** Builds the command line of another JVM with the same Java and class path as this one. */
+public final class JavaCommand {
+  private static final List<String> ABOUT_THIS_JVM =
+      List.of("-agentlib:jdwp", "-Xrunjdwp", "-javaagent", "-XX:CompileCommandFile");
+  private static final String SETTING = "-Dackmark.";
+
+  private JavaCommand() {}
+
+  /** Returns a command line that runs the class {@code program} with this class path. */
+  public static List<String> of(List<String> flags, String program, List<String> words) {
+    return of(System.getProperty("java.class.path"), flags, program, words);
+  }
+
+  /** Returns a command line for another build with its own class path. */
+  public static List<String> of(
+      String classPath, List<String> flags, String program, List<String> words) {
+    List<String> command = new ArrayList<>();
+    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.addAll(flags);
+    command.addAll(List.of("-cp", classPath, program));
+    command.addAll(words);
+    return command;
+  }
+
+  /** Returns the arguments of this JVM, except those that concern only this process. */
+  public static List<String> inherited() {
+    return own(
+        flag -> !flag.startsWith(SETTING) && ABOUT_THIS_JVM.stream().noneMatch(flag::startsWith));
+  }
+
+  /**
+   * Returns only the arguments about modules and native access, which every log needs, and the
+   * locale.
+   */
+  public static List<String> access() {
+    return own(flag -> flag.startsWith("--") || flag.startsWith("-Duser."));
+  }
+
+  private static List<String> own(Predicate<String> wanted) {
+    return ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+        .filter(wanted)
+        .toList();
+  }
+}

@@ -1,0 +1,44 @@
+package org.ackmark.bench.process;
+
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.util.Optional;
+
+/** Passes a record that says what to measure to another JVM, as JSON in a system property. */
+public final class JvmAssignment {
+  private static final String PROPERTY = "ackmark.assignment";
+
+  /**
+   * Leaves out null values, so that builds without support for newer fields can be measured too.
+   */
+  private static final JsonMapper JSON =
+      JsonMapper.builder()
+          .defaultPropertyInclusion(JsonInclude.Value.construct(NON_NULL, NON_NULL))
+          .build();
+
+  private JvmAssignment() {}
+
+  public static String argument(Record assignment) {
+    try {
+      return "-D" + PROPERTY + "=" + JSON.writeValueAsString(assignment);
+    } catch (JsonProcessingException e) {
+      throw new IllegalStateException("an assignment is always written: " + e.getMessage(), e);
+    }
+  }
+
+  /** Returns the assignment of this JVM; empty if it was started by hand. */
+  public static <T extends Record> Optional<T> given(Class<T> type) {
+    return Optional.ofNullable(System.getProperty(PROPERTY)).map(json -> parse(json, type));
+  }
+
+  public static <T extends Record> T parse(String json, Class<T> type) {
+    try {
+      return JSON.readValue(json, type);
+    } catch (JsonProcessingException e) {
+      throw new IllegalArgumentException(PROPERTY + ": " + e.getOriginalMessage(), e);
+    }
+  }
+}

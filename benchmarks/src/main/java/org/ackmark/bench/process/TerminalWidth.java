@@ -1,0 +1,24 @@
+package org.ackmark.bench.process;
+
+/** Determines how many columns a line of text may have. */
+public final class TerminalWidth {
+  private static final int UNKNOWN = 80;
+
+  /** With fewer columns no table fits, and longer lines are hard to read. */
+  private static final int LEAST = 60;
+
+  private static final int MOST = 120;
+
+  private TerminalWidth() {}
+
+  /** Returns the width of the terminal, which the launcher passes in {@code COLUMNS}; else 80. */
+  public static int columns() {
+    return of(System.getenv("COLUMNS"));
+  }
+
+  static int of(String columns) {
+    return columns != null && columns.matches("[1-9][0-9]{0,4}")
+        ? Math.clamp(Integer.parseInt(columns), LEAST, MOST)
+        : UNKNOWN;
+  }
+}

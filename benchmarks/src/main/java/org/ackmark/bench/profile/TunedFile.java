@@ -1,0 +1,72 @@
+package org.ackmark.bench.profile;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.ackmark.bench.replicas.Replication;
+import org.ackmark.results.Objective.Outcome;
+import org.ackmark.results.files.DurableFile;
+import org.ackmark.results.table.Wrapping;
+import org.ackmark.results.tune.TuneResult;
+import org.ackmark.results.tune.TuneWords;
+
+/**
+ * The file {@code tuned.yaml} of a run: the recommended setting, as {@link
+ * org.ackmark.wal.WalOptions#read} takes it, with its reasons as comments. An inconclusive run
+ * writes its best setting to {@code unverified.yaml}, so that no script takes it by mistake.
+ */
+public final class TunedFile {
+  private static final String NAME = "tuned.yaml";
+  private static final String UNVERIFIED = "unverified.yaml";
+  private static final int WIDTH = 98;
+  private static final String REPLICATION = "# replication: ";
+
+  private TunedFile() {}
+
+  /** Writes and syncs the file, unless no setting meets the objective or the log is foreign. */
+  public static void write(Path run, TuneResult result) {
+    if (result.outcome() != Outcome.NOT_MET && !result.best().options().isEmpty()) {
+      String name = result.outcome() == Outcome.MET ? NAME : UNVERIFIED;
+      String text = String.join("\n", lines(result)) + "\n";
+      DurableFile.replace(run.resolve(name), text.getBytes(StandardCharsets.UTF_8));
+    }
+  }
+
+  private static List<String> lines(TuneResult result) {
+    String answer = new TuneWords(result).answer();
+    List<String> lines = new ArrayList<>();
+    if (result.outcome() != Outcome.MET) {
+      lines.add("# UNVERIFIED: the best setting found, but not shown to meet the objective.");
+    }
+    lines.add("# ackmark tune, asked for " + result.requirement());
+    Wrapping.lines(answer, WIDTH, 0).forEach(line -> lines.add("# " + line));
+    if (result.best().replication() != null) { // a comment, so that whoever opens one log reads it
+      lines.add(REPLICATION + result.best().replication());
+    }
+    result.best().options().forEach((key, value) -> lines.add(key + ": " + value));
+    return lines;
+  }
+
+  /** How the log of that file is replicated; empty for a single one. Blocks while it reads. */
+  public static Optional<Replication> replication(Path file) throws IOException {
+    return Files.readString(file)
+        .lines()
+        .filter(line -> line.startsWith(REPLICATION))
+        .findFirst()
+        .flatMap(line -> Replication.labelled(line.substring(REPLICATION.length()).strip()));
+  }
+
+  /** Returns the file with the setting that a run recommends; empty if it recommends none. */
+  public static Optional<Path> in(Path run) {
+    return Optional.of(run.resolve(NAME)).filter(Files::exists);
+  }
+
+  /** Returns the file with the best setting of an inconclusive run; empty for other runs. */
+  public static Optional<Path> unverifiedIn(Path run) {
+    return Optional.of(run.resolve(UNVERIFIED)).filter(Files::exists);
+  }
+}

@@ -1,0 +1,290 @@
+package org.ackmark.bench.quorum;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.concurrent.ThreadLocalRandom;
+import org.ackmark.bench.command.AckmarkCommand;
+import org.ackmark.bench.command.DirectoryOption;
+import org.ackmark.bench.command.EngineOption;
+import org.ackmark.bench.command.ExitCode;
+import org.ackmark.bench.command.OptionValues;
+import org.ackmark.bench.command.PlaceOptions;
+import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.machine.doctor.WorkDirectory;
+import org.ackmark.bench.replicas.ChangingLeaders;
+import org.ackmark.bench.replicas.Placement;
+import org.ackmark.bench.replicas.Protocol;
+import org.ackmark.bench.replicas.RecordedClients;
+import org.ackmark.bench.replicas.ReplicaHosts;
+import org.ackmark.bench.replicas.Replicas;
+import org.ackmark.bench.replicas.Replication;
+import org.ackmark.quorum.check.BadHistoryException;
+import org.ackmark.quorum.check.History;
+import org.ackmark.quorum.check.HistoryJson;
+import org.ackmark.quorum.check.RegisterChecker;
+import org.ackmark.quorum.check.Staleness;
+import org.ackmark.quorum.check.Verdict;
+import org.ackmark.results.Quantities;
+import org.ackmark.wal.Variant;
+import org.ackmark.wal.WalOptions;
+import org.ackmark.wal.io.PosixDisk;
+import org.ackmark.wal.store.KeyValue;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+    name = "check",
+    description = {
+      "Test whether replicated registers are linearizable.",
+      "Clients read and write registers on this disk. Every answer is recorded, and each key must"
+          + " behave like a single register. A replicated log loses its leader several times"
+          + " meanwhile."
+    },
+    footer = {
+      "",
+      "Example: ackmark quorum check",
+      "         ackmark quorum check --replication lww-3-1-1-written --out history.json",
+      "         ackmark quorum check --replication log-3-2-2-synced",
+      "         ackmark quorum check --engine ratis",
+      "         ackmark quorum check history.json",
+      "",
+      "Exit codes:",
+      "  0  linearizable, or the protocol does not promise it",
+      "  1  the history in the file HISTORY is not linearizable",
+      "  6  not linearizable, although the protocol promises it"
+    })
+final class CheckCommand extends AckmarkCommand {
+  private static final int DEFAULT_REPLICAS = 3;
+  private static final int DEFAULT_LEADER_CHANGES = 10;
+  private static final int MAX_EXPLAINED = 3;
+  private static final double NS_PER_SECOND = 1e9;
+
+  @Mixin private DirectoryOption directory;
+  @Mixin private EngineOption engine;
+  @Mixin private PlaceOptions places = new PlaceOptions(1);
+
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "HISTORY",
+      description = "Check this history, a JSON file, instead of running clients.")
+  private Path file;
+
+  @Option(
+      names = "--replication",
+      description =
+          "Protocol (abd, lww, log, ratis), N, R, W and level, joined by '-' (default:"
+              + " abd-3-2-2-synced; with --processes, --namespaces or --hosts a majority of those"
+              + " replicas; with --engine that engine's protocol).")
+  private String replication;
+
+  @Option(
+      names = "--variant",
+      defaultValue = "group",
+      description = "Variant of each replica's log (default: ${DEFAULT-VALUE}).")
+  private Variant variant;
+
+  @Option(
+      names = "--operations",
+      defaultValue = "200000",
+      description = "Number of reads and writes (default: ${DEFAULT-VALUE}).")
+  private long operations;
+
+  @Option(
+      names = "--clients",
+      defaultValue = "16",
+      description = "Number of clients that work at the same time (default: ${DEFAULT-VALUE}).")
+  private int clients;
+
+  @Option(
+      names = "--keys",
+      defaultValue = "10",
+      description = "Number of registers that the clients share (default: ${DEFAULT-VALUE}).")
+  private int keys;
+
+  @Option(
+      names = "--leader-changes",
+      description =
+          "How many times a replicated log in this process loses its leader and another replica"
+              + " takes over (default: 10); 0 for never.")
+  private Integer leaderChanges;
+
+  @Option(names = "--seed", description = "Seed for the clients' random choices.")
+  private Long seed;
+
+  @Option(
+      names = "--out",
+      description = "Write the history to this file, as JSON that Porcupine can read too.")
+  private Path out;
+
+  @Override
+  protected ExitCode run() throws IOException, InterruptedException {
+    if (file != null) {
+      return say(read()) ? ExitCode.OK : ExitCode.NOT_MET;
+    }
+    try {
+      return check();
+    } catch (ChangingLeaders.HistoryLostException e) {
+      terminal.error(e.getMessage());
+      return ExitCode.DATA_LOST;
+    }
+  }
+
+  private History read() throws IOException {
+    try {
+      return HistoryJson.read(file);
+    } catch (BadHistoryException e) {
+      throw new UsageException(e.getMessage(), e);
+    }
+  }
+
+  private ExitCode check() throws IOException, InterruptedException {
+    Replication asked = replication();
+    WalOptions options = WalOptions.of(variant);
+    RecordedClients workload = workload();
+    try (WorkDirectory work = WorkDirectory.claim(directory.path());
+        ReplicaHosts hosts = ReplicaHosts.of(places.hosts(), work.path())) {
+      terminal.err().print(hosts.text());
+      History history = history(asked, options, workload, work.folder("check"));
+      if (out != null) {
+        HistoryJson.write(history, out);
+      }
+      boolean linearizable = say(history);
+      if (asked.linearizable()) {
+        return linearizable ? ExitCode.OK : ExitCode.DATA_LOST;
+      }
+      terminal.out().println("(" + asked.label() + " does not promise it.)");
+      return ExitCode.OK;
+    }
+  }
+
+  private History history(
+      Replication asked, WalOptions options, RecordedClients workload, Path folder)
+      throws IOException, InterruptedException {
+    int changes = leaderChanges(asked);
+    if (changes == 0) {
+      try (Replicas replicas =
+              new Replicas(asked, options, folder, PosixDisk::new, places.hosts().orElse(null));
+          KeyValue store = replicas.store()) {
+        return history(asked, workload, store);
+      }
+    }
+    long each = operations / (changes + 1) + 1;
+    try (ChangingLeaders store =
+        new ChangingLeaders(asked, options, folder, PosixDisk::new, each)) {
+      return historyWithChanges(asked, workload, store);
+    }
+  }
+
+  private History historyWithChanges(
+      Replication asked, RecordedClients workload, ChangingLeaders store)
+      throws IOException, InterruptedException {
+    try {
+      History history = history(asked, workload, store);
+      terminal.out().printf(Locale.ROOT, "%,d changes of the leader%n", store.changes());
+      return history;
+    } catch (IOException e) {
+      throw store.failure().orElse(e); // the client's own error does not name the cause
+    }
+  }
+
+  /** Returns 0 for all but a log in this process: no other leader can be replaced from here. */
+  private int leaderChanges(Replication asked) {
+    boolean possible =
+        asked.protocol() == Protocol.LOG
+            && asked.placement() == Placement.ONE_PROCESS
+            && asked.quorum().n() > 1;
+    if (leaderChanges == null) {
+      return possible ? DEFAULT_LEADER_CHANGES : 0;
+    }
+    if (leaderChanges < 0 || (leaderChanges > 0 && !possible)) {
+      String why =
+          possible
+              ? "take 0 or more"
+              : "only a log on several replicas in this process can change its leader, such as"
+                  + " --replication log-3-2-2-synced";
+      throw new UsageException("--leader-changes " + leaderChanges + ": " + why);
+    }
+    return leaderChanges;
+  }
+
+  private History history(Replication asked, RecordedClients workload, KeyValue store)
+      throws IOException, InterruptedException {
+    long startNs = System.nanoTime();
+    History history = workload.on(store);
+    double seconds = (System.nanoTime() - startNs) / NS_PER_SECOND;
+    String log = asked.onRatis() ? asked.label() : asked.label() + ", " + variant.label();
+    int size = history.size();
+    print(
+        String.format(
+            Locale.ROOT,
+            "%s: %,d operations in %.1f s, %,.0f a second (seed %d)%n",
+            log,
+            size,
+            seconds,
+            size / seconds,
+            workload.seed()));
+    return history;
+  }
+
+  private boolean say(History history) {
+    long startNs = System.nanoTime();
+    Verdict verdict = new RegisterChecker().check(history);
+    double seconds = (System.nanoTime() - startNs) / NS_PER_SECOND;
+    String found = verdict.linearizable() ? "linearizable" : "NOT linearizable";
+    print(
+        String.format(
+            Locale.ROOT,
+            "%s: %,d operations on %,d keys, judged in %.2f s%n",
+            found,
+            verdict.operations(),
+            verdict.keys(),
+            seconds));
+    verdict.violations().stream().limit(MAX_EXPLAINED).forEach(terminal.out()::println);
+    terminal.out().println(terminal.style().shown(stale(Staleness.of(history))));
+    return verdict.linearizable();
+  }
+
+  private static String stale(Staleness staleness) {
+    if (staleness.stale() == 0) {
+      return String.format(Locale.ROOT, "none of %,d reads stale", staleness.reads());
+    }
+    return String.format(
+        Locale.ROOT,
+        "%,d of %,d reads stale (%.1f %%), at most %,d writes behind; half of them by more than %s",
+        staleness.stale(),
+        staleness.reads(),
+        100.0 * staleness.stale() / staleness.reads(),
+        staleness.readsByVersionsBehind().lastKey(),
+        Quantities.time(staleness.outdatedForNs(50).orElseThrow()));
+  }
+
+  private Replication replication() {
+    String label = replication == null ? defaultReplication() : replication;
+    Replication asked =
+        OptionValues.read("--replication", label, Replication::labelled)
+            .orElseThrow(() -> new UsageException("--replication none: there is nothing to check"));
+    if (engine.protocol().filter(named -> named != asked.protocol()).isPresent()) {
+      throw new UsageException(
+          "--engine and --replication " + asked.label() + " name different protocols: use one");
+    }
+    return places.placed(asked, "--replication " + label);
+  }
+
+  private String defaultReplication() {
+    int n = places.replicas().orElse(DEFAULT_REPLICAS);
+    int majority = n / 2 + 1;
+    String protocol = engine.protocol().orElse(Protocol.ABD).label();
+    return "%s-%s-%s-%s-synced".formatted(protocol, n, majority, majority);
+  }
+
+  private RecordedClients workload() {
+    OptionValues.positive("--operations", operations);
+    OptionValues.positive("--clients", clients);
+    OptionValues.positive("--keys", keys);
+    long chosen = seed == null ? ThreadLocalRandom.current().nextLong(1L << 53) : seed;
+    return new RecordedClients(clients, keys, operations, 50, chosen);
+  }
+}

@@ -1,0 +1,87 @@
+package org.ackmark.bench.quorum;
+
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.replicas.NodeOptions;
+import org.ackmark.quorum.tcp.Secret;
+import org.ackmark.quorum.tcp.TcpOptions;
+import org.ackmark.quorum.tcp.Tls;
+import picocli.CommandLine.Option;
+
+/**
+ * The options by which nodes prove who they are: a shared secret, and keys for mutual TLS. The
+ * secret itself is no option, because all users can see command lines.
+ */
+final class KeyOptions {
+  private static final String VARIABLE = NodeOptions.SECRET_VARIABLE;
+
+  @Option(
+      names = "--secret-file",
+      description =
+          "Read the secret that all nodes share from this file (default: the value of "
+              + VARIABLE
+              + ").")
+  private Path secretFile;
+
+  @Option(
+      names = "--certificate",
+      description =
+          "This node's certificate in PEM, for mutual TLS. It must contain the node's name.")
+  private Path certificate;
+
+  @Option(
+      names = "--key",
+      description = "The private key of this node's certificate, in PEM as PKCS#8.")
+  private Path key;
+
+  @Option(
+      names = "--authority",
+      description = "The certificate of the authority that signs the nodes' certificates, in PEM.")
+  private Path authority;
+
+  /** Returns the options of the cluster's connections, with the secret and the keys if given. */
+  TcpOptions tcp() {
+    TcpOptions options = TcpOptions.of(NodeOptions.CLUSTER);
+    options = secret().map(options::withSecret).orElse(options);
+    return tls().map(options::withTls).orElse(options);
+  }
+
+  private Optional<Secret> secret() {
+    String text = System.getenv(VARIABLE);
+    try {
+      if (secretFile != null) {
+        return Optional.of(Secret.in(secretFile));
+      }
+      return text == null || text.isBlank() ? Optional.empty() : Optional.of(Secret.of(text));
+    } catch (NoSuchFileException e) {
+      throw new UsageException("--secret-file: " + secretFile + ": no such file", e);
+    } catch (IOException e) {
+      throw new UsageException("--secret-file: " + secretFile + " can't be read", e);
+    } catch (IllegalArgumentException e) {
+      String from = secretFile == null ? VARIABLE : "--secret-file " + secretFile;
+      throw new UsageException(from + ": " + e.getMessage(), e);
+    }
+  }
+
+  private Optional<Tls> tls() {
+    List<Path> files = Stream.of(certificate, key, authority).filter(Objects::nonNull).toList();
+    if (files.isEmpty()) {
+      return Optional.empty();
+    }
+    if (files.size() < 3) {
+      throw new UsageException(
+          "--certificate, --key and --authority need each other: give all three");
+    }
+    try {
+      return Optional.of(Tls.of(certificate, key, authority));
+    } catch (IOException | IllegalArgumentException e) {
+      throw new UsageException("keys: " + e.getMessage(), e);
+    }
+  }
+}

@@ -1,0 +1,136 @@
+package org.ackmark.bench.quorum;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
+import java.nio.file.NotDirectoryException;
+import java.nio.file.Path;
+import java.util.concurrent.CountDownLatch;
+import org.ackmark.bench.command.AckmarkCommand;
+import org.ackmark.bench.command.ExitCode;
+import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.process.Checkout;
+import org.ackmark.bench.replicas.Names;
+import org.ackmark.bench.replicas.NodeOptions;
+import org.ackmark.bench.replicas.NodeServer;
+import org.ackmark.quorum.Quorum;
+import org.ackmark.quorum.net.NodeId;
+import org.ackmark.wal.io.LogLockedException;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+@Command(
+    name = "node",
+    description = {
+      "Serve as one replica until stopped.",
+      "Start it on each host that ackmark quorum run --hosts names. To listen beyond this machine's"
+          + " loopback, it needs the secret that all nodes share, from --secret-file or from the"
+          + " environment variable ACKMARK_SECRET."
+    },
+    footer = {
+      "",
+      "Example: ackmark quorum node --id 1",
+      "         ackmark quorum node --id 1 --listen 0.0.0.0:7400 --secret-file secret"
+    })
+final class NodeCommand extends AckmarkCommand {
+  private static final int MAX_PORT = 65_535;
+
+  @Mixin private KeyOptions keys;
+
+  @Option(
+      names = "--id",
+      required = true,
+      description = "Number of this replica, from 1. Replica 0 runs beside the coordinator.")
+  private int id;
+
+  @Option(
+      names = "--listen",
+      paramLabel = "HOST:PORT",
+      defaultValue = "127.0.0.1:7400",
+      description =
+          "Listen on this address (default: ${DEFAULT-VALUE}); port 0 takes any free port.")
+  private String listen;
+
+  @Option(
+      names = "--dir",
+      paramLabel = "DIR",
+      defaultValue = "ackmark-node",
+      description =
+          "Keep the replica's files in this directory, on the disk to measure (default:"
+              + " ${DEFAULT-VALUE}).")
+  private Path directory;
+
+  @Option(
+      names = "--end-with-input",
+      hidden = true,
+      description = "End when standard input ends, for a parent process that starts this one.")
+  private boolean endsWithInput;
+
+  @Override
+  protected ExitCode run() throws IOException, InterruptedException {
+    NodeId self = self();
+    InetSocketAddress address = address();
+    try (NodeServer server = start(self, address)) {
+      String host = server.address().getAddress().getHostAddress();
+      terminal.out().println(self + " listens on " + host + ":" + server.address().getPort());
+      awaitEnd();
+    }
+    return ExitCode.OK;
+  }
+
+  private NodeServer start(NodeId self, InetSocketAddress address)
+      throws IOException, InterruptedException {
+    NodeOptions options = new NodeOptions(self, directory, address, keys.tcp(), Checkout.version());
+    try {
+      return NodeServer.start(
+          options, (remote, reason) -> terminal.err().println(remote + ": " + reason));
+    } catch (IllegalArgumentException | LogLockedException e) {
+      throw new UsageException(e.getMessage(), e);
+    } catch (FileAlreadyExistsException | NotDirectoryException e) {
+      throw new UsageException("--dir: " + directory + " is not a directory", e);
+    } catch (FileSystemException e) {
+      throw new UsageException("--dir: %s can't be used: %s".formatted(directory, reason(e)), e);
+    }
+  }
+
+  private static String reason(FileSystemException e) {
+    return e instanceof AccessDeniedException ? "permission denied" : e.getReason();
+  }
+
+  /** Blocks for a lookup if the address contains a name. */
+  private InetSocketAddress address() {
+    int colon = listen.lastIndexOf(':');
+    String host = colon < 1 ? "" : listen.substring(0, colon).replaceAll("^\\[|]$", "");
+    String port = listen.substring(colon + 1);
+    if (host.isEmpty() || !port.matches("[0-9]{1,5}") || Integer.parseInt(port) > MAX_PORT) {
+      throw new UsageException(
+          "--listen is '%s', must be HOST:PORT, such as 127.0.0.1:7400".formatted(listen));
+    }
+    InetSocketAddress address = new InetSocketAddress(host, Integer.parseInt(port));
+    if (address.isUnresolved()) {
+      throw new UsageException("--listen: no host is known by the name '" + host + "'");
+    }
+    return address;
+  }
+
+  private NodeId self() {
+    if (id < 1 || id >= Quorum.MOST_REPLICAS) {
+      throw new UsageException(
+          "--id is %s, must be from 1 to %s: 0 is the replica beside the coordinator"
+              .formatted(id, Quorum.MOST_REPLICAS - 1));
+    }
+    return Names.node(id);
+  }
+
+  private void awaitEnd() throws IOException, InterruptedException {
+    if (!endsWithInput) {
+      new CountDownLatch(1).await(); // until a signal ends the process
+    }
+    while (System.in.read() >= 0) {
+      // the parent process sends nothing; only the end of the stream counts
+    }
+  }
+}

@@ -1,0 +1,22 @@
+package org.ackmark.bench.quorum;
+
+import org.ackmark.bench.run.RunCommand;
+import picocli.CommandLine.Command;
+
+@Command(
+    name = RunCommand.NAME,
+    description =
+        "Measure what N, W and the level of acknowledgement cost. This is ackmark run with the"
+            + " default profile quorum.",
+    footer = {
+      "",
+      "Example: ackmark quorum run",
+      "         ackmark quorum run --quorum 3/2/2 --level synced --variant group",
+      "         ackmark quorum run quorum-full --protocol abd --dry-run",
+      "         ackmark quorum run quorum-ratis"
+    })
+final class QuorumRunCommand extends RunCommand {
+  QuorumRunCommand() {
+    super("quorum");
+  }
+}

@@ -1,0 +1,179 @@
+package org.ackmark.bench.quorum;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.ThreadLocalRandom;
+import org.ackmark.bench.command.DirectoryOption;
+import org.ackmark.bench.command.ExitCode;
+import org.ackmark.bench.command.OptionValues;
+import org.ackmark.bench.command.PlaceOptions;
+import org.ackmark.bench.command.ResultCommand;
+import org.ackmark.bench.command.Within;
+import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.machine.doctor.WorkDirectory;
+import org.ackmark.bench.replicas.Fault;
+import org.ackmark.bench.replicas.Link;
+import org.ackmark.bench.replicas.Placement;
+import org.ackmark.bench.replicas.Protocol;
+import org.ackmark.bench.replicas.ReplicaHosts;
+import org.ackmark.bench.replicas.Replication;
+import org.ackmark.bench.replicas.StaleRegisters;
+import org.ackmark.bench.replicas.StaleStep;
+import org.ackmark.quorum.Quorum;
+import org.ackmark.results.json.JsonText;
+import org.ackmark.wal.Level;
+import org.ackmark.wal.Variant;
+import org.ackmark.wal.WalOptions;
+import org.ackmark.wal.io.PosixDisk;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+@Command(
+    name = "stale",
+    description = {
+      "Measure how often reads miss an acknowledged write.",
+      "A client writes to replicated registers and reads them a given time after the"
+          + " acknowledgement. The table shows how many reads miss the write, predicted and"
+          + " measured. If R + W > N, none may miss it."
+    },
+    footer = {
+      "",
+      "Example: ackmark quorum stale",
+      "         ackmark quorum stale --quorum 5/1/2 --processes 5 --after 0us,1ms,5ms",
+      "         ackmark quorum stale --lag 2ms --json",
+      "         ackmark quorum stale --hosts hosts.yaml",
+      "",
+      "The client is not a replica. Registers use last writer wins with a single writer, and reads"
+          + " repair nothing. \"Predicted\" comes from the state of the replicas when reads began a"
+          + " little earlier or later. \"Independent\" is probabilistically bounded staleness"
+          + " (PBS), which draws the delay to and from each replica independently. Both take the"
+          + " time at which a value could be read from the replica's own clock.",
+      "",
+      "Exit codes:",
+      "  0  measured",
+      "  5  a replica did not answer",
+      "  6  a read missed a write although R + W > N"
+    })
+final class StaleCommand extends ResultCommand {
+  private static final int DEFAULT_REPLICAS = 3;
+
+  private static final int MAX_READS = 1_000_000;
+
+  @Mixin private DirectoryOption directory;
+  @Mixin private PlaceOptions places = new PlaceOptions(0);
+
+  @Option(
+      names = "--quorum",
+      paramLabel = "N/R/W",
+      description =
+          "Number of replicas, and how many answer a read and a write (default: N/1/1, with N from"
+              + " --processes, --namespaces or --hosts, else 3).")
+  private String quorum;
+
+  @Option(
+      names = "--level",
+      paramLabel = "LEVEL",
+      defaultValue = "synced",
+      description =
+          "How far a replica has come with a write when it acknowledges it and lets reads see it:"
+              + " received, written or synced (default: ${DEFAULT-VALUE}).")
+  private Level level;
+
+  @Option(
+      names = "--variant",
+      defaultValue = "group",
+      description = "Variant of each replica's log (default: ${DEFAULT-VALUE}).")
+  private Variant variant;
+
+  @Option(
+      names = "--lag",
+      defaultValue = "0us",
+      description = "Delay the writes to one replica by this time, but not the reads (emulated).")
+  @Within(least = "0ns", most = "1s")
+  private long lag;
+
+  @Option(
+      names = "--after",
+      split = ",",
+      defaultValue = "0us,100us,300us,1ms,3ms,10ms",
+      description =
+          "Begin reads this long after the acknowledgement; repeatable (default:"
+              + " ${DEFAULT-VALUE}).")
+  @Within(least = "0ns", most = "1s")
+  private List<Long> afters = new ArrayList<>();
+
+  @Option(
+      names = "--reads",
+      defaultValue = "500",
+      description = "Number of reads for each time of --after (default: ${DEFAULT-VALUE}).")
+  private int reads;
+
+  @Option(
+      names = "--record-bytes",
+      defaultValue = "1KiB",
+      description = "Size of each value that is written (default: ${DEFAULT-VALUE}).")
+  @Within(least = "8B", most = "1MiB")
+  private long recordBytes;
+
+  @Option(
+      names = "--seed",
+      description = "Seed for the order of the writes and for the prediction.")
+  private Long seed;
+
+  @Override
+  protected ExitCode run() throws IOException, InterruptedException {
+    StaleReport.Setting setting = setting();
+    OptionValues.within("--reads", reads, 1, MAX_READS);
+    return directory.measure("this command", terminal, work -> say(setting, steps(setting, work)));
+  }
+
+  private List<StaleStep> steps(StaleReport.Setting setting, WorkDirectory work)
+      throws IOException, InterruptedException {
+    try (ReplicaHosts hosts = ReplicaHosts.of(places.hosts(), null);
+        StaleRegisters registers =
+            new StaleRegisters(
+                setting.replication(),
+                setting.lagNs(),
+                WalOptions.of(setting.variant()),
+                work.folder("stale"),
+                PosixDisk::new,
+                places.hosts().orElse(null))) {
+      terminal.err().print(hosts.text());
+      return registers.measure(
+          afters.stream().distinct().sorted().toList(), reads, (int) recordBytes, setting.seed());
+    }
+  }
+
+  private ExitCode say(StaleReport.Setting setting, List<StaleStep> steps) {
+    StaleReport report = new StaleReport(setting, steps);
+    print(json ? JsonText.pretty(report.tree()) : report.text(terminal.style()));
+    return report.broken() ? ExitCode.DATA_LOST : ExitCode.OK;
+  }
+
+  private StaleReport.Setting setting() {
+    long chosen = seed == null ? ThreadLocalRandom.current().nextLong(1L << 53) : seed;
+    return new StaleReport.Setting(replication(), variant(), lag, chosen);
+  }
+
+  private Replication replication() {
+    int replicas = places.replicas().orElse(DEFAULT_REPLICAS);
+    String numbers = quorum == null ? replicas + "/1/1" : quorum;
+    Quorum asked = OptionValues.read("--quorum", numbers, Replication.Numbers::parse).at(level);
+    return places.placed(
+        new Replication(
+            Protocol.LWW, asked, Placement.ONE_PROCESS, Link.PLAIN, Fault.NONE, null, null),
+        (quorum == null ? "the quorum " : "--quorum ") + numbers);
+  }
+
+  private Variant variant() {
+    if (level != Level.RECEIVED && variant.fileMethod() == null) {
+      throw new UsageException(
+          "variant '%s' has no files and never reaches level '%s'"
+              .formatted(variant.label(), level.name().toLowerCase(Locale.ROOT)));
+    }
+    return variant;
+  }
+}

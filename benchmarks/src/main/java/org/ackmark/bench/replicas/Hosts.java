@@ -1,0 +1,37 @@
+package org.ackmark.bench.replicas;
+
+import java.util.List;
+
+/**
+ * Nodes that serve replicas on other hosts or on this one, as named in a file such as {@code
+ * hosts.yaml}. Replica 0 is not among them, because it runs in the measuring process. Immutable.
+ *
+ * @param hosts the nodes in the order of their numbers
+ * @param secretFile file with the secret that all nodes share, at the same path on each host; null
+ *     if the environment holds the secret
+ * @param tls keys of the replica in this process; null for unencrypted connections
+ * @param patienceNs how long to wait until a node can be reached
+ */
+public record Hosts(List<Host> hosts, String secretFile, Keys tls, long patienceNs) {
+
+  /** PEM files on the measuring machine: see {@link org.ackmark.quorum.tcp.Tls}. */
+  public record Keys(String certificate, String key, String authority) {}
+
+  /**
+   * A node.
+   *
+   * @param ssh user and host, as ssh takes them, for starting the node; null if it runs already
+   * @param command path of the launcher on that host
+   * @param directory directory on the disk to measure
+   */
+  public record Host(int id, String host, int port, String ssh, String command, String directory) {}
+
+  public Hosts {
+    hosts = List.copyOf(hosts);
+  }
+
+  /** Returns the nodes that a quorum of this many replicas uses. */
+  public List<Host> first(int replicas) {
+    return hosts.subList(0, replicas - 1);
+  }
+}

@@ -1,0 +1,43 @@
+package org.ackmark.bench.replicas;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.ackmark.bench.input.Quantity;
+
+/**
+ * Changes to the links between replicas. Immutable.
+ *
+ * @param bandwidthBytesPerSecond limit for each direction, enforced by the kernel; 0 for none
+ * @param delayNs how long this program holds each message before sending it (emulated); 0 for none
+ * @param lossPercent percentage of messages that this program drops (emulated)
+ */
+public record Link(long bandwidthBytesPerSecond, long delayNs, int lossPercent) {
+  public static final Link PLAIN = new Link(0, 0, 0);
+
+  public boolean emulated() {
+    return delayNs > 0 || lossPercent > 0;
+  }
+
+  /** Returns a part for file names, such as {@code -6MiBps-1ms}; empty for an unchanged link. */
+  String label() {
+    String bandwidth =
+        bandwidthBytesPerSecond == 0 ? "" : "-" + Quantity.ofBytes(bandwidthBytesPerSecond) + "ps";
+    String delay = delayNs == 0 ? "" : "-" + Quantity.ofNs(delayNs);
+    return bandwidth + delay + (lossPercent == 0 ? "" : "-" + lossPercent + "lost");
+  }
+
+  /** Returns the changes under the names that results use. */
+  Map<String, Object> parameters() {
+    Map<String, Object> parameters = new LinkedHashMap<>();
+    if (bandwidthBytesPerSecond > 0) {
+      parameters.put("linkBytesPerSecond", bandwidthBytesPerSecond);
+    }
+    if (delayNs > 0) {
+      parameters.put("emulatedDelayNs", delayNs);
+    }
+    if (lossPercent > 0) {
+      parameters.put("emulatedLossPercent", lossPercent);
+    }
+    return parameters;
+  }
+}

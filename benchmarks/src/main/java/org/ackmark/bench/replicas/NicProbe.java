@@ -1,0 +1,133 @@
+package org.ackmark.bench.replicas;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.ackmark.quorum.net.NodeId;
+import org.ackmark.quorum.tcp.TcpNetwork;
+import org.ackmark.results.ProbePoint;
+import org.ackmark.results.latency.LatencyHistogram;
+
+/**
+ * Measures the network to a node that answers {@link EchoMessage}. A round trip includes framing,
+ * checksums, both kernels and the wire, but no other threads, because replies use callbacks. Blocks
+ * while it measures. For one thread.
+ */
+final class NicProbe {
+  /** The method's name in results. */
+  static final String METHOD = "network";
+
+  /** Size of every answer: as long as an acknowledgement. */
+  static final int ANSWER_BYTES = 64;
+
+  /** Size of a large group of records, which can saturate a connection. */
+  static final int STREAM_BYTES = 64 << 10;
+
+  static final int STREAM_DEPTH = 16;
+
+  static final int SMALL_BYTES = 64;
+
+  /** Number of small requests under way, as many clients would cause. */
+  static final int SMALL_DEPTH = 64;
+
+  private static final List<Integer> SIZES_BYTES =
+      List.of(SMALL_BYTES, 1 << 10, 4 << 10, 16 << 10, STREAM_BYTES, 256 << 10, 1 << 20);
+  private static final int WARM_UP_SHARE = 4; // the warm-up takes this part of a window
+  private static final int FIRST_WARM_UPS = 3; // windows, for the compilers on both sides
+
+  private static final Duration PATIENCE = Duration.ofSeconds(10);
+
+  private final TcpNetwork network;
+  private final NodeId self;
+  private final NodeId node;
+  private final Duration patience;
+
+  /** Creates a probe from the node {@code self} to another, reachable one. */
+  NicProbe(TcpNetwork network, NodeId self, NodeId node) {
+    this(network, self, node, PATIENCE);
+  }
+
+  /** Waits {@code patience} for the last replies. */
+  NicProbe(TcpNetwork network, NodeId self, NodeId node, Duration patience) {
+    this.network = network;
+    this.self = self;
+    this.node = node;
+    this.patience = patience;
+  }
+
+  /**
+   * Measures round trips for each size, then bandwidth and many small requests.
+   *
+   * @throws IOException if the node does not answer
+   */
+  List<ProbePoint> run(long windowNs) throws IOException, InterruptedException {
+    exchange(STREAM_BYTES, 1, FIRST_WARM_UPS * windowNs);
+    List<ProbePoint> points = new ArrayList<>();
+    for (int sizeBytes : SIZES_BYTES) {
+      points.add(point(sizeBytes, 1, windowNs));
+    }
+    points.add(point(STREAM_BYTES, STREAM_DEPTH, windowNs));
+    points.add(point(SMALL_BYTES, SMALL_DEPTH, windowNs));
+    return points;
+  }
+
+  /** Measures requests of one size, with a fixed number under way. */
+  ProbePoint point(int sizeBytes, int depth, long windowNs)
+      throws IOException, InterruptedException {
+    exchange(sizeBytes, depth, windowNs / WARM_UP_SHARE);
+    Exchange exchange = exchange(sizeBytes, depth, windowNs);
+    double perSecond = 1e9 * exchange.times.count() / (exchange.lastNs - exchange.startNs);
+    return ProbePoint.measured(METHOD, sizeBytes, depth, perSecond, exchange.times.latency(), null);
+  }
+
+  private Exchange exchange(int sizeBytes, int depth, long windowNs)
+      throws IOException, InterruptedException {
+    var request = new EchoMessage.Ask(ByteBuffer.allocate(sizeBytes), ANSWER_BYTES);
+    Exchange exchange = new Exchange(request, depth, windowNs);
+    for (int i = 0; i < depth; i++) {
+      exchange.send();
+    }
+    if (!exchange.outstanding.await(windowNs + patience.toNanos(), TimeUnit.NANOSECONDS)) {
+      throw new IOException("node=" + node + " does not answer");
+    }
+    return exchange;
+  }
+
+  /**
+   * Keeps a number of requests under way for some time. Each reply sends the next request on the
+   * network's thread, so that no other thread has to wake up.
+   */
+  private final class Exchange {
+    private final EchoMessage request;
+    private final CountDownLatch outstanding;
+    private final long windowNs;
+    private final LatencyHistogram times = new LatencyHistogram(); // the network's thread fills it
+    private final long startNs = System.nanoTime();
+    private long lastNs; // written by the network's thread
+
+    Exchange(EchoMessage request, int depth, long windowNs) {
+      this.request = request;
+      this.outstanding = new CountDownLatch(depth);
+      this.windowNs = windowNs;
+    }
+
+    void send() {
+      long sentNs = System.nanoTime();
+      network.send(self, node, request, (_, _) -> replied(sentNs));
+    }
+
+    private void replied(long sentNs) {
+      lastNs = System.nanoTime();
+      times.record(lastNs - sentNs);
+      if (lastNs - startNs < windowNs) {
+        send();
+      } else {
+        outstanding.countDown();
+      }
+    }
+  }
+}

@@ -1,0 +1,46 @@
+package org.ackmark.bench.replicas;
+
+import java.util.List;
+import org.ackmark.results.ProbePoint;
+import org.ackmark.results.Quantities;
+import org.ackmark.results.table.Columns;
+import org.ackmark.results.table.Paragraphs;
+import org.ackmark.results.table.TableStyle;
+
+public final class NicText {
+  private NicText() {}
+
+  /** Returns a table of the round trips to a place such as loopback, and conclusions. */
+  public static String render(String where, List<ProbePoint> points, TableStyle style) {
+    Paragraphs text = new Paragraphs(style);
+    text.line("");
+    text.line("network (" + where + ")");
+    text.table(
+        Columns.of(points)
+            .text("answer of " + Quantities.size(NicProbe.ANSWER_BYTES), NicText::request)
+            .number("p50", point -> Quantities.time(point.latency().p50Ns()))
+            .number("p99", point -> Quantities.time(point.latency().p99Ns()))
+            .number("p99.9", point -> Quantities.time(point.latency().p999Ns()))
+            .number("max", point -> Quantities.time(point.latency().maxNs()))
+            .number("answers/s", point -> Quantities.rate(point.opsPerSecond())));
+    points.stream()
+        .filter(point -> point.sizeBytes() == NicProbe.STREAM_BYTES)
+        .map(NicText::conclusion)
+        .forEach(text::paragraph);
+    return text.shown();
+  }
+
+  private static String request(ProbePoint point) {
+    String depth = point.queueDepth() == 1 ? "" : ", " + point.queueDepth() + " at once";
+    return Quantities.size(point.sizeBytes()) + depth;
+  }
+
+  private static String conclusion(ProbePoint point) {
+    return point.queueDepth() > 1
+        ? "bandwidth of one connection: %s/s"
+            .formatted(Quantities.size(point.opsPerSecond() * point.sizeBytes()))
+        : "T, the round trip of a group of %s to a replica, beside its sync: %s (median, idle)"
+            .formatted(
+                Quantities.size(point.sizeBytes()), Quantities.time(point.latency().p50Ns()));
+  }
+}

@@ -1,0 +1,15 @@
+package org.ackmark.bench.replicas;
+
+import org.ackmark.bench.input.Label;
+
+/** How data is replicated. */
+public enum Protocol implements Label {
+  /** A replicated log with a fixed leader. Everything that runs on a log runs on it. */
+  LOG,
+  /** Registers by multi-writer ABD: linearizable per key, two rounds. */
+  ABD,
+  /** Registers by last writer wins: one round, unsafe while clocks differ; reads repair first. */
+  LWW,
+  /** A store over Apache Ratis: an elected leader, a majority, and a log of Ratis' own. */
+  RATIS;
+}

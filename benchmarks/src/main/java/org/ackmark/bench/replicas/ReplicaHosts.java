@@ -1,0 +1,173 @@
+package org.ackmark.bench.replicas;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.machine.MeasuredDirectory;
+import org.ackmark.bench.process.Checkout;
+import org.ackmark.bench.replicas.HostList.Described;
+import org.ackmark.results.Finding;
+import org.ackmark.results.Finding.Severity;
+import org.ackmark.results.files.RunDirectory;
+
+/**
+ * The nodes of a run on several hosts, and their descriptions of themselves. For one thread.
+ *
+ * @param list null if all replicas are on this machine
+ * @param findings findings about the nodes, such as two that share a disk
+ */
+public record ReplicaHosts(HostList list, List<Described> nodes, List<Finding> findings)
+    implements AutoCloseable {
+  private static final Duration LARGE_OFFSET = Duration.ofMillis(500);
+  private static final double NS_PER_SECOND = 1e9;
+
+  /**
+   * Checks that hosts were named for replicas that need them, and that there are enough.
+   *
+   * @throws UsageException if not
+   */
+  public static void require(Optional<Replication> replication, Optional<Hosts> hosts) {
+    Optional<Replication> elsewhere =
+        replication.filter(each -> each.placement() == Placement.HOSTS);
+    if (elsewhere.isPresent() && hosts.isEmpty()) {
+      throw new UsageException("the replicas need other hosts: name them with --hosts FILE");
+    }
+    if (elsewhere.isPresent() && elsewhere.get().quorum().n() > 1 + hosts.get().hosts().size()) {
+      throw new UsageException(
+          "%s replicas need as many hosts, but there are %s, including this one"
+              .formatted(elsewhere.get().quorum().n(), 1 + hosts.get().hosts().size()));
+    }
+  }
+
+  /**
+   * Starts the nodes that this process has to start, and asks all nodes to describe themselves.
+   *
+   * @param directory directory of the replica in this process; null if there is none
+   * @throws UsageException if the nodes can't be measured together
+   * @throws IOException if a node does not answer
+   */
+  public static ReplicaHosts of(Optional<Hosts> hosts, Path directory)
+      throws IOException, InterruptedException {
+    if (hosts.isEmpty()) {
+      return new ReplicaHosts(null, List.of(), List.of());
+    }
+    HostList list = HostList.start(hosts.get());
+    try {
+      List<Described> nodes = HostList.describe(hosts.get());
+      requireAlike(nodes, Checkout.version());
+      return new ReplicaHosts(
+          list,
+          nodes,
+          findings(nodes, directory == null ? null : MeasuredDirectory.deviceIdentity(directory)));
+    } catch (IllegalArgumentException e) {
+      try (list) { // the secret or the keys of the nodes are wrong
+        throw new UsageException("--hosts: " + e.getMessage(), e);
+      }
+    } catch (IOException | InterruptedException | RuntimeException e) {
+      try (list) {
+        throw e;
+      }
+    }
+  }
+
+  public String text() {
+    return findings.stream()
+        .map(finding ->
+            "warning  %s %s (%s). Fix: %s.%n"
+                .formatted(finding.id(), finding.title(), finding.evidence(), finding.fix()))
+        .collect(Collectors.joining());
+  }
+
+  public void writeEnvironments(RunDirectory results) throws IOException {
+    for (Described each : nodes) {
+      Path folder = Files.createDirectories(results.file("nodes"));
+      Files.writeString(
+          folder.resolve(each.node() + "-environment.json"), each.description().environment());
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    if (list != null) {
+      list.close();
+    }
+  }
+
+  /**
+   * Checks that the nodes are distinct and run the same version.
+   *
+   * @throws UsageException if they do not
+   */
+  static void requireAlike(List<Described> nodes, String version) {
+    Map<String, Described> byIdentity = new HashMap<>();
+    for (Described each : nodes) {
+      Described same = byIdentity.putIfAbsent(each.description().identity(), each);
+      if (same != null) {
+        throw new UsageException(
+            "%s and %s are the same node, or copies of it: give each its own directory"
+                .formatted(same.node(), each.node()));
+      }
+      if (!each.description().version().equals(version)) {
+        throw new UsageException(
+            "%s runs ackmark %s, but this is %s: all replicas must run the same version"
+                .formatted(each.node(), each.description().version(), version));
+      }
+    }
+  }
+
+  /**
+   * Returns findings that do not prevent a run but distort its figures.
+   *
+   * @param device the device of the replica in this process; null if there is none
+   */
+  static List<Finding> findings(List<Described> nodes, String device) {
+    List<Finding> findings = new ArrayList<>();
+    Map<String, String> owners = new HashMap<>();
+    if (device != null) {
+      owners.put(device, "the replica here");
+    }
+    for (Described each : nodes) {
+      clock(each, findings);
+      String other = owners.putIfAbsent(each.description().device(), each.node().name());
+      if (other != null) {
+        findings.add(sharedDisk(each, other));
+      }
+    }
+    return findings;
+  }
+
+  private static void clock(Described node, List<Finding> findings) {
+    if (Math.abs(node.clockAheadNs()) > LARGE_OFFSET.toNanos()) {
+      double seconds = node.clockAheadNs() / NS_PER_SECOND;
+      String side = seconds > 0 ? "ahead of" : "behind";
+      String offset = String.format(Locale.ROOT, "%.1f s %s", Math.abs(seconds), side);
+      findings.add(
+          new Finding(
+              "H01",
+              Severity.WARNING,
+              "a clock differs from the others",
+              "the clock of " + node.node() + " is " + offset + " the one here",
+              "set it (chrony or ntpd); with last writer wins, writes of the slower clock are"
+                  + " lost"));
+    }
+  }
+
+  private static Finding sharedDisk(Described node, String other) {
+    return new Finding(
+        "H02",
+        Severity.WARNING,
+        "replicas share one disk",
+        node.node() + " and " + other + " have their files on the same device of one machine",
+        "what more replicas cost is too high here, and a lost disk takes them all: give each its"
+            + " own");
+  }
+}

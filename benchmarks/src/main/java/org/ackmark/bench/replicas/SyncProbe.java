@@ -1,0 +1,40 @@
+package org.ackmark.bench.replicas;
+
+import java.io.IOException;
+import org.ackmark.bench.machine.probe.Floor;
+import org.ackmark.results.latency.LatencyHistogram;
+import org.ackmark.wal.io.Disk;
+import org.ackmark.wal.io.FileMethod;
+
+/**
+ * Writes and syncs blocks of one size. This shows the cost of a commit of that size on this disk
+ * without a log. For one thread.
+ */
+final class SyncProbe implements AutoCloseable {
+  private static final long FILE_BYTES = 16 << 20;
+
+  final int bytes;
+  private final Floor floor;
+  private final LatencyHistogram times = new LatencyHistogram(); // one for all, because it is large
+
+  /** Creates the file, which takes some time. */
+  SyncProbe(Disk disk, int bytes) throws IOException {
+    this.bytes = bytes;
+    this.floor = Floor.open(disk, FileMethod.FDATASYNC, bytes, Math.max(bytes, FILE_BYTES));
+  }
+
+  /** Writes and syncs once, and returns the time that it took. */
+  long syncNs() throws IOException {
+    return floor.slice(0, times).elapsedNs();
+  }
+
+  /** Writes and syncs repeatedly for a time, and returns the mean. */
+  long meanNs(long durationNs) throws IOException {
+    return Math.round(floor.slice(durationNs, times).meanNs());
+  }
+
+  @Override
+  public void close() throws IOException {
+    floor.close();
+  }
+}

@@ -1,0 +1,256 @@
+package org.ackmark.bench.run;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.ackmark.bench.analysis.Comparisons;
+import org.ackmark.bench.command.DirectoryOption;
+import org.ackmark.bench.command.DoctorStrictness;
+import org.ackmark.bench.command.ExitCode;
+import org.ackmark.bench.command.ResultCommand;
+import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.process.Checkout;
+import org.ackmark.bench.session.RecordedSession.Recorded;
+import org.ackmark.bench.session.SessionOptions;
+import org.ackmark.results.Quantities;
+import org.ackmark.results.RunStatus;
+import org.ackmark.results.calibration.Calibration;
+import org.ackmark.results.calibration.CalibrationFile;
+import org.ackmark.results.calibration.Calibrator;
+import org.ackmark.results.calibration.InstrumentCheck;
+import org.ackmark.results.calibration.InstrumentCheck.Checked;
+import org.ackmark.results.calibration.InstrumentCheck.Tally;
+import org.ackmark.results.compare.Margins;
+import org.ackmark.results.compare.Verdict;
+import org.ackmark.results.files.StoredRun;
+import org.ackmark.results.json.JsonText;
+import org.ackmark.results.table.Columns;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+    name = "calibrate",
+    description = {
+      "Measure how noisy this machine is, by comparing this build with itself.",
+      "The result is the margin and the number of blocks that comparisons here need. A calibration"
+          + " that would miss a build that is 20 %% slower is not kept (exit code 3)."
+    },
+    footer = {
+      "",
+      "Example: ackmark calibrate --dir /mnt/disk/ackmark-data",
+      "         ackmark calibrate --from results/runs/2026-05-04T10-00-00-gate",
+      "         ackmark calibrate --check results/runs/2026-05-05T10-00-00-gate"
+    })
+public final class CalibrateCommand extends ResultCommand {
+  private static final int DRAWS = 10_000;
+
+  @Mixin private DirectoryOption directory;
+  @Mixin private ProfileOptions changes;
+  @Mixin private DoctorStrictness doctor;
+
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "PROFILE",
+      defaultValue = "gate",
+      description = "The profile to calibrate for (default: ${DEFAULT-VALUE}).")
+  private String profile;
+
+  @Option(
+      names = "--blocks",
+      defaultValue = "24",
+      description = "Number of blocks to measure (default: ${DEFAULT-VALUE}).")
+  private int blocks;
+
+  @Option(
+      names = "--from",
+      paramLabel = "RUN",
+      description = "Calibrate from a run that measured its base twice, instead of measuring now.")
+  private Path from;
+
+  @Option(
+      names = "--check",
+      paramLabel = "RUN",
+      description =
+          "Test how often comparisons on this machine are right. Takes a long run that measured its"
+              + " base twice, and builds slowed by --handicap, and judges many parts of it by the"
+              + " calibration.")
+  private Path check;
+
+  @Option(
+      names = "--floor",
+      paramLabel = "PERCENT",
+      description = "Smallest margin to recommend (default: 3%%).")
+  private String floor;
+
+  @Option(
+      names = "--to",
+      paramLabel = "DIR",
+      description = "Folder of the calibrations (default: results/calibrations in the checkout).")
+  private Path folder;
+
+  @Override
+  protected ExitCode run() throws IOException, InterruptedException {
+    if (check != null) {
+      return check(StoredRun.read(check));
+    }
+    if (from != null) {
+      return learn(from);
+    }
+    RunPlan plan = plan();
+    return record(plan.session(), new RunSession(plan), this::ended);
+  }
+
+  private ExitCode ended(Recorded recorded) {
+    RunStatus status = recorded.run().status();
+    Path results = recorded.results().path();
+    if (status != RunStatus.COMPLETE) {
+      terminal.error("not calibrated; results so far: " + results);
+      return ExitCode.of(status);
+    }
+    return learn(results);
+  }
+
+  private RunPlan plan() {
+    if (blocks < 2) {
+      throw new UsageException("--blocks=" + blocks + ": must be at least 2");
+    }
+    List<String> all = new ArrayList<>(changes.overrides);
+    all.add("blocks=" + blocks);
+    return RunPlan.of(
+        new SessionOptions(
+            directory.path(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            doctor.strict,
+            doctor.allowBusy,
+            terminal.words()),
+        profile,
+        changes.variants,
+        all,
+        List.of(),
+        new ArmChoice(Optional.empty(), List.of(), true),
+        OptionalLong.empty());
+  }
+
+  private ExitCode check(StoredRun run) {
+    CalibrationFile files = new CalibrationFile(target());
+    Calibration calibration =
+        files
+            .of(run)
+            .orElseThrow(() ->
+                new UsageException(
+                    "no calibration of this machine and profile in "
+                        + target()
+                        + ": the margin must be known beforehand; run ackmark calibrate first"));
+    if (calibration.run().equals(run.run().id())) {
+      throw new UsageException(
+          "the calibration was made from this run, so it can't be tested with it; name another"
+              + " run");
+    }
+    List<Checked> checked;
+    try {
+      Margins margins = calibration.margins();
+      checked =
+          new InstrumentCheck(run, calibration.blocks(), margins).check(DRAWS, run.run().seed());
+    } catch (IllegalArgumentException e) {
+      throw new UsageException(check + ": " + e.getMessage());
+    }
+    print(json ? JsonText.pretty(checked) : text(checked));
+    return ExitCode.OK;
+  }
+
+  private Path target() {
+    return folder == null ? Checkout.calibrations() : folder;
+  }
+
+  private ExitCode learn(Path run) {
+    StoredRun stored = StoredRun.read(run);
+    double least = floor == null ? Calibrator.FLOOR_PERCENT : Comparisons.percent(floor);
+    Calibration calibration;
+    try {
+      calibration = new Calibrator(least).calibrate(stored);
+    } catch (IllegalArgumentException e) {
+      throw new UsageException(run + ": " + e.getMessage());
+    }
+    if (json) {
+      print(JsonText.pretty(calibration));
+    } else {
+      print(calibration);
+    }
+    if (!calibration.usable()) {
+      terminal.error(
+          "not kept: with this margin, a build that is 20 % slower would count as the same. Stop"
+              + " all other work on this machine, and calibrate with 24 blocks.");
+      return ExitCode.INCONCLUSIVE;
+    }
+    Path file = new CalibrationFile(target()).write(calibration);
+    notes().println("Calibration: " + file);
+    return ExitCode.OK;
+  }
+
+  private void print(Calibration calibration) {
+    Columns.of(calibration.entries())
+        .text("variant", e -> e.point().variant())
+        .text("metric", Calibration.Entry::metric)
+        .number("noise", e -> Quantities.percent(e.noisePercent()))
+        .number("bias", e -> Quantities.change(e.biasPercent()))
+        .number("margin", e -> Quantities.percent(e.marginPercent()))
+        .number("finds 20 %", e -> power(e.powerOf20Percent()))
+        .number("finds 10 %", e -> power(e.powerOf10Percent()))
+        .lines(terminal.style())
+        .forEach(terminal.out()::println);
+    int needed = calibration.blocks();
+    String command =
+        "ackmark run %s -p blocks=%s --against REF".formatted(calibration.profileName(), needed);
+    print("Comparisons on this machine should have %s blocks: %s%n".formatted(needed, command));
+    if (calibration.entries().stream().anyMatch(e -> e.powerOf20Percent() < Calibrator.ENOUGH)) {
+      String advice = "stop all other work on it, and on its host, and calibrate again.";
+      terminal.out().println("This machine is too noisy to find every change of 20 %: " + advice);
+    }
+  }
+
+  private static String power(double chance) {
+    return Math.round(100 * chance) + " in 100";
+  }
+
+  private record Line(String arm, String effect, String blocks, Tally tally) {
+    String share(Verdict verdict) {
+      return Quantities.share(tally.share(verdict), tally.comparisons());
+    }
+  }
+
+  /** Shows how often the comparisons were right. */
+  private String text(List<Checked> checked) {
+    List<Line> lines = new ArrayList<>();
+    for (Checked arm : checked) {
+      lines.add(new Line(arm.arm(), effect(arm), arm.blocks() + " in a row", arm.disjoint()));
+      lines.add(new Line("", "", arm.blocks() + " drawn", arm.drawn()));
+    }
+    return Columns.of(lines)
+        .text("arm", Line::arm)
+        .text("over all blocks", Line::effect)
+        .number("comparisons", line -> Quantities.number(line.tally.comparisons()))
+        .text("of", Line::blocks)
+        .number("REGRESSED", line -> line.share(Verdict.REGRESSED))
+        .number("IMPROVED", line -> line.share(Verdict.IMPROVED))
+        .number("SAME", line -> line.share(Verdict.SAME))
+        .number("INCONCLUSIVE", line -> line.share(Verdict.INCONCLUSIVE))
+        .number("no verdict", line -> Quantities.number(line.tally.noVerdict()))
+        .render(terminal.style());
+  }
+
+  private static String effect(Checked arm) {
+    String effect = Quantities.change(arm.effectPercent());
+    return arm.lowPercent() == null || arm.highPercent() == null
+        ? effect
+        : "%s (%s to %s)"
+            .formatted(
+                effect, Quantities.change(arm.lowPercent()), Quantities.change(arm.highPercent()));
+  }
+}

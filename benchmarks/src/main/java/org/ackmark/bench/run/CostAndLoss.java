@@ -1,0 +1,65 @@
+package org.ackmark.bench.run;
+
+import java.io.IOException;
+import java.util.List;
+import org.ackmark.bench.machine.doctor.BriefDiagnosis;
+import org.ackmark.bench.machine.doctor.Diagnosis;
+import org.ackmark.bench.session.Experiment;
+import org.ackmark.bench.session.ExperimentEnd;
+import org.ackmark.bench.session.Recording;
+import org.ackmark.bench.session.RunConsole;
+import org.ackmark.results.Arm;
+import org.ackmark.results.Observation;
+
+/**
+ * The experiment of {@code ackmark run}: costs first, then simulated power cuts. In this order the
+ * compiler and the garbage of the simulation can't disturb a measurement. For one thread, once.
+ */
+final class CostAndLoss implements Experiment {
+  private final RunPlan plan;
+  private final RunSession costs;
+  private final boolean verbose;
+
+  CostAndLoss(RunPlan plan, boolean verbose) {
+    this.plan = plan;
+    this.costs = new RunSession(plan);
+    this.verbose = verbose;
+  }
+
+  @Override
+  public Identity identity() {
+    return costs.identity();
+  }
+
+  @Override
+  public long neededBytes() {
+    return costs.neededBytes();
+  }
+
+  @Override
+  public List<String> announcement() {
+    return costs.announcement();
+  }
+
+  @Override
+  public String describe(Diagnosis diagnosis) {
+    return verbose ? costs.describe(diagnosis) : BriefDiagnosis.render(diagnosis);
+  }
+
+  @Override
+  public List<Arm> arms(RunConsole console) throws IOException, InterruptedException {
+    return costs.arms(console);
+  }
+
+  @Override
+  public ExperimentEnd measure(Recording recording) throws IOException, InterruptedException {
+    ExperimentEnd end = costs.measure(recording);
+    PowerCuts.simulate(plan, recording);
+    return end;
+  }
+
+  @Override
+  public List<Observation> observations() {
+    return costs.observations();
+  }
+}

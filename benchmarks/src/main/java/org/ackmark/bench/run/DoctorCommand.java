@@ -1,0 +1,48 @@
+package org.ackmark.bench.run;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.OptionalLong;
+import org.ackmark.bench.command.DirectoryOption;
+import org.ackmark.bench.command.DoctorStrictness;
+import org.ackmark.bench.command.ExitCode;
+import org.ackmark.bench.command.ResultCommand;
+import org.ackmark.bench.machine.KernelFiles;
+import org.ackmark.bench.machine.doctor.Diagnosis;
+import org.ackmark.bench.machine.doctor.Doctor;
+import org.ackmark.bench.machine.doctor.DoctorOptions;
+import org.ackmark.bench.machine.doctor.DoctorText;
+import org.ackmark.bench.session.SessionOptions;
+import org.ackmark.results.json.JsonText;
+import org.ackmark.results.json.Redactor;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+@Command(
+    name = "doctor",
+    description = "Check whether this machine and directory are fit to measure on.",
+    footer = {"", "Example: ackmark doctor --dir /mnt/disk/ackmark-data"})
+public final class DoctorCommand extends ResultCommand {
+  @Mixin private DirectoryOption directory;
+  @Mixin private DoctorStrictness terms;
+
+  @Override
+  protected ExitCode run() throws IOException {
+    RunPlan usual =
+        RunPlan.of(
+            SessionOptions.in(directory.path()),
+            RunCommand.DEFAULT_PROFILE,
+            List.of(),
+            List.of(),
+            List.of(),
+            ArmChoice.ONE,
+            OptionalLong.empty());
+    DoctorOptions options = new DoctorOptions(terms.strict, terms.allowBusy, usual.neededBytes());
+    Diagnosis diagnosis = new Doctor(KernelFiles.live()).examine(directory.path(), options);
+    print(
+        json
+            ? JsonText.pretty(diagnosis.findings(), Redactor.standard())
+            : DoctorText.render(diagnosis));
+    return diagnosis.refused() ? ExitCode.REFUSED : ExitCode.OK;
+  }
+}

@@ -1,0 +1,28 @@
+package org.ackmark.bench.run;
+
+import java.io.IOException;
+import java.util.stream.Stream;
+import org.openjdk.jmh.Main;
+import picocli.CommandLine.Command;
+
+/**
+ * JMH's own command line. The program passes all arguments to JMH before it parses anything; this
+ * class only adds the command to the list in the help.
+ */
+@Command(
+    name = "jmh",
+    description = "Run JMH's own command line, for single benchmarks by hand.",
+    footer = {"", "Example: ackmark jmh LogBenchmark.commit -p variant=group -t 8"})
+public final class JmhCommand implements Runnable {
+
+  /** Runs JMH with these arguments. If an argument is wrong, JMH ends this JVM. */
+  public static void pass(String[] words) throws IOException {
+    // JMH knows only -h; it rejects --help with exit code 1
+    Main.main(Stream.of(words).map(w -> w.equals("--help") ? "-h" : w).toArray(String[]::new));
+  }
+
+  @Override
+  public void run() {
+    throw new IllegalStateException("arguments are passed to JMH before they are parsed");
+  }
+}

@@ -1,0 +1,117 @@
+package org.ackmark.bench.run;
+
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.ackmark.bench.crash.lab.CrashNotes;
+import org.ackmark.bench.crash.lab.Lab;
+import org.ackmark.bench.crash.lab.StateBudget;
+import org.ackmark.bench.crash.lab.TestedLog;
+import org.ackmark.bench.crash.simulated.SimulatedLab;
+import org.ackmark.bench.session.KnownLosses;
+import org.ackmark.bench.session.Recording;
+import org.ackmark.bench.session.RunConsole;
+import org.ackmark.results.Parameters;
+import org.ackmark.results.Quantities;
+import org.ackmark.results.crash.CrashArchive;
+import org.ackmark.results.crash.CrashClass;
+import org.ackmark.results.crash.CrashResult;
+import org.ackmark.results.crash.CrashRow;
+import org.ackmark.results.crash.LogInRun;
+import org.ackmark.results.environment.Kernel;
+
+/**
+ * Simulates power cuts for the variants of a run, so that each cost has a loss beside it. A log
+ * with a conclusive earlier simulation is skipped: the newest result counts, and a few seconds must
+ * not replace a night, or hide a broken guarantee. For one thread.
+ */
+final class PowerCuts {
+  /** The folder, in a run, of the states in which a log broke its guarantee. */
+  static final String FAILED = "failed";
+
+  private final Recording recording;
+  private final Lab<TestedLog> lab;
+
+  PowerCuts(Recording recording, Lab<TestedLog> lab) {
+    this.recording = recording;
+    this.lab = lab;
+  }
+
+  /**
+   * Simulates what the plan asks for, and stores the results in the run. Blocks meanwhile.
+   *
+   * @throws InterruptedException if the run was stopped; the results of completed logs are kept
+   */
+  static void simulate(RunPlan plan, Recording recording) throws IOException, InterruptedException {
+    List<TestedLog> logs =
+        plan.powerCutVariants().stream().map(setup -> TestedLog.of(setup.options())).toList();
+    if (logs.isEmpty()) {
+      return;
+    }
+    StateBudget each = StateBudget.ofTime(plan.profile().powerCutsNs());
+    SimulatedLab lab =
+        new SimulatedLab(recording.run().seed(), each, recording.results().file(FAILED));
+    new PowerCuts(recording, lab).simulate(logs, KnownLosses.stored().archive());
+  }
+
+  void simulate(List<TestedLog> logs, CrashArchive earlier)
+      throws IOException, InterruptedException {
+    CrashArchive known = earlier.with(KnownLosses.own(recording.results()));
+    List<TestedLog> rest = new ArrayList<>();
+    for (TestedLog log : logs) {
+      if (!isSimulated(log, known) && rest.stream().noneMatch(it -> it.log().equals(log.log()))) {
+        rest.add(log);
+      }
+    }
+    if (rest.isEmpty()) {
+      return;
+    }
+    RunConsole console = recording.console();
+    console.progress("simulating power cuts for " + Quantities.count(rest.size(), "variant"));
+    CrashNotes findings = new CrashNotes(console::overwrite, console::overwrite);
+    try {
+      lab.run(rest, findings);
+      recording.requireGoingOn();
+      findings.confirm();
+    } finally {
+      console.overwrite("");
+      store(findings);
+    }
+  }
+
+  private static boolean isSimulated(TestedLog log, CrashArchive known) {
+    return known
+        .of(List.of(new LogInRun(log.label(), log.log(), SimulatedLab.FILE_SYSTEM)))
+        .stream()
+        .flatMap(result -> result.rows().stream())
+        .filter(row -> row.crashClass() == CrashClass.SIMULATED)
+        .anyMatch(row -> row.broken() || row.outcome().isTelling());
+  }
+
+  /** Leaves out the log that was interrupted, so that a resumed run gives it its whole time. */
+  private void store(CrashNotes findings) {
+    List<CrashRow> rows = new ArrayList<>(findings.rows());
+    rows.removeAll(findings.cutShort());
+    if (rows.isEmpty()) {
+      return;
+    }
+    Kernel kernel = recording.environment().kernel();
+    CrashResult result =
+        CrashResult.of(
+            recording.run(),
+            kernel.name() + " " + kernel.release(),
+            Instant.now(),
+            Parameters.none(),
+            rows,
+            findings.controls(),
+            findings.failures().stream().filter(it -> rows.stream().anyMatch(it::of)).toList(),
+            List.of());
+    KnownLosses.addOwn(recording.results(), result);
+    result.rows().stream()
+        .filter(row -> !row.told())
+        .findFirst()
+        .ifPresent(row ->
+            recording.console().notes().println("power cuts are inconclusive: " + row.reason()));
+  }
+}

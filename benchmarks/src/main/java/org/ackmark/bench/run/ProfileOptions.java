@@ -1,0 +1,21 @@
+package org.ackmark.bench.run;
+
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Option;
+
+/** The options that change the profile of a run. */
+final class ProfileOptions {
+  @Option(
+      names = "--variant",
+      description = "Measure only this variant of the profile; repeatable.")
+  List<String> variants = new ArrayList<>();
+
+  @Option(
+      names = "-p",
+      paramLabel = "KEY=VALUE",
+      description =
+          "Change a key of the profile, such as blocks=4; repeatable. benchmarks/PROFILES.md"
+              + " explains the keys.")
+  List<String> overrides = new ArrayList<>();
+}

@@ -1,0 +1,75 @@
+package org.ackmark.bench.run;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.ackmark.bench.load.Arrival;
+import org.ackmark.bench.load.LoadPlan;
+import org.ackmark.bench.load.Search;
+import org.ackmark.bench.profile.Limits;
+import org.ackmark.bench.session.SessionOptions;
+import org.ackmark.bench.subject.LogSetup;
+import org.ackmark.results.ThreadKind;
+import org.ackmark.results.answer.Rivals;
+import org.ackmark.results.json.Redactor;
+
+/** Plans the open load that follows the blocks of a race. It is a run of its own. */
+final class RaceLoad {
+  /** The folder of its results, in that of the race. */
+  static final String FOLDER = "open-load";
+
+  private static final int MAX_IN_FLIGHT = 4096;
+
+  private RaceLoad() {}
+
+  /**
+   * Returns a load on the logs that met where another log was fastest, each once in each block;
+   * empty if the profile asks for none, or no other log was measured.
+   *
+   * @param results the folder of the race
+   */
+  static Optional<LoadPlan> after(RunPlan race, Rivals rivals, Path results) {
+    int percent = race.profile().race().openLoadPercent();
+    return rivals.peak().filter(_ -> percent > 0).map(peak -> plan(race, peak, percent, results));
+  }
+
+  static LoadPlan plan(RunPlan race, Rivals.Peak peak, int percent, Path results) {
+    List<LogSetup> logs =
+        race.logs().stream().filter(log -> peak.logs().contains(log.label())).toList();
+    List<LogSetup> inTurn = new ArrayList<>();
+    for (int block = 0; block < race.profile().blocks(); block++) {
+      inTurn.addAll(block % 2 == 0 ? logs : logs.reversed());
+    }
+    Limits limits = race.profile().limits();
+    return new LoadPlan(
+        inFolder(race.session(), results),
+        inTurn,
+        List.of(),
+        Arrival.POISSON,
+        List.of(Search.rounded(peak.perSecond() * percent / 100)),
+        Optional.empty(),
+        limits.timeNs(),
+        limits.warmUpNs(),
+        peak.recordBytes(),
+        ThreadKind.CALLBACKS,
+        MAX_IN_FLIGHT,
+        race.schedule().seed(),
+        /* cleansAll= */ false);
+  }
+
+  /** The disk may still be busy with the files that the race has just deleted. */
+  private static SessionOptions inFolder(SessionOptions race, Path results) {
+    // The new run would hide only its own folder, and the command names that of the race.
+    Redactor redactor =
+        results.isAbsolute() ? Redactor.standard().hiding(results, "out") : Redactor.none();
+    return new SessionOptions(
+        race.directory(),
+        Optional.of(results.resolve(FOLDER)),
+        Optional.empty(),
+        Optional.empty(),
+        /* strict= */ false,
+        /* allowBusy= */ true,
+        race.command().stream().map(redactor::redact).toList());
+  }
+}

@@ -1,0 +1,265 @@
+package org.ackmark.bench.run;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.ackmark.bench.analysis.ComparisonOptions;
+import org.ackmark.bench.command.DoctorStrictness;
+import org.ackmark.bench.command.ExitCode;
+import org.ackmark.bench.command.OwnLogs;
+import org.ackmark.bench.command.Peers;
+import org.ackmark.bench.command.RecordingCommand;
+import org.ackmark.bench.command.ReplicationOptions;
+import org.ackmark.bench.command.TunedOption;
+import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.load.LoadPlan;
+import org.ackmark.bench.load.LoadSession;
+import org.ackmark.bench.session.KnownLosses;
+import org.ackmark.bench.session.RecordedSession.Recorded;
+import org.ackmark.bench.systems.ListedLosses;
+import org.ackmark.bench.systems.SystemsCommand;
+import org.ackmark.results.Observation;
+import org.ackmark.results.RunStatus;
+import org.ackmark.results.answer.Answers;
+import org.ackmark.results.answer.Rivals;
+import org.ackmark.results.compare.Comparison;
+import org.ackmark.results.crash.CrashResult;
+import org.ackmark.results.crash.Losses;
+import org.ackmark.results.files.RunDirectory;
+import org.ackmark.results.files.StoredRun;
+import org.ackmark.results.json.JsonText;
+import org.ackmark.results.systems.MeasuredSystems;
+import org.ackmark.results.table.OpenLoadTable;
+import org.ackmark.results.table.ResultTable;
+import org.ackmark.results.table.SystemsTable;
+import org.ackmark.results.table.WorkingVariants;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+    name = RunCommand.NAME,
+    description = "Measure what the variants cost, and what they lose in simulated power cuts.",
+    footer = {
+      "",
+      "Example: ackmark run quick --dir /mnt/disk/ackmark-data --variant group",
+      "         ackmark run standard --dry-run",
+      "         ackmark run quick -p group.maxDelay=200us",
+      "         ackmark run gate --against main",
+      "         ackmark run --resume results/runs/2026-05-04T10-00-00-gate",
+      "",
+      "--verbose adds the legend of the table and all findings of the doctor. The exit code is 6 if"
+          + " a variant loses more than it promises."
+    })
+public class RunCommand extends RecordingCommand {
+  public static final String NAME = "run";
+  static final String DEFAULT_PROFILE = "quick";
+
+  private final String defaultProfile;
+
+  @Mixin private DoctorStrictness doctor;
+  @Mixin private ProfileOptions changes;
+  @Mixin private TunedOption tuned;
+  @Mixin private ReplicationOptions replication;
+
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "PROFILE",
+      description =
+          "What to measure: smoke, quick, gate, peers (logs of other projects), quorum,"
+              + " quorum-ratis, quorum-faults, quorum-hedging, standard, full, quorum-full, or a"
+              + " YAML file (default: quick; for quorum run quorum; with --engine quorum-ratis).")
+  private String profile;
+
+  @Option(
+      names = "--against",
+      paramLabel = "JAR|REF",
+      description =
+          "Also measure another build, alternating with this one block by block: an ackmark.jar, or"
+              + " a commit, tag or branch of the checkout. It is measured twice, to show how much"
+              + " it differs from itself.")
+  private String against;
+
+  @Option(
+      names = "--handicap",
+      paramLabel = "NAME:HANDICAP",
+      description =
+          "Also measure a copy of this build that is slowed on purpose, to test whether the"
+              + " comparison finds it: slow:syncDelay=40us spins after each sync,"
+              + " slow:appendCopy=4KiB copies that much for each record; repeatable.")
+  private List<String> handicaps = new ArrayList<>();
+
+  @Option(
+      names = "--dry-run",
+      description = "Only show what would run, how long it takes and how much it writes.")
+  private boolean dryRun;
+
+  @Option(
+      names = "--list",
+      description = "With --dry-run, list every observation, however many there are.")
+  private boolean list;
+
+  private Optional<LoadPlan> openLoad = Optional.empty(); // known when the blocks have ended
+
+  private record Outcome(
+      RunStatus status,
+      String results,
+      List<Observation> observations,
+      List<CrashResult> crashes) {}
+
+  RunCommand() {
+    this(DEFAULT_PROFILE);
+  }
+
+  public RunCommand(String defaultProfile) {
+    this.defaultProfile = defaultProfile;
+  }
+
+  @Override
+  protected final ExitCode run() throws IOException, InterruptedException {
+    RunPlan plan = resumes() ? resumed() : plan();
+    CostAndLoss session = new CostAndLoss(plan, verbose);
+    if (dryRun) {
+      print(json ? DryRun.json(plan) : DryRun.text(plan, list));
+      return dryRunVerdict(plan.session(), session);
+    }
+    OwnLogs.requireOpening(plan.foreign().values(), directory.path());
+    ExitCode code = record(plan.session(), session, recorded -> ended(plan, recorded));
+    ExitCode ofLoad = openLoad.isPresent() ? load(openLoad.get()) : ExitCode.OK;
+    return code == ExitCode.OK ? ofLoad : code;
+  }
+
+  @Override
+  protected final List<String> helpBeforeExamples() {
+    return VariantHelp.lines(
+        terminal.words().contains("--help") || terminal.words().contains("-h"));
+  }
+
+  private ExitCode load(LoadPlan plan) throws IOException, InterruptedException {
+    notes().println();
+    return record(
+        plan.session(),
+        new LoadSession(plan),
+        recorded -> {
+          long rate = plan.ratesPerSecond().getFirst();
+          notes().print(OpenLoadTable.render(recorded.observations(), rate, terminal.style()));
+          Path results = recorded.results().path();
+          boolean stopped = recorded.run().status() == RunStatus.INTERRUPTED;
+          String state =
+              stopped ? "Interrupted, and can't be resumed; results so far: " : "Results: ";
+          notes().println(state + results);
+          return report(results, recorded.observations(), ExitCode.of(recorded.run().status()));
+        });
+  }
+
+  private ExitCode ended(RunPlan plan, Recorded recorded) {
+    Path results = recorded.results().path();
+    List<Observation> observations = recorded.observations();
+    RunStatus status = recorded.run().status();
+    Losses losses = KnownLosses.stored().of(plan.logs(), recorded, terminal.err());
+    Rivals rivals = Rivals.of(recorded.run(), observations, losses);
+    if (status != RunStatus.INTERRUPTED) {
+      openLoad = RaceLoad.after(plan, rivals, results);
+    }
+    if (json) {
+      Outcome outcome = new Outcome(status, results.toString(), observations, losses.results());
+      print(JsonText.pretty(outcome));
+    } else if (plan.profile().claimsFigures()) {
+      ResultTable table = ResultTable.of(observations, losses);
+      boolean race = plan.profile().race().finalists() > 0 && rivals.peak().isPresent();
+      if (verbose || !race) { // a race has a row for each tuning under each load
+        print((verbose ? table : table.brief()).render(terminal.style()));
+      }
+      showOtherLogs(plan, rivals);
+      if (race && !verbose) {
+        notes().println("The report and --verbose show every log under every load.");
+      }
+      RunDirectory directory = RunDirectory.open(results);
+      Answers answers = Answers.of(directory.run(), observations, losses);
+      print(answers.on(directory.findings()).render(terminal.style()));
+    } else {
+      print(WorkingVariants.render(observations, terminal.style()));
+    }
+    if (Files.isDirectory(results.resolve(PowerCuts.FAILED))) {
+      notes().println("For ackmark crash --replay: " + results.resolve(PowerCuts.FAILED) + "/*");
+    }
+    tellWhere(results, status, isFile(profile) ? NAME + " " + profile : NAME);
+    if (!observations.isEmpty()) {
+      compare(StoredRun.read(results), results);
+    }
+    return report(results, observations, code(plan, losses, status));
+  }
+
+  /** Only a run that tests guarantees fails for a broken one, and not for a foreign log. */
+  static ExitCode code(RunPlan plan, Losses losses, RunStatus status) {
+    boolean broken =
+        plan.powerCutVariants().stream().anyMatch(it -> losses.broken(it.label()).isPresent());
+    return broken ? ExitCode.DATA_LOST : ExitCode.of(status);
+  }
+
+  private void showOtherLogs(RunPlan plan, Rivals rivals) {
+    if (!plan.foreign().isEmpty()) {
+      print(rivals.render(terminal.style()));
+      MeasuredSystems measured = MeasuredSystems.in(SystemsCommand.folders());
+      print(
+          SystemsTable.losses(
+              ListedLosses.of(plan.foreign().values(), measured), terminal.style()));
+    }
+  }
+
+  private RunPlan plan() {
+    Optional<Peers> peers = Peers.asked(profile);
+    peers.map(Peers::logs).ifPresent(logs::add);
+    return RunPlan.of(
+        session(replication.hosts(), doctor),
+        peers.map(Peers::profile).orElseGet(this::profile),
+        tuned.variants(changes.variants, List.of()),
+        Stream.concat(
+                replication.overrides(tuned).stream(),
+                tuned.profileOverrides(changes.overrides).stream())
+            .toList(),
+        logs.named(List.of()),
+        new ArmChoice(Optional.ofNullable(against), handicaps, false),
+        seed());
+  }
+
+  private String profile() {
+    return profile == null ? replication.profile().orElse(defaultProfile) : profile;
+  }
+
+  /** Returns the plan of the stopped run. A profile that is a file may have moved since. */
+  private RunPlan resumed() {
+    RunCommand stopped = stopped(RunCommand.class);
+    if (LoadPlan.isLoad(resumedRun())) {
+      throw new UsageException("the open load of a race can't be resumed; repeat the race");
+    }
+    stopped.profile = profile == null ? stopped.profile : profile;
+    stopped.doctor.add(doctor);
+    return stopped.plan();
+  }
+
+  private static boolean isFile(String profile) {
+    return profile != null && Files.isRegularFile(Path.of(profile));
+  }
+
+  /**
+   * Compares the arms of a run that measured several builds. Sets no exit code: ackmark gate does.
+   */
+  private void compare(StoredRun run, Path results) {
+    if (run.run().arms() == null) {
+      return;
+    }
+    ComparisonOptions options = new ComparisonOptions();
+    List<Comparison> comparisons = options.comparisons().arms(run, null);
+    options.write(comparisons, results, terminal);
+    if (!json) {
+      terminal.out().println();
+      options.show(comparisons, terminal);
+    }
+  }
+}

@@ -1,0 +1,94 @@
+package org.ackmark.bench.run;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.IntStream;
+import org.ackmark.bench.profile.Point;
+import org.ackmark.bench.profile.Profile;
+
+/**
+ * The order in which a profile's points run. Blocks come in pairs, and the second block of a pair
+ * reverses the first, so that a linear drift of the device affects all points alike. The order of
+ * the first pair is random; each later pair starts further along in it, so that no point always
+ * runs next to a change of blocks. If there are several arms, all of them measure a point before
+ * the next point begins. Their order is reversed and shifted in the same way, because the first has
+ * an advantage on a device that slows down under load. The same seed and points give the same order
+ * on every machine. Immutable.
+ *
+ * @param blocks the points of each block in order, each repeated for every arm
+ * @param arms the builds or configurations; empty if there is only one
+ */
+record Schedule(long seed, List<List<Point>> blocks, List<String> arms) {
+
+  Schedule {
+    blocks = blocks.stream().map(List::copyOf).toList();
+    arms = List.copyOf(arms);
+  }
+
+  /** Returns the order for a profile. {@code otherwiseSeed} applies if the profile has no seed. */
+  static Schedule of(Profile profile, long otherwiseSeed) {
+    return of(profile.points(), profile.blocks(), profile.seed().orElse(otherwiseSeed));
+  }
+
+  static Schedule of(List<Point> points, int blocks, long seed) {
+    List<Point> shuffled = shuffled(points, seed);
+    int pairs = (blocks + 1) / 2;
+    return new Schedule(
+        seed,
+        IntStream.range(0, blocks).mapToObj(index -> block(shuffled, index, pairs)).toList(),
+        List.of());
+  }
+
+  /** Returns a copy in which each arm measures each point; unchanged if there are no arms. */
+  Schedule withArms(List<String> names) {
+    int copies = Math.max(1, names.size());
+    return new Schedule(
+        seed,
+        blocks.stream()
+            .map(block ->
+                block.stream().flatMap(p -> Collections.nCopies(copies, p).stream()).toList())
+            .toList(),
+        names);
+  }
+
+  List<PlannedObservation> observations() {
+    List<PlannedObservation> list = new ArrayList<>();
+    for (int block = 1; block <= blocks.size(); block++) {
+      List<Point> points = blocks.get(block - 1);
+      for (int position = 1; position <= points.size(); position++) {
+        list.add(
+            new PlannedObservation(
+                block, position, points.get(position - 1), arm(block - 1, position - 1)));
+      }
+    }
+    return Collections.unmodifiableList(list);
+  }
+
+  private String arm(int blockIndex, int positionIndex) {
+    if (arms.isEmpty()) {
+      return null;
+    }
+    int turn = positionIndex % arms.size();
+    int mirrored = blockIndex % 2 == 0 ? turn : arms.size() - 1 - turn;
+    return arms.get((mirrored + blockIndex / 2) % arms.size());
+  }
+
+  private static List<Point> block(List<Point> shuffled, int index, int pairs) {
+    List<Point> order = new ArrayList<>(shuffled);
+    long rotation = (long) (index / 2) * shuffled.size() / pairs;
+    Collections.rotate(order, -Math.toIntExact(rotation));
+    return index % 2 == 0 ? order : order.reversed();
+  }
+
+  /** Shuffles by Fisher and Yates with {@link Random}; both are specified exactly. */
+  private static List<Point> shuffled(List<Point> points, long seed) {
+    List<Point> order = new ArrayList<>(points);
+    Random random = new Random(seed);
+    for (int last = order.size() - 1; last > 0; last--) {
+      Collections.swap(order, last, random.nextInt(last + 1));
+    }
+    return order;
+  }
+}

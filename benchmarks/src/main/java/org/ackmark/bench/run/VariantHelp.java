@@ -1,0 +1,81 @@
+package org.ackmark.bench.run;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import org.ackmark.bench.command.ForeignLogOptions;
+import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.subject.Logs;
+import org.ackmark.results.Guarantee;
+import org.ackmark.results.report.Words;
+import org.ackmark.results.table.Wrapping;
+import org.ackmark.wal.Variant;
+import org.ackmark.wal.spi.LogProvider;
+
+/** Describes each variant in one line of at most 80 columns. */
+final class VariantHelp {
+  private static final int COLUMNS = 80;
+
+  private VariantHelp() {}
+
+  /**
+   * Returns the lines of the help.
+   *
+   * @param own whether to load and list the logs in the folders of plugins too
+   */
+  static List<String> lines(boolean own) {
+    List<String> lines =
+        new ArrayList<>(List.of("", "Variants, and what an acknowledged write survives:"));
+    for (Variant variant : Variant.values()) {
+      lines.add(String.format(Locale.ROOT, "  %-16s%s", variant.label(), line(variant)));
+    }
+    PortableVariants.sentence().ifPresent(only -> add(only, lines));
+    if (own) {
+      addOwn(lines);
+    }
+    return lines;
+  }
+
+  private static void add(String sentence, List<String> lines) {
+    Wrapping.lines(sentence, COLUMNS - 2, 0).forEach(line -> lines.add("  " + line));
+  }
+
+  private static void addOwn(List<String> lines) {
+    try {
+      new ForeignLogOptions().load();
+      for (LogProvider log : Logs.added()) {
+        String what = "your own log: " + survived(log.guarantee());
+        lines.add(String.format(Locale.ROOT, "  %-15s %s", log.name(), what));
+      }
+    } catch (UsageException e) {
+      add(e.getMessage(), lines);
+    }
+  }
+
+  private static String line(Variant variant) {
+    return does(variant) + ": " + survived(variant.guarantee());
+  }
+
+  private static String survived(org.ackmark.wal.Guarantee guarantee) {
+    return Words.survived(Guarantee.valueOf(guarantee.name()));
+  }
+
+  private static String does(Variant variant) {
+    return switch (variant) {
+      case MEMORY -> "no file at all";
+      case BUFFERED -> "written, never synced";
+      case SYNC -> "one fdatasync for each commit";
+      case SYNC_FULL -> "one fsync for each commit";
+      case DSYNC -> "one O_DSYNC write for each commit";
+      case DIRECT -> "O_DIRECT and O_DSYNC, one write for each commit";
+      case DIRECT_UNSYNCED -> "O_DIRECT writes, never synced";
+      case GROUP -> "one fdatasync for all waiting commits";
+      case GROUP_DIRECT -> "O_DIRECT and O_DSYNC, one or several groups";
+      case ASYNC -> "written, fdatasync at an interval";
+      case MMAP -> "stored into a mapped file, never synced";
+      case MMAP_SYNC -> "mapped file, one msync for each commit";
+      case MMAP_GROUP -> "mapped file, one msync for all that wait";
+      case MMAP_ASYNC -> "mapped file, msync at an interval";
+    };
+  }
+}

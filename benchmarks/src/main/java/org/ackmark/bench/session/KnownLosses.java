@@ -1,0 +1,154 @@
+package org.ackmark.bench.session;
+
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.ackmark.bench.crash.lab.TestedLog;
+import org.ackmark.bench.process.Checkout;
+import org.ackmark.bench.session.RecordedSession.Recorded;
+import org.ackmark.bench.subject.LogSetup;
+import org.ackmark.bench.subject.VariantSetup;
+import org.ackmark.results.Observation;
+import org.ackmark.results.Replication;
+import org.ackmark.results.ResultsException;
+import org.ackmark.results.crash.CrashArchive;
+import org.ackmark.results.crash.CrashResult;
+import org.ackmark.results.crash.LogInRun;
+import org.ackmark.results.crash.Losses;
+import org.ackmark.results.files.RunDirectory;
+import org.ackmark.results.json.Redactor;
+
+/**
+ * Finds the losses that the crash lab and simulated power cuts have measured for the logs of a run.
+ * Copies them into that run, so that its report needs no other run.
+ *
+ * @param folders the folders of the stored runs to look in
+ */
+public record KnownLosses(List<Path> folders) {
+  /** Lists the logs that a run has measured, so that later crash results can be added. */
+  private static final String LOGS = "logs.json";
+
+  /** The run's own results. Unlike {@link CrashResult#FILE} it is never replaced by newer ones. */
+  private static final String OWN = "power-cuts.json";
+
+  /** Returns the losses in this machine's runs and in those that come with the source. */
+  public static KnownLosses stored() {
+    return new KnownLosses(List.of(Checkout.runs(), Checkout.recorded()));
+  }
+
+  /** Returns the results that a run has simulated itself, the newest first. */
+  public static List<CrashResult> own(RunDirectory results) {
+    return results.exists(OWN) ? results.list(OWN, CrashResult.class) : List.of();
+  }
+
+  /** Adds a result that a run has simulated itself. It is durable on return. */
+  public static void addOwn(RunDirectory results, CrashResult newest) {
+    List<CrashResult> all = new ArrayList<>(own(results));
+    all.addFirst(newest);
+    results.write(OWN, all);
+  }
+
+  /** Returns all crash results in the folders. Blocks while it reads them. */
+  public CrashArchive archive() {
+    return CrashArchive.under(folders);
+  }
+
+  /**
+   * Finds the losses and writes them to the run. Blocks while it reads stored runs. An error leaves
+   * the run as it is.
+   *
+   * @param notes receives a message about anything that could not be read or written
+   */
+  public Losses of(List<LogSetup> planned, Recorded recorded, PrintStream notes) {
+    try {
+      return find(planned, recorded, notes);
+    } catch (ResultsException e) {
+      notes.println("losses are not shown: " + e.getMessage());
+      return Losses.unknown();
+    }
+  }
+
+  private Losses find(List<LogSetup> planned, Recorded recorded, PrintStream notes) {
+    Set<String> measured =
+        recorded.observations().stream()
+            .filter(KnownLosses::canTell)
+            .map(observation -> observation.point().variant())
+            .collect(Collectors.toSet());
+    if (measured.isEmpty()) {
+      return Losses.unknown();
+    }
+    RunDirectory results = RunDirectory.reopen(recorded.results().path(), Redactor.none());
+    String fileSystem = results.environment().targets().getFirst().fileSystem();
+    List<LogInRun> logs =
+        planned.stream()
+            .filter(setup -> measured.contains(setup.label()))
+            .flatMap(setup -> log(setup, fileSystem))
+            .toList();
+    results.write(LOGS, logs);
+    return new Losses(copied(logs, results, notes));
+  }
+
+  /**
+   * Writes the latest known losses to a stored run before it is shown. Blocks while it reads stored
+   * runs. An error leaves the run as it is.
+   *
+   * @param notes receives a message about anything that could not be read or written
+   */
+  public void renew(Path run, PrintStream notes) {
+    if (!Files.exists(run.resolve(LOGS))) {
+      return; // not a run, or a run without a log that can be crashed
+    }
+    try {
+      RunDirectory results = RunDirectory.reopen(run, Redactor.none());
+      copied(results.list(LOGS, LogInRun.class), results, notes);
+    } catch (ResultsException e) {
+      notes.println("newer losses are not shown: " + e.getMessage());
+    }
+  }
+
+  /**
+   * Returns the latest known losses for the logs of a stored run. Blocks while it reads stored
+   * runs, and writes nothing.
+   */
+  public Losses read(Path run) {
+    RunDirectory results = RunDirectory.open(run);
+    if (!results.exists(LOGS)) {
+      return new Losses(CrashResult.read(results));
+    }
+    return new Losses(archive().with(own(results)).of(results.list(LOGS, LogInRun.class)));
+  }
+
+  private List<CrashResult> copied(List<LogInRun> logs, RunDirectory results, PrintStream notes) {
+    CrashArchive archive = archive();
+    archive.leftOut().forEach(why -> notes.println("crash result left out: " + why));
+    List<CrashResult> found = archive.with(own(results)).of(logs);
+    if (!found.isEmpty()) {
+      CrashResult.write(results, found); // its content was redacted before
+    }
+    return found;
+  }
+
+  /**
+   * Returns whether crashes of this build's logs apply to an observation. They do not if it
+   * measured another build, which may lose other data, or several replicas, which lose less than
+   * one.
+   */
+  private static boolean canTell(Observation observation) {
+    return observation.arm() == null && Replication.of(observation.point()).isEmpty();
+  }
+
+  private static Stream<LogInRun> log(LogSetup log, String fileSystem) {
+    VariantSetup setup = log.variant();
+    boolean foreign = log.foreign().isPresent();
+    if (!foreign && (setup.isRatis() || setup.variant().fileMethod() == null)) {
+      return Stream.empty(); // there are no files that a crash could affect
+    }
+    TestedLog subject = foreign ? TestedLog.foreign(setup.label()) : TestedLog.of(setup.options());
+    return Stream.of(new LogInRun(setup.label(), subject.log(), fileSystem));
+  }
+}

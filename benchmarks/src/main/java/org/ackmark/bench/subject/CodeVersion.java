@@ -1,0 +1,105 @@
+package org.ackmark.bench.subject;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassTransform;
+import java.lang.classfile.CodeTransform;
+import java.net.URISyntaxException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.stream.Stream;
+import org.ackmark.wal.Wal;
+
+/**
+ * Computes a name for the code of a log. It changes exactly when the code does, because measured
+ * losses say nothing about other code. Comments and line numbers do not affect it. It consists of
+ * 16 hexadecimal digits.
+ */
+public final class CodeVersion {
+  private static final int SHOWN_BYTES = 8;
+  private static final String PACKAGE = "org/ackmark/wal";
+
+  /** Stack maps follow from the code; computing them would need every class that it names. */
+  private static final ClassFile CODE_ONLY =
+      ClassFile.of(
+          ClassFile.DebugElementsOption.DROP_DEBUG,
+          ClassFile.LineNumbersOption.DROP_LINE_NUMBERS,
+          ClassFile.StackMapsOption.DROP_STACK_MAPS);
+
+  /** Computed once, because it reads about 150 classes. */
+  private static final String OF_LOG = of(Wal.class, PACKAGE);
+
+  /** Computed once for each log, because the verdict on every crash state asks for it. */
+  private static final ClassValue<String> OF_FOREIGN =
+      new ClassValue<>() {
+        @Override
+        protected String computeValue(Class<?> provider) {
+          return of(provider, "");
+        }
+      };
+
+  private CodeVersion() {}
+
+  public static String ofLog() {
+    return OF_LOG;
+  }
+
+  /** Returns the name for a foreign log: all classes in the folder or archive of that class. */
+  public static String of(Class<?> provider) {
+    return OF_FOREIGN.get(provider);
+  }
+
+  private static String of(Class<?> one, String folder) {
+    try {
+      Path at = Path.of(one.getProtectionDomain().getCodeSource().getLocation().toURI());
+      if (Files.isDirectory(at)) {
+        return hash(at.resolve(folder));
+      }
+      try (FileSystem files = FileSystems.newFileSystem(at)) {
+        return hash(files.getPath("/" + folder));
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException("the classes beside " + one.getName() + " can't be read", e);
+    } catch (URISyntaxException e) {
+      throw new IllegalStateException(one.getName() + " was not loaded from a file", e);
+    }
+  }
+
+  static String hash(Path classes) throws IOException {
+    List<Path> files;
+    try (Stream<Path> all = Files.walk(classes)) {
+      files = all.filter(f -> f.toString().endsWith(".class")).sorted().toList();
+    }
+    MessageDigest digest = sha256();
+    for (Path file : files) {
+      digest.update(classes.relativize(file).toString().getBytes(StandardCharsets.UTF_8));
+      try (InputStream in = Files.newInputStream(file)) {
+        digest.update(codeOf(in.readAllBytes()));
+      }
+    }
+    return HexFormat.of().formatHex(digest.digest(), 0, SHOWN_BYTES);
+  }
+
+  private static byte[] codeOf(byte[] compiled) {
+    return CODE_ONLY.transformClass(
+        CODE_ONLY.parse(compiled),
+        ClassTransform.transformingMethodBodies(CodeTransform.ACCEPT_ALL));
+  }
+
+  private static MessageDigest sha256() {
+    try {
+      return MessageDigest.getInstance("SHA-256");
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("every JDK has SHA-256", e);
+    }
+  }
+}

@@ -1,0 +1,106 @@
+package org.ackmark.bench.subject;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import org.ackmark.bench.input.NearestName;
+import org.ackmark.bench.input.Quantity;
+import org.ackmark.wal.io.Disk;
+import org.ackmark.wal.io.FileMethod;
+import org.ackmark.wal.io.ForwardingDisk;
+import org.ackmark.wal.io.ForwardingFile;
+import org.ackmark.wal.io.LogFile;
+
+/**
+ * A deliberate slowdown of known size. It is the negative control of a gate, which must find it.
+ * Passed to the measuring JVM as a system property. Immutable.
+ *
+ * @param text the handicap as the user gave it, such as {@code syncDelay=40us} or {@code
+ *     appendCopy=4KiB}
+ * @param syncDelayNs how long to spin after each sync
+ * @param appendCopyBytes number of bytes to copy in addition for each record
+ */
+public record Handicap(String text, long syncDelayNs, int appendCopyBytes) {
+  private static final String PROPERTY = "ackmark.handicap";
+  private static final String SYNC_DELAY = "syncDelay";
+  private static final String APPEND_COPY = "appendCopy";
+  private static final int MAX_COPY_BYTES = 1 << 20;
+
+  /** The handicap of this JVM, which is none unless the property is set. */
+  public static final Handicap GIVEN =
+      Optional.ofNullable(System.getProperty(PROPERTY))
+          .map(Handicap::parse)
+          .orElseGet(() -> new Handicap("", 0, 0));
+
+  public static final byte[] FROM = new byte[GIVEN.appendCopyBytes];
+  public static final byte[] TO = new byte[GIVEN.appendCopyBytes];
+
+  /**
+   * Parses a handicap.
+   *
+   * @throws IllegalArgumentException if there is no such handicap; the message names the valid ones
+   */
+  public static Handicap parse(String text) {
+    int sign = text.indexOf('=');
+    String name = sign < 0 ? text : text.substring(0, sign);
+    String value = sign < 0 ? "" : text.substring(sign + 1);
+    return switch (name) {
+      case SYNC_DELAY -> new Handicap(text, Quantity.ns(value), 0);
+      case APPEND_COPY -> new Handicap(text, 0, copyBytes(value));
+      default ->
+          throw new IllegalArgumentException(
+              "there is no handicap '%s'; %s, as in syncDelay=40us or appendCopy=4KiB"
+                  .formatted(text, NearestName.hint(name, List.of(SYNC_DELAY, APPEND_COPY))));
+    };
+  }
+
+  private static int copyBytes(String value) {
+    long bytes = Quantity.bytes(value);
+    if (bytes > MAX_COPY_BYTES) {
+      throw new IllegalArgumentException("appendCopy=" + value + ", must be at most 1MiB");
+    }
+    return Math.toIntExact(bytes);
+  }
+
+  public String jvmArgument() {
+    return "-D" + PROPERTY + "=" + text;
+  }
+
+  /** Returns a disk that slows the syncs of this JVM's logs; empty if there is no delay. */
+  Optional<Disk> slowed(Disk disk) {
+    return syncDelayNs == 0 ? Optional.empty() : Optional.of(new SlowDisk(disk, syncDelayNs));
+  }
+
+  /** Copies the additional bytes, and returns the record or value unchanged. */
+  public <T> T carried(T record) {
+    if (appendCopyBytes > 0) {
+      System.arraycopy(FROM, 0, TO, 0, appendCopyBytes);
+      FROM[0] = TO[appendCopyBytes - 1]; // keeps the compiler from removing the copy
+    }
+    return record;
+  }
+
+  /** A disk whose syncs take longer; the delay is on the thread that syncs. */
+  private static final class SlowDisk extends ForwardingDisk {
+    private final long delayNs;
+
+    SlowDisk(Disk below, long delayNs) {
+      super(below);
+      this.delayNs = delayNs;
+    }
+
+    @Override
+    protected LogFile wrap(LogFile file, String name, FileMethod method) {
+      return new ForwardingFile(file) {
+        @Override
+        public void sync() throws IOException {
+          super.sync();
+          long end = System.nanoTime() + delayNs;
+          while (System.nanoTime() - end < 0) {
+            Thread.onSpinWait();
+          }
+        }
+      };
+    }
+  }
+}

@@ -1,0 +1,72 @@
+package org.ackmark.bench.subject;
+
+import java.io.IOException;
+import java.util.function.Supplier;
+import org.ackmark.bench.replicas.Disks;
+import org.ackmark.bench.replicas.Replicas;
+import org.ackmark.wal.Wal;
+import org.ackmark.wal.WalCounters;
+import org.ackmark.wal.store.KeyValue;
+import org.ackmark.wal.store.LogOpener;
+import org.ackmark.wal.store.LogStore;
+import org.ackmark.wal.store.StoreOptions;
+
+/**
+ * An open log to be measured, or the store on top of one; alone or on replicas. For one thread.
+ *
+ * @param log null under a store
+ * @param store null without one
+ * @param replicas null without replication
+ * @param counters returns the counters of all replicas together; blocks while it asks them
+ */
+public record OpenedLog(Wal log, KeyValue store, Replicas replicas, Supplier<WalCounters> counters)
+    implements AutoCloseable {
+  /** Opens a log. Starts its replicas where they belong; closing the result ends them. */
+  public static OpenedLog log(MeasuredLog measured, Disks disks)
+      throws IOException, InterruptedException {
+    if (measured.replication() != null) {
+      return onReplicas(measured, disks, false);
+    }
+    Wal log = Logs.open(measured, measured.folder(), disks);
+    return new OpenedLog(log, null, null, log::counters);
+  }
+
+  /** Opens a store like {@link #log}. */
+  public static OpenedLog store(MeasuredLog measured, Disks disks)
+      throws IOException, InterruptedException {
+    if (measured.replication() != null) {
+      return onReplicas(measured, disks, true);
+    }
+    LogStore store =
+        LogStore.open(
+            disks.in(measured.folder()), LogOpener.of(measured.options()), StoreOptions.DEFAULTS);
+    return new OpenedLog(null, store, null, store::counters);
+  }
+
+  private static OpenedLog onReplicas(MeasuredLog measured, Disks disks, boolean store)
+      throws IOException, InterruptedException {
+    Replicas replicas =
+        new Replicas(
+            measured.replication(), measured.options(), measured.folder(), disks, measured.hosts());
+    try {
+      return new OpenedLog(
+          store ? null : replicas.log(),
+          store ? replicas.store() : null,
+          replicas,
+          replicas::counters);
+    } catch (IOException | InterruptedException | RuntimeException e) {
+      try (replicas) {
+        throw e;
+      }
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    try (replicas;
+        log;
+        store) {
+      // closes all, even if one fails
+    }
+  }
+}

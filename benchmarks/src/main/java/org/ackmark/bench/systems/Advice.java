@@ -1,0 +1,92 @@
+package org.ackmark.bench.systems;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.ackmark.bench.objective.Requirement;
+import org.ackmark.bench.objective.Slo;
+import org.ackmark.bench.systems.MeasuredVariant.Load;
+import org.ackmark.results.Objective.Outcome;
+
+/**
+ * Judges which settings of a system meet a requirement, from the cost of the corresponding variants
+ * on this machine. Immutable.
+ *
+ * @param judged the settings that lose no more than allowed, the best first
+ * @param left number of settings that lose more, or are not advisable
+ */
+record Advice(StorageSystem system, List<Judged> judged, int left) {
+
+  Advice {
+    judged = List.copyOf(judged);
+  }
+
+  /**
+   * A setting and whether it meets the requirement.
+   *
+   * @param load the measured load that decided; absent if none was needed or measured
+   */
+  record Judged(Setting setting, Outcome outcome, Load load) {}
+
+  static Advice of(StorageSystem system, Requirement asked, Map<String, MeasuredVariant> here) {
+    List<Judged> judged =
+        system.settings().stream()
+            .filter(Setting::advisable)
+            .filter(each -> each.loses().bound(asked.crash()).within(asked.mostLost()))
+            .map(each -> judged(each, asked, here.get(each.variant())))
+            .sorted(
+                Comparator.comparing(Judged::outcome)
+                    .thenComparing(each -> !each.setting().usual())
+                    .thenComparing(each -> each.setting().guarantee(), Comparator.reverseOrder()))
+            .toList();
+    return new Advice(system, judged, system.settings().size() - judged.size());
+  }
+
+  private static Judged judged(Setting setting, Requirement asked, MeasuredVariant measured) {
+    if (asked.slo().isEmpty() && asked.ratePerSecond().isEmpty()) {
+      return new Judged(setting, Outcome.MET, null);
+    }
+    if (measured == null || !setting.costsAsVariant()) {
+      return new Judged(setting, Outcome.INCONCLUSIVE, null);
+    }
+    return measured.loads().stream()
+        .map(load -> costing(load, setting.syncs()))
+        .map(load -> new Judged(setting, outcome(load, asked), load))
+        .min(Comparator.comparing(Judged::outcome))
+        .orElseThrow();
+  }
+
+  /** Returns the load if each group waited for this many syncs. */
+  private static Load costing(Load load, int syncs) {
+    return new Load(load.writers(), load.commitsPerSecond() / syncs, load.latency().times(syncs));
+  }
+
+  private static Outcome outcome(Load load, Requirement asked) {
+    OptionalLong rate = asked.ratePerSecond();
+    Outcome fastEnough =
+        rate.isEmpty() || load.commitsPerSecond() >= rate.getAsLong()
+            ? Outcome.MET
+            : Outcome.NOT_MET;
+    Optional<Slo> slo = asked.slo();
+    return slo.map(bounds -> bounds.outcome(load.latency()))
+        .filter(outcome -> outcome.compareTo(fastEnough) > 0)
+        .orElse(fastEnough);
+  }
+
+  /** Returns the recommended setting; empty if none is known to meet the requirement. */
+  Optional<Setting> taken() {
+    return judged.stream()
+        .filter(each -> each.outcome() == Outcome.MET)
+        .map(Judged::setting)
+        .findFirst();
+  }
+
+  Outcome outcome() {
+    return judged.stream()
+        .map(Judged::outcome)
+        .min(Comparator.naturalOrder())
+        .orElse(Outcome.NOT_MET);
+  }
+}

@@ -1,0 +1,79 @@
+package org.ackmark.bench.systems;
+
+import java.util.List;
+import org.ackmark.results.Finding;
+import org.ackmark.results.Limit;
+import org.ackmark.results.Objective.Outcome;
+import org.ackmark.results.ProbePoint;
+
+/**
+ * What a disk can carry for a system, and whether that is enough. Immutable.
+ *
+ * @param directory description of the devices below the directory
+ * @param writeCache {@code write back} or {@code write through}; absent if the device does not
+ *     report it
+ * @param written how the disk was written, and whether it is certain that the system writes like
+ *     this
+ * @param alone commits with their own syncs, one after another
+ * @param grouped several commits with one sync; absent if the setting does not share syncs
+ * @param commitsPerSecond number of commits per second that the disk carries
+ * @param driftPercent difference between the fastest and the slowest round
+ * @param needs the requirement; absent if there is none
+ * @param source source of the requirement; absent if the user gave it
+ * @param outcome whether the requirement is met; absent if there is none
+ * @param reason why the outcome is inconclusive; absent if it is not
+ * @param instead other settings that still sync and meet the requirement; only if this one does not
+ * @param syncs the doctor's findings about syncs
+ * @param plateaus the levels of the rate in a long check: one if it never dropped; absent in a
+ *     short check. The other figures and the outcome are those of the last, which is the lowest
+ * @param droppedAtNs when the rate first dropped, since the first write; absent if it did not
+ * @param limit what held single commits back; absent if none were written
+ */
+record CheckResult(
+    String system,
+    String setting,
+    String directory,
+    String writeCache,
+    String written,
+    ProbePoint alone,
+    ProbePoint grouped,
+    Double commitsPerSecond,
+    double driftPercent,
+    String needs,
+    String source,
+    Outcome outcome,
+    String reason,
+    List<Setting> instead,
+    List<Finding> syncs,
+    List<Plateau> plateaus,
+    Long droppedAtNs,
+    Limit limit) {
+
+  CheckResult {
+    instead = List.copyOf(instead);
+    syncs = List.copyOf(syncs);
+    plateaus = plateaus == null ? null : List.copyOf(plateaus);
+  }
+
+  CheckResult withLimit(Limit found) {
+    return new CheckResult(
+        system,
+        setting,
+        directory,
+        writeCache,
+        written,
+        alone,
+        grouped,
+        commitsPerSecond,
+        driftPercent,
+        needs,
+        source,
+        outcome,
+        reason,
+        instead,
+        syncs,
+        plateaus,
+        droppedAtNs,
+        found);
+  }
+}

@@ -1,0 +1,164 @@
+package org.ackmark.bench.systems;
+
+import org.ackmark.results.Finding;
+import org.ackmark.results.Limit;
+import org.ackmark.results.Objective.Outcome;
+import org.ackmark.results.ProbePoint;
+import org.ackmark.results.Quantities;
+import org.ackmark.results.table.Paragraphs;
+import org.ackmark.results.table.TableStyle;
+
+final class CheckText {
+  private static final String WRITE_THROUGH = "write through";
+
+  private final CheckResult result;
+  private final Paragraphs out;
+
+  private CheckText(CheckResult result, TableStyle style) {
+    this.result = result;
+    this.out = new Paragraphs(style);
+  }
+
+  static String line(CheckResult result, TableStyle style) {
+    return style.shown(new CheckText(result, style).answer()) + System.lineSeparator();
+  }
+
+  static String render(CheckResult result, TableStyle style) {
+    return new CheckText(result, style).all();
+  }
+
+  private String all() {
+    out.paragraph(result.system() + ": " + result.setting());
+    field("disk", result.directory());
+    field("written", result.written());
+    if (result.droppedAtNs() == null) {
+      writes(result.alone(), result.grouped());
+    } else {
+      result.plateaus().forEach(this::plateau);
+    }
+    for (Finding finding : result.syncs()) {
+      field("", finding.title() + " (" + finding.evidence() + ")");
+    }
+    if (WRITE_THROUGH.equals(result.writeCache())) {
+      field(
+          "",
+          "the device reports that it has no volatile cache: syncs cost less, but are still"
+              + " needed");
+    }
+    out.line("");
+    out.paragraph(answer());
+    instead();
+    if (result.limit() != null) {
+      Limit limit = result.limit();
+      Limit shown =
+          result.outcome() == Outcome.MET
+              ? new Limit(limit.cause(), limit.evidence(), null)
+              : limit;
+      out.paragraph("Limit, in a short trial afterwards: " + shown.details());
+    }
+    out.line("");
+    out.paragraph(burst() + " Only a real power failure reveals a device that loses synced data.");
+    return out.shown();
+  }
+
+  private void plateau(Plateau plateau) {
+    out.line(
+        "  from %s to %s"
+            .formatted(Quantities.duration(plateau.fromNs()), Quantities.duration(plateau.toNs())));
+    writes(plateau.alone(), plateau.grouped());
+  }
+
+  private void writes(ProbePoint alone, ProbePoint grouped) {
+    field("one by one", figures(alone, 1));
+    if (grouped != null && grouped.skipped() == null) {
+      int commits = grouped.sizeBytes() / alone.sizeBytes();
+      field(commits + " at once", figures(grouped, commits));
+    }
+  }
+
+  private String burst() {
+    if (result.plateaus() == null) {
+      return "A cloud disk may become slower when its burst credits are used up; --time 30min shows"
+          + " more.";
+    }
+    return result.droppedAtNs() == null
+        ? "No lasting drop of the rate in %s; burst credits may last longer."
+            .formatted(Quantities.duration(result.plateaus().getLast().toNs()))
+        : "Such a drop comes from spent burst credits, a full cache in the device, or another user"
+            + " of the disk.";
+  }
+
+  private void field(String name, String text) {
+    out.beside(String.format("  %-12s", name), text);
+  }
+
+  private String figures(ProbePoint point, int commits) {
+    if (point.skipped() != null) {
+      return "skipped: " + point.skipped();
+    }
+    Long p99Ns = point.latency().p99Ns();
+    return "%s commits/s; a write and its sync p50 %s%s, max %s"
+        .formatted(
+            Quantities.rate(point.opsPerSecond() * commits),
+            Quantities.time(point.latency().p50Ns()),
+            p99Ns == null ? "" : ", p99 " + Quantities.time(p99Ns),
+            Quantities.time(point.latency().maxNs()));
+  }
+
+  private String answer() {
+    return verdict() + drop();
+  }
+
+  private String drop() {
+    if (result.droppedAtNs() == null) {
+      return "";
+    }
+    return " The rate dropped after %s, from %s to %s commits/s; the lower rate counts."
+        .formatted(
+            Quantities.duration(result.droppedAtNs()),
+            Quantities.rate(result.plateaus().getFirst().commitsPerSecond()),
+            Quantities.rate(result.plateaus().getLast().commitsPerSecond()));
+  }
+
+  private String verdict() {
+    // The makers' bounds come first in the needs; a rate is always the user's.
+    String asked =
+        result.source() == null
+            ? result.needs()
+            : result.needs().replaceFirst("(, \\d+/s)?$", ", as its makers require$1");
+    String carries =
+        result.commitsPerSecond() == null
+            ? "nothing was measured"
+            : "it carries " + Quantities.rate(result.commitsPerSecond()) + " commits/s" + p99();
+    if (result.outcome() == null) {
+      return result.system() + ": " + carries + ". No verdict without --rate or --slo.";
+    }
+    return switch (result.outcome()) {
+      case MET ->
+          "YES, this disk carries " + result.system() + " (" + asked + "): " + carries + ".";
+      case NOT_MET ->
+          "NO, this disk is too slow for " + result.system() + " (" + asked + "): " + carries + ".";
+      case INCONCLUSIVE ->
+          "CAN'T TELL whether this disk carries %s (%s): %s."
+              .formatted(result.system(), asked, result.reason());
+    };
+  }
+
+  private String p99() {
+    Long p99Ns = result.alone().latency().p99Ns();
+    return p99Ns == null ? "" : ", p99 of a sync " + Quantities.time(p99Ns);
+  }
+
+  private void instead() {
+    if (result.outcome() != Outcome.NOT_MET) {
+      return;
+    }
+    out.paragraph(
+        result.instead().isEmpty()
+            ? "None of its other settings that still sync would meet this here."
+            : "It carries these settings, which still sync; check what they may lose:");
+    result
+        .instead()
+        .forEach(each -> out.beside("  - ", each.title() + ": survives " + each.loses().worth()));
+  }
+}

@@ -1,0 +1,136 @@
+package org.ackmark.bench.systems;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.ackmark.bench.crash.driver.Driver;
+import org.ackmark.bench.crash.driver.DriverCosts;
+import org.ackmark.bench.crash.lab.CrashNotes;
+import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.machine.doctor.WorkDirectory;
+import org.ackmark.bench.process.Checkout;
+import org.ackmark.results.Latency;
+import org.ackmark.results.Observation;
+import org.ackmark.results.Parameters;
+import org.ackmark.results.Run;
+import org.ackmark.results.ThreadKind;
+import org.ackmark.results.answer.Contender;
+import org.ackmark.results.systems.SettingCost;
+
+/**
+ * Finds what the commits of settings cost with one client. A driver is run for that; a log of
+ * Ackmark or of another project was measured by {@code ackmark run}.
+ *
+ * @param work its disk is measured
+ * @param folder folder for the files, which is created and deleted
+ * @param fileSystem that of the disk
+ * @param timeNs time for each driver
+ */
+record CostRuns(WorkDirectory work, Path folder, String fileSystem, long timeNs) {
+  private static final int RECORD_BYTES = 1 << 10; // as the values of the drivers
+
+  /**
+   * Returns the cost of a setting. Blocks while its driver runs.
+   *
+   * @param version version of the installed system
+   * @throws UsageException if it can't be measured, with what to do
+   */
+  SettingCost measure(ListedSetting setting, String version)
+      throws IOException, InterruptedException {
+    return setting.kind() == ListedSetting.Kind.EXEC
+        ? ofDriver(setting, version)
+        : ofLog(setting, version);
+  }
+
+  private SettingCost ofDriver(ListedSetting setting, String version)
+      throws IOException, InterruptedException {
+    CrashNotes notebook = new CrashNotes(stage -> {}, detail -> {});
+    new DriverCosts(folder, timeNs).run(List.of((Driver) setting.subject()), notebook);
+    Observation cost = notebook.costs().getFirst();
+    if (cost.cost().commitsPerSecond() == null) {
+      throw new UsageException(cost.reason());
+    }
+    return cost(
+        setting,
+        version,
+        setting.repeat(fileSystem) + " --cost",
+        cost.point().writers(),
+        cost.cost().commitsPerSecond(),
+        cost.latency(),
+        setting.workload());
+  }
+
+  private SettingCost ofLog(ListedSetting setting, String version) {
+    String log = setting.command();
+    String command =
+        setting.kind() == ListedSetting.Kind.LOG
+            ? "ackmark run --variant group --log " + log
+            : "ackmark run -p variants=" + log;
+    String commit = commit(Checkout.git());
+    Contender one =
+        new LocalCosts(Checkout.runs(), work.path())
+            .stored()
+            .filter(run -> commit(run.run().git()).equals(commit)) // else of another adapter
+            .flatMap(run -> oneClient(run.observations(), log).stream())
+            .findFirst()
+            .orElseThrow(() ->
+                new UsageException(
+                    "no run of this version has measured it with one writer and records of 1 KiB;"
+                        + " do so with "
+                        + command));
+    String workload = "a record of 1 KiB, " + caller(one.summary().point().threadKind());
+    return cost(setting, version, command, 1, one.perSecond(), one.summary().latency(), workload);
+  }
+
+  private static String commit(Run.Git git) {
+    return git == null ? "" : git.commit();
+  }
+
+  /** Returns the point that is most like the client of a driver; empty if there is none. */
+  static Optional<Contender> oneClient(List<Observation> observations, String log) {
+    List<Observation> alike =
+        observations.stream()
+            .filter(each -> each.point().variant().equals(log))
+            .filter(each -> each.point().writers() == 1)
+            .filter(each -> each.point().recordBytes() == RECORD_BYTES)
+            .filter(each -> each.point().params().equals(Parameters.none()))
+            .toList();
+    return Contender.of(alike).stream()
+        .filter(Contender::sound)
+        .min(Comparator.comparing(each -> each.summary().point().threadKind()));
+  }
+
+  private static String caller(ThreadKind kind) {
+    return switch (kind) {
+      case PLATFORM -> "from a thread of the same process, which blocks";
+      case VIRTUAL -> "from a virtual thread of the same process, which blocks";
+      case CALLBACKS -> "from the callback of the one before";
+      case EVENT_LOOP -> "from a thread of the same process that is handed the acknowledgement";
+    };
+  }
+
+  private SettingCost cost(
+      ListedSetting setting,
+      String version,
+      String repeat,
+      int writers,
+      double commitsPerSecond,
+      Latency latency,
+      String workload) {
+    return new SettingCost(
+        setting.system(),
+        setting.setting(),
+        fileSystem,
+        version,
+        repeat,
+        Instant.now(),
+        writers,
+        commitsPerSecond,
+        latency,
+        setting.setup(),
+        workload);
+  }
+}

@@ -1,0 +1,174 @@
+package org.ackmark.bench.systems;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import org.ackmark.bench.machine.MeasuredDirectory;
+import org.ackmark.bench.machine.doctor.Diagnosis;
+import org.ackmark.bench.machine.probe.Probe;
+import org.ackmark.bench.machine.probe.ProbePlan;
+import org.ackmark.bench.machine.probe.ProbeSeries;
+import org.ackmark.bench.machine.probe.SustainedProbe;
+import org.ackmark.results.Finding;
+import org.ackmark.results.Finding.Severity;
+import org.ackmark.results.Objective.Outcome;
+import org.ackmark.results.ProbePoint;
+
+/** Writes to a disk as a system does, and judges whether the disk is fast enough. Immutable. */
+final class DiskCheck {
+  /** The doctor's checks of barriers, and of flushes that reach the device. */
+  private static final Set<String> ABOUT_SYNCS = Set.of("D10", "D14");
+
+  /** A longer check writes without a limit on bytes, and looks for a drop of the rate. */
+  private static final long MAX_SHORT_NS = 30_000_000_000L;
+
+  private final StorageSystem system;
+  private final Setting setting;
+  private final WritePattern pattern;
+  private final DiskRequirement need;
+
+  DiskCheck(StorageSystem system, Setting setting, DiskRequirement need) {
+    this.system = system;
+    this.setting = setting;
+    this.pattern = WritePattern.of(system.writes(), setting);
+    this.need = need;
+  }
+
+  ProbePlan plan(long totalNs) {
+    return totalNs > MAX_SHORT_NS ? pattern.repeatedPlan() : pattern.plan(totalNs);
+  }
+
+  /**
+   * Writes to the disk and judges it. Blocks for {@code totalNs} and up to 3 s more; a short check
+   * of a fast disk ends earlier.
+   *
+   * @param diagnosis diagnosis of the same directory
+   * @throws IOException if a write or a sync failed, so the device can't be trusted
+   */
+  CheckResult run(Path folder, long totalNs, Diagnosis diagnosis, Probe.Progress progress)
+      throws IOException {
+    MeasuredDirectory directory = MeasuredDirectory.of(folder);
+    List<Finding> findings = diagnosis.findings();
+    CheckResult result =
+        totalNs > MAX_SHORT_NS
+            ? judged(
+                new SustainedProbe(directory, plan(totalNs), totalNs).run(progress),
+                directory,
+                findings)
+            : judged(
+                MeasuredWrites.of(
+                    pattern, new Probe(directory, plan(totalNs)).run(progress), directory),
+                directory,
+                findings);
+    return result.withLimit(new LimitTrial(directory).run(LimitTrial.plan(pattern, totalNs)));
+  }
+
+  /** Judges by the last plateau. Leaves out the intervals next to a drop, which may mix two. */
+  CheckResult judged(ProbeSeries series, MeasuredDirectory directory, List<Finding> findings) {
+    MeasuredWrites carried = MeasuredWrites.of(pattern, series.result(), directory);
+    if (carried.alone().skipped() != null) {
+      return judged(carried, directory, findings);
+    }
+    List<Integer> ends = new ArrayList<>(RateDrops.in(series.rates()));
+    ends.add(series.size());
+    List<Plateau> plateaus = new ArrayList<>();
+    int from = 0;
+    for (int to : ends) {
+      ProbeSeries level = series.range(from == 0 ? 0 : from + 1, to == series.size() ? to : to - 1);
+      carried = MeasuredWrites.of(pattern, level.result(), directory);
+      plateaus.add(
+          new Plateau(
+              series.intervals().get(from).fromNs(),
+              series.intervals().get(to - 1).toNs(),
+              carried.perSecond(setting),
+              carried.alone(),
+              carried.groupedIfShared()));
+      from = to;
+    }
+    return judged(carried, plateaus, directory, findings);
+  }
+
+  CheckResult judged(MeasuredWrites carried, MeasuredDirectory directory, List<Finding> findings) {
+    return judged(carried, null, directory, findings);
+  }
+
+  private CheckResult judged(
+      MeasuredWrites carried,
+      List<Plateau> plateaus,
+      MeasuredDirectory directory,
+      List<Finding> findings) {
+    List<Finding> syncs = findings.stream().filter(f -> ABOUT_SYNCS.contains(f.id())).toList();
+    boolean told = carried.alone().skipped() == null;
+    Outcome outcome = need.empty() ? null : outcome(carried, syncs);
+    return new CheckResult(
+        system.name(),
+        setting.title(),
+        directory.describe(),
+        directory.writeCache().orElse(null),
+        pattern.words(system.writes()) + (setting.waits() ? "" : "; no commit waits for its sync"),
+        carried.alone(),
+        carried.groupedIfShared(),
+        told ? carried.perSecond(setting) : null,
+        carried.driftPercent(),
+        need.empty() ? null : need.toString(),
+        need.source().orElse(null),
+        outcome,
+        outcome == Outcome.INCONCLUSIVE ? reason(carried, syncs) : null,
+        outcome == Outcome.NOT_MET ? instead(carried) : List.of(),
+        syncs,
+        plateaus,
+        plateaus == null || plateaus.size() == 1 ? null : plateaus.getFirst().toNs(),
+        null);
+  }
+
+  /** A disk that is fast because syncs do not reach it proves nothing. */
+  private Outcome outcome(MeasuredWrites carried, List<Finding> syncs) {
+    if (carried.alone().skipped() != null) {
+      return Outcome.INCONCLUSIVE;
+    }
+    Outcome outcome = carried.outcome(setting, need);
+    return outcome == Outcome.MET && doubt(carried, syncs).isPresent()
+        ? Outcome.INCONCLUSIVE
+        : outcome;
+  }
+
+  private static Optional<String> doubt(MeasuredWrites carried, List<Finding> syncs) {
+    return carried.tooFast()
+        ? Optional.of("a sync was faster than any device")
+        : syncs.stream()
+            .filter(finding -> finding.severity() != Severity.OK)
+            .map(finding -> finding.title() + " (" + finding.evidence() + ")")
+            .findFirst();
+  }
+
+  private static String reason(MeasuredWrites carried, List<Finding> syncs) {
+    ProbePoint alone = carried.alone();
+    if (alone.skipped() != null) {
+      return "this kind of write is not possible here: " + alone.skipped();
+    }
+    return doubt(carried, syncs)
+        .map(why -> why + ", so its speed proves nothing")
+        .orElseGet(() ->
+            alone.latency().p99Ns() == null
+                ? "too few writes (%s); use a longer --time"
+                    .formatted(alone.latency().percentilesSkipped())
+                : String.format(
+                    Locale.ROOT,
+                    "its rounds differ by %.0f %%, and the requirement lies between them",
+                    carried.driftPercent()));
+  }
+
+  /** Returns only settings that sync, because giving up syncs is no solution for a slow disk. */
+  private List<Setting> instead(MeasuredWrites carried) {
+    return system.settings().stream()
+        .filter(each -> !each.equals(setting) && each.sync().isMade() && each.advisable())
+        .filter(each ->
+            !each.waits() || WritePattern.of(system.writes(), each).method() == pattern.method())
+        .filter(each -> carried.outcome(each, need) == Outcome.MET)
+        .toList();
+  }
+}

@@ -1,0 +1,118 @@
+package org.ackmark.bench.systems;
+
+import java.io.IOException;
+import java.util.Optional;
+import org.ackmark.bench.command.DirectoryOption;
+import org.ackmark.bench.command.ExitCode;
+import org.ackmark.bench.command.OptionValues;
+import org.ackmark.bench.command.ResultCommand;
+import org.ackmark.bench.command.Within;
+import org.ackmark.bench.machine.KernelFiles;
+import org.ackmark.bench.machine.doctor.Diagnosis;
+import org.ackmark.bench.machine.doctor.Doctor;
+import org.ackmark.bench.machine.doctor.DoctorOptions;
+import org.ackmark.bench.machine.doctor.DoctorText;
+import org.ackmark.bench.machine.doctor.WorkDirectory;
+import org.ackmark.bench.objective.Slo;
+import org.ackmark.results.json.JsonText;
+import org.ackmark.results.json.Redactor;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+@Command(
+    name = "check",
+    description = {
+      "Check whether this disk can carry a system, such as PostgreSQL, at a given setting.",
+      "If it can't, the answer names a setting that it can carry. Takes 30 s."
+    },
+    footer = {
+      "",
+      "Example: ackmark check etcd --dir /var/lib/etcd-disk/ackmark-data",
+      "         ackmark check postgresql --rate 2k/s --slo p99<5ms",
+      "         ackmark check redis appendfsync=always --quiet",
+      "         ackmark check etcd --time 1h",
+      "",
+      "Without SETTING, the system's default is checked. Without --slo, the disk must also meet"
+          + " what the makers of the system require.",
+      "",
+      "Exit codes:",
+      "  0  yes, or no requirement was given",
+      "  1  no",
+      "  2  usage or directory error",
+      "  3  inconclusive",
+      "  4  the doctor refused to measure"
+    })
+public final class DiskCheckCommand extends ResultCommand {
+  @Mixin private SystemOptions asked;
+  @Mixin private DirectoryOption directory;
+
+  @Option(
+      names = "--rate",
+      description = "Commits per second that the disk must carry, such as 2k/s.")
+  @Within(least = "1/s", most = "100M/s")
+  private Long rate;
+
+  @Option(
+      names = "--slo",
+      paramLabel = "BOUNDS",
+      description = "Longest time that a write and its sync may take, such as p99<10ms.")
+  private Slo slo;
+
+  @Option(
+      names = "--time",
+      defaultValue = "25s",
+      description =
+          "How long to write (default: ${DEFAULT-VALUE}). Up to 30s, a fast disk is done earlier."
+              + " A longer check writes all the time, without a limit on bytes. If the rate drops,"
+              + " it says when, and judges by the lower rate.")
+  @Within(least = "1s", most = "24h")
+  private long time;
+
+  @Option(names = "--allow-busy", description = "Only warn if other processes use the disk.")
+  private boolean allowBusy;
+
+  @Option(names = "--quiet", description = "Print only the answer, in one line.")
+  private boolean quiet;
+
+  @Override
+  protected ExitCode run() throws IOException, InterruptedException {
+    Optional<StorageSystem> named = asked.system();
+    StorageSystem system = named.orElseGet(Systems::plainLog);
+    DiskCheck check =
+        new DiskCheck(
+            system,
+            asked.one(system),
+            DiskRequirement.of(Optional.ofNullable(slo), OptionValues.optional(rate), named));
+    return directory.measure("a check", terminal, work -> run(check, time, work));
+  }
+
+  private ExitCode run(DiskCheck check, long totalNs, WorkDirectory work)
+      throws IOException, InterruptedException {
+    DoctorOptions options =
+        new DoctorOptions(false, allowBusy, check.plan(totalNs).occupiedBytes());
+    Diagnosis diagnosis = new Doctor(KernelFiles.live()).examine(work.path(), options);
+    if (diagnosis.refused()) {
+      terminal.err().print(DoctorText.render(diagnosis));
+      return ExitCode.REFUSED;
+    }
+    CheckResult result =
+        check.run(
+            work.folder("check"),
+            totalNs,
+            diagnosis,
+            (_, done, total) -> terminal.overwrite("writing " + done + "/" + total));
+    terminal.overwrite("");
+    print(shown(result));
+    return result.outcome() == null ? ExitCode.OK : ExitCode.of(result.outcome());
+  }
+
+  private String shown(CheckResult result) {
+    if (json) {
+      return JsonText.pretty(result, Redactor.standard());
+    }
+    return quiet
+        ? CheckText.line(result, terminal.style())
+        : CheckText.render(result, terminal.style());
+  }
+}

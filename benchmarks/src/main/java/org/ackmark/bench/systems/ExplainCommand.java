@@ -1,0 +1,119 @@
+package org.ackmark.bench.systems;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.ackmark.bench.command.DirectoryOption;
+import org.ackmark.bench.command.ExitCode;
+import org.ackmark.bench.command.ResultCommand;
+import org.ackmark.bench.objective.Requirement;
+import org.ackmark.bench.process.Checkout;
+import org.ackmark.results.Objective.Outcome;
+import org.ackmark.results.json.JsonText;
+import org.ackmark.results.json.Redactor;
+import org.ackmark.results.systems.MeasuredSetting;
+import org.ackmark.results.systems.MeasuredSystems;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+@Command(
+    name = "explain",
+    description =
+        "Explain what the durability settings of PostgreSQL, Kafka, Redis and others risk, and what"
+            + " they cost on this machine.",
+    footer = {
+      "",
+      "Example: ackmark explain",
+      "         ackmark explain postgresql",
+      "         ackmark explain redis appendfsync",
+      "         ackmark explain postgresql --for 'p99<2ms,lose nothing'",
+      "",
+      "The costs come from the runs in results/runs, and what is measured of a system itself from"
+          + " ackmark systems.",
+      "",
+      "Exit codes with --for:",
+      "  0  a setting meets the requirement",
+      "  1  no setting does",
+      "  3  inconclusive: the settings are not yet measured"
+    })
+public final class ExplainCommand extends ResultCommand {
+  private static final String SYSTEMS = "systems";
+
+  @Mixin private SystemOptions asked;
+  @Mixin private DirectoryOption directory;
+
+  @Option(
+      names = "--for",
+      paramLabel = "REQUIREMENT",
+      description =
+          "Show which settings meet this requirement, such as 'p99<2ms,lose nothing' or '20k/s,lose"
+              + " 1s,survive kernel'; without SYSTEM, one setting of each system.")
+  private Requirement requirement;
+
+  @Override
+  protected ExitCode run() {
+    Optional<StorageSystem> system = asked.system();
+    if (requirement != null) {
+      return advise(system.map(asked::selected).map(List::of).orElseGet(this::all));
+    }
+    print(system.map(this::explained).orElseGet(this::list));
+    return ExitCode.OK;
+  }
+
+  private List<StorageSystem> all() {
+    return asked.systems().all();
+  }
+
+  private String list() {
+    return json ? json(Map.of(SYSTEMS, all())) : ExplainText.list(all(), terminal.style());
+  }
+
+  private String explained(StorageSystem system) {
+    StorageSystem shown = asked.selected(system);
+    Map<String, MeasuredVariant> here = here(List.of(shown));
+    List<MeasuredSetting> measured =
+        MeasuredSystems.in(SystemsCommand.folders()).settings(List.of()).stream()
+            .filter(each -> each.system().equalsIgnoreCase(system.name()))
+            .toList();
+    return json
+        ? json(Map.of(SYSTEMS, List.of(shown), "measuredHere", here.values(), "measured", measured))
+        : ExplainText.system(system, shown, here, measured, terminal.style());
+  }
+
+  private ExitCode advise(List<StorageSystem> systems) {
+    Map<String, MeasuredVariant> here = here(systems);
+    List<Advice> advice = systems.stream().map(each -> Advice.of(each, requirement, here)).toList();
+    print(
+        json
+            ? json(Map.of("for", requirement.toString(), SYSTEMS, advice))
+            : text(advice, asked.system().isPresent()));
+    Stream<Outcome> outcomes = advice.stream().map(Advice::outcome);
+    return ExitCode.of(outcomes.min(Outcome::compareTo).orElseThrow());
+  }
+
+  private String text(List<Advice> advice, boolean one) {
+    return one
+        ? ExplainText.advice(advice.getFirst(), terminal.style())
+        : ExplainText.advice(advice, terminal.style());
+  }
+
+  /**
+   * Returns what the variants that correspond to these systems' settings have cost on this machine.
+   */
+  private Map<String, MeasuredVariant> here(List<StorageSystem> systems) {
+    return new LocalCosts(Checkout.runs(), directory.path())
+        .of(
+            systems.stream()
+                .flatMap(system -> system.settings().stream())
+                .map(Setting::variant)
+                .collect(Collectors.toSet()));
+  }
+
+  private static String json(Map<String, Object> tree) {
+    return JsonText.pretty(new TreeMap<>(tree), Redactor.standard());
+  }
+}

@@ -1,0 +1,255 @@
+package org.ackmark.bench.systems;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import org.ackmark.bench.systems.StorageSystem.Remark;
+import org.ackmark.results.Objective.Outcome;
+import org.ackmark.results.Quantities;
+import org.ackmark.results.report.Words;
+import org.ackmark.results.systems.MeasuredSetting;
+import org.ackmark.results.table.Columns;
+import org.ackmark.results.table.Paragraphs;
+import org.ackmark.results.table.TableStyle;
+
+/** Renders systems, their settings and advice about them for a terminal. */
+final class ExplainText {
+  private static final String INDENT = "    ";
+  private static final String KERNEL =
+      "The kernel writes back what is not synced, on Linux usually after 30 s; nothing bounds it.";
+
+  private static final int MAX_NAMED = 4; // more do not fit in a line
+  private static final int COLUMN = 10;
+
+  private final Paragraphs out;
+
+  private ExplainText(TableStyle style) {
+    this.out = new Paragraphs(style);
+  }
+
+  /** Returns one line for each system, with what its default survives. */
+  static String list(Collection<StorageSystem> systems, TableStyle style) {
+    ExplainText text = new ExplainText(style);
+    text.out.table(
+        Columns.of(List.copyOf(systems))
+            .text("system", StorageSystem::name)
+            .text("its default survives", each -> Words.survived(each.usual().guarantee()))
+            .sentence("and may lose", each -> Loss.words(each.usual().loses().power())));
+    text.out.line("");
+    text.out.paragraph(KERNEL);
+    text.out.paragraph(
+        "ackmark explain SYSTEM shows the settings of one; --for 'lose nothing' those to take.");
+    return text.out.shown();
+  }
+
+  /**
+   * Returns a system and its settings.
+   *
+   * @param shown the system with all settings, or only with the requested ones
+   * @param measured what is measured of systems themselves
+   */
+  static String system(
+      StorageSystem system,
+      StorageSystem shown,
+      Map<String, MeasuredVariant> here,
+      List<MeasuredSetting> measured,
+      TableStyle style) {
+    ExplainText text = new ExplainText(style);
+    Setting usual = system.usual();
+    text.out.paragraph(
+        "%s: by default (%s) an acknowledged write survives %s."
+            .formatted(system.name(), usual.title(), Words.survived(usual.guarantee())));
+    boolean whole = shown.equals(system);
+    text.settings(shown, whole, here, measured);
+    if (whole) {
+      text.measuredOtherwise(system, measured);
+    }
+    text.remarks("Larger groups", shown.grouping());
+    text.remarks("Mind", shown.traps());
+    text.out.line("");
+    text.notes(shown.settings(), here);
+    text.out.paragraph("Version: %s. Source: %s.".formatted(system.version(), system.source()));
+    if (whole) {
+      text.out.paragraph(
+          "With a SETTING it also shows where to write it, and the source of each; --for"
+              + " 'p99<2ms,lose nothing' shows which to take.");
+    }
+    return text.out.shown();
+  }
+
+  private void settings(
+      StorageSystem system,
+      boolean whole,
+      Map<String, MeasuredVariant> here,
+      List<MeasuredSetting> measured) {
+    for (Setting setting : system.settings()) {
+      out.line("");
+      out.paragraph(setting.title() + (setting.usual() ? "  (the default)" : ""));
+      field("survives", setting.loses().worth());
+      field("syncs", setting.timing());
+      field("copies", setting.replication());
+      field("costs as", cost(setting, here.get(setting.variant())));
+      measured.stream()
+          .filter(each -> each.system().equalsIgnoreCase(system.name()))
+          .filter(each -> setting.isPartOf(each.setting()))
+          .forEach(each -> field("measured", measured(each, setting)));
+      field("note", setting.note() == null ? "" : setting.note());
+      if (!whole || setting.evidence() == Evidence.UNVERIFIED) {
+        field("source", setting.evidence().of(setting.source()));
+      }
+      if (!whole && !setting.lines().isEmpty()) {
+        field("write in", system.configuredIn());
+        setting.lines().forEach(line -> out.line(INDENT + INDENT + line));
+      }
+    }
+  }
+
+  /** Adds the measurements that belong to none of the system's settings. */
+  private void measuredOtherwise(StorageSystem system, List<MeasuredSetting> measured) {
+    for (MeasuredSetting each : measured) {
+      if (system.settings().stream().noneMatch(setting -> setting.isPartOf(each.setting()))) {
+        out.line("");
+        out.paragraph(each.setting());
+        field("measured", each.sentence());
+      }
+    }
+  }
+
+  private static String measured(MeasuredSetting measured, Setting setting) {
+    String which =
+        measured.setting().equals(setting.title()) ? "" : "with " + measured.setting() + ": ";
+    return which + measured.sentence();
+  }
+
+  private String cost(Setting setting, MeasuredVariant measured) {
+    String variant = setting.variant() + (setting.equal() ? "" : ", the nearest variant");
+    if (measured == null) {
+      return variant;
+    }
+    MeasuredVariant.Load least = measured.loads().getFirst();
+    MeasuredVariant.Load most = measured.loads().getLast();
+    String each = least.equals(most) ? least.words() : least.words() + "; " + most.words();
+    String syncs =
+        setting.syncs() > 1 ? ", which syncs once, not " + setting.syncs() + " times" : "";
+    String lost = measured.lost() == null ? "" : "; it lost " + measured.lost();
+    return variant + syncs + ". Here: " + each + lost;
+  }
+
+  private void remarks(String title, List<Remark> remarks) {
+    if (!remarks.isEmpty()) {
+      out.line("");
+      out.line(title);
+      remarks.forEach(remark -> out.beside("  - ", remark.sourced()));
+    }
+  }
+
+  private void notes(List<Setting> settings, Map<String, MeasuredVariant> here) {
+    if (settings.stream().anyMatch(each -> each.loses().os().equals(Loss.WRITEBACK))) {
+      out.paragraph(KERNEL);
+    }
+    TreeSet<String> runs = new TreeSet<>();
+    here.values().forEach(each -> runs.add(each.run()));
+    if (!runs.isEmpty()) {
+      out.paragraph("Here: as measured on this disk by " + String.join(", ", runs) + ".");
+    }
+    TreeSet<String> missing = new TreeSet<>();
+    settings.forEach(setting -> missing.add(setting.variant()));
+    missing.removeAll(here.keySet());
+    if (!missing.isEmpty()) {
+      out.paragraph(
+          "What %s here is not measured yet. This does it:"
+              .formatted(here.isEmpty() ? "these cost" : "the others cost"));
+      out.line("  ackmark run -p variants=" + String.join(",", missing));
+    }
+  }
+
+  private void field(String name, String text) {
+    if (!text.isEmpty()) {
+      out.beside(INDENT + String.format("%-10s", name), text);
+    }
+  }
+
+  /** Returns one line with the recommended setting for each system. */
+  static String advice(List<Advice> all, TableStyle style) {
+    ExplainText text = new ExplainText(style);
+    text.out.table(
+        Columns.of(all)
+            .text("system", advice -> advice.system().name())
+            .sentence("take", ExplainText::taken));
+    text.unmeasured(all);
+    text.out.line("");
+    text.out.paragraph("With a SYSTEM it also shows the other settings, and the lines to write.");
+    return text.out.shown();
+  }
+
+  private static String taken(Advice advice) {
+    return switch (advice.outcome()) {
+      case MET ->
+          advice
+              .taken()
+              .map(each -> each.title() + (each.usual() ? " (the default)" : ""))
+              .orElse("");
+      case INCONCLUSIVE -> "not measured here";
+      case NOT_MET -> advice.judged().isEmpty() ? "each may lose more" : "too slow here";
+    };
+  }
+
+  /** Returns every setting that loses no more than allowed, and the lines to configure the best. */
+  static String advice(Advice advice, TableStyle style) {
+    ExplainText text = new ExplainText(style);
+    for (Advice.Judged each : advice.judged()) {
+      text.out.beside(
+          String.format("%-" + COLUMN + "s", word(each.outcome())),
+          each.setting().title() + (each.setting().usual() ? "  (the default)" : ""));
+      if (each.load() != null) {
+        text.out.beside(
+            " ".repeat(COLUMN), each.setting().variant() + " here: " + each.load().words());
+      }
+    }
+    text.out.paragraph(
+        "%s of %s may lose more."
+            .formatted(Quantities.count(advice.left(), "other setting"), advice.system().name()));
+    if (advice.judged().stream()
+        .anyMatch(each -> each.load() != null && each.setting().isCopied())) {
+      text.out.paragraph("If other replicas must answer, add the time of the network.");
+    }
+    text.unmeasured(List.of(advice));
+    advice.taken().ifPresent(setting -> text.lines(advice.system(), setting));
+    return text.out.shown();
+  }
+
+  private static String word(Outcome outcome) {
+    return switch (outcome) {
+      case MET -> "meets it";
+      case INCONCLUSIVE -> "unknown";
+      case NOT_MET -> "too slow";
+    };
+  }
+
+  private void unmeasured(List<Advice> all) {
+    TreeSet<String> missing = new TreeSet<>();
+    all.stream()
+        .flatMap(advice -> advice.judged().stream())
+        .filter(each -> each.outcome() == Outcome.INCONCLUSIVE && each.load() == null)
+        .filter(each -> each.setting().costsAsVariant())
+        .forEach(each -> missing.add(each.setting().variant()));
+    if (!missing.isEmpty()) {
+      out.line("");
+      out.paragraph("To know more, measure on this machine:");
+      out.line(
+          "  ackmark run -p variants="
+              + (missing.size() > MAX_NAMED ? "all" : String.join(",", missing)));
+    }
+  }
+
+  private void lines(StorageSystem system, Setting setting) {
+    out.line("");
+    if (setting.lines().isEmpty()) {
+      out.paragraph("To write: nothing. " + (setting.note() == null ? "" : setting.note()));
+      return;
+    }
+    out.paragraph("Write in " + system.configuredIn() + ":");
+    setting.lines().forEach(line -> out.line("    " + line));
+  }
+}

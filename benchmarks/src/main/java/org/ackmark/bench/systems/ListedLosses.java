@@ -1,0 +1,43 @@
+package org.ackmark.bench.systems;
+
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.ackmark.results.systems.MeasuredSetting;
+import org.ackmark.results.systems.MeasuredSystems;
+import org.ackmark.results.systems.SettingLoss;
+import org.ackmark.wal.spi.LogProvider;
+
+/** Finds what {@code ackmark systems} knows of the logs of other projects in a run. */
+public final class ListedLosses {
+  private ListedLosses() {}
+
+  /**
+   * Returns the losses by the names of the logs. Those of another release or adapter do not count.
+   */
+  public static Map<String, MeasuredSetting> of(
+      Collection<LogProvider> logs, MeasuredSystems measured) {
+    Map<String, MeasuredSetting> found = new LinkedHashMap<>();
+    for (ListedSetting listed : SettingList.embedded()) {
+      List<SettingLoss> losses =
+          measured.losses().stream()
+              .filter(loss -> logs.stream().anyMatch(log -> isOf(loss, listed, log)))
+              .toList();
+      if (!losses.isEmpty()) {
+        found.put(
+            listed.command(),
+            new MeasuredSetting(listed.system(), listed.setting(), List.of(), losses));
+      }
+    }
+    return found;
+  }
+
+  private static boolean isOf(SettingLoss loss, ListedSetting listed, LogProvider log) {
+    return listed.command().equals(log.name())
+        && loss.system().equals(listed.system())
+        && loss.setting().equals(listed.setting())
+        && log.version().filter(loss.version()::equals).isPresent()
+        && listed.setup(log).isThatOf(loss.setup());
+  }
+}

@@ -1,0 +1,141 @@
+package org.ackmark.bench.systems;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.ackmark.bench.crash.driver.Driver;
+import org.ackmark.bench.crash.driver.DriverPromise;
+import org.ackmark.bench.crash.lab.CrashSubject;
+import org.ackmark.bench.crash.lab.TestedLog;
+import org.ackmark.bench.process.Checkout;
+import org.ackmark.bench.subject.CodeVersion;
+import org.ackmark.bench.subject.Logs;
+import org.ackmark.results.Guarantee;
+import org.ackmark.results.systems.DocumentedLoss;
+import org.ackmark.results.systems.Setup;
+import org.ackmark.wal.Variant;
+import org.ackmark.wal.WalOptions;
+import org.ackmark.wal.spi.LogProvider;
+
+/**
+ * A system with one setting, and how to crash it. Immutable.
+ *
+ * @param setting such as {@code journal_mode = WAL, synchronous = FULL}
+ * @param kind what {@code command} is
+ * @param command command of a driver, or the name of a variant or of a foreign log
+ * @param user the user who runs the driver; empty for this one
+ * @param versionCommand prints the version of the system, if that has a driver
+ * @param stated how it is run, according to the list; a foreign log may say so itself
+ * @param workload what a commit of the driver holds, and how it reaches the system; null if the
+ *     list does not say
+ * @param operations length of a driver's run
+ */
+record ListedSetting(
+    String system,
+    String setting,
+    DocumentedLoss documented,
+    Kind kind,
+    String command,
+    String user,
+    String versionCommand,
+    Setup stated,
+    String workload,
+    int operations) {
+  /** Size of the disks; PostgreSQL needs more than the smallest. */
+  static final String DISK_SIZE = "256MiB";
+
+  private static final String DRIVERS = "benchmarks/drivers/";
+  private static final long RECOVERY_NS = 300_000_000_000L; // even on a busy machine
+  private static final Pattern VERSION = Pattern.compile("\\d+(\\.\\d+)+[\\w.-]*");
+
+  /** How a system is crashed. */
+  enum Kind {
+    EXEC,
+    VARIANT,
+    LOG
+  }
+
+  /** Returns its name for messages. */
+  String title() {
+    return system + " " + setting;
+  }
+
+  /** Returns what the crash lab tests. Starts a process or two for a driver. */
+  CrashSubject subject() {
+    return switch (kind) {
+      case EXEC -> Driver.of(located(), user, promise(), RECOVERY_NS).withOperations(operations);
+      case VARIANT -> TestedLog.of(WalOptions.of(Variant.labelled(command).orElseThrow()));
+      case LOG -> TestedLog.foreign(command);
+    };
+  }
+
+  /** Returns the command with the full path of a driver that comes with this program. */
+  private String located() {
+    Optional<Path> home = Checkout.home();
+    return home.isEmpty() || Files.exists(Path.of(DRIVERS))
+        ? command
+        : command.replace(DRIVERS, "'" + home.get().toAbsolutePath() + "'/" + DRIVERS);
+  }
+
+  private DriverPromise promise() {
+    if (documented.mostCommits() != null && documented.mostCommits() == 0) {
+      return DriverPromise.POWER;
+    }
+    long windowNs = documented.mostNs() == null ? 0 : documented.mostNs();
+    return new DriverPromise(Guarantee.PROCESS_CRASH, windowNs, false);
+  }
+
+  /** Returns the options of {@code ackmark crash} that crash it again. */
+  String repeat(String fileSystem) {
+    String what =
+        switch (kind) {
+          case EXEC -> "--exec '%s'".formatted(command.replace("'", "'\\''"));
+          case VARIANT -> "--variant " + command;
+          case LOG -> "--log " + command;
+        };
+    return "ackmark crash --class power --fs %s --size %s %s%s%s%s"
+        .formatted(
+            fileSystem,
+            DISK_SIZE,
+            what,
+            user.isEmpty() ? "" : " --user " + user,
+            kind != Kind.EXEC || promise().equals(DriverPromise.POWER)
+                ? ""
+                : " --promise " + promise().text(),
+            operations == Driver.OPERATIONS ? "" : " --operations " + operations);
+  }
+
+  /** Returns how it is run here. */
+  Setup setup() {
+    return kind == Kind.LOG ? Logs.foreign(command).map(this::setup).orElse(stated) : stated;
+  }
+
+  /** Returns how it is run as this log, which knows that better than the list. */
+  Setup setup(LogProvider log) {
+    return new Setup(
+        log.settings().orElse(stated.settings()), log.adapterWork().orElse(stated.adds()));
+  }
+
+  /** Returns the version of the system here; empty if it is not installed. */
+  Optional<String> version() throws IOException, InterruptedException {
+    if (kind == Kind.LOG) {
+      return Logs.foreign(command)
+          .map(log -> log.version().orElseGet(() -> CodeVersion.of(log.getClass())));
+    }
+    if (kind == Kind.VARIANT) {
+      return Optional.of(CodeVersion.ofLog());
+    }
+    Process process =
+        new ProcessBuilder("sh", "-c", versionCommand).redirectErrorStream(true).start();
+    process.getOutputStream().close();
+    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    Matcher version = VERSION.matcher(output);
+    return process.waitFor() == 0 && version.find()
+        ? Optional.of(version.group())
+        : Optional.empty();
+  }
+}

@@ -1,0 +1,117 @@
+package org.ackmark.bench.systems;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.ackmark.bench.machine.KernelFiles;
+import org.ackmark.bench.machine.Surroundings;
+import org.ackmark.bench.session.KnownLosses;
+import org.ackmark.results.ResultsException;
+import org.ackmark.results.answer.Contender;
+import org.ackmark.results.compare.EnvironmentDifference;
+import org.ackmark.results.crash.Losses;
+import org.ackmark.results.environment.Environment;
+import org.ackmark.results.files.RunDirectory;
+import org.ackmark.results.files.StoredRun;
+import org.ackmark.results.table.LossWords;
+
+/**
+ * Finds what variants cost and lost on this machine. For each variant, takes the newest undisturbed
+ * run on the same processor, file system and disks.
+ */
+record LocalCosts(Path runs, Environment here) {
+  /** Facts that may change by an update without affecting the disk. */
+  private static final List<String> CHANGING = List.of("jdk.", "kernel.", "networkInterfaces");
+
+  /** Creates a search in the folder {@code runs} for runs on the disk below {@code directory}. */
+  LocalCosts(Path runs, Path directory) {
+    this(
+        runs,
+        Surroundings.read(KernelFiles.live(), List.of(directory.toAbsolutePath()), Instant.now()));
+  }
+
+  /** Returns the measured variants by name. Blocks while it reads stored runs. */
+  Map<String, MeasuredVariant> of(Collection<String> variants) {
+    Map<String, MeasuredVariant> found = new TreeMap<>();
+    for (Path run : newestFirst()) {
+      if (found.keySet().containsAll(variants)) {
+        break;
+      }
+      read(run).ifPresent(stored -> measured(stored).forEach(found::putIfAbsent));
+    }
+    found.keySet().retainAll(variants);
+    return found;
+  }
+
+  /** Returns the runs of this machine that claim figures, the newest first. Reads them lazily. */
+  Stream<StoredRun> stored() {
+    return newestFirst().stream()
+        .flatMap(run -> read(run).stream())
+        .filter(LocalCosts::claimsFigures);
+  }
+
+  private static boolean claimsFigures(StoredRun run) {
+    return run.run().arms() == null && run.run().claimsFigures();
+  }
+
+  /** Sorts by name, because names begin with the time. */
+  private List<Path> newestFirst() {
+    return RunDirectory.entries(
+            runs, entry -> Files.exists(entry.resolve(RunDirectory.OBSERVATIONS)))
+        .reversed();
+  }
+
+  /** Reads a run if it was made on this machine. Ignores unreadable runs. */
+  private Optional<StoredRun> read(Path run) {
+    try {
+      return isHere(RunDirectory.open(run).environment())
+          ? Optional.of(StoredRun.read(run))
+          : Optional.empty();
+    } catch (ResultsException e) {
+      return Optional.empty();
+    }
+  }
+
+  private boolean isHere(Environment there) {
+    return EnvironmentDifference.between(there, here).stream()
+        .filter(EnvironmentDifference::stable)
+        .allMatch(difference -> CHANGING.stream().anyMatch(difference.fact()::startsWith));
+  }
+
+  private Map<String, MeasuredVariant> measured(StoredRun run) {
+    Map<String, List<MeasuredVariant.Load>> loads = new LinkedHashMap<>();
+    if (claimsFigures(run)) {
+      Contender.of(run.observations()).stream()
+          .filter(Contender::sound)
+          .sorted(Comparator.comparingInt(each -> each.summary().point().writers()))
+          .forEach(each ->
+              loads
+                  .computeIfAbsent(each.summary().point().variant(), _ -> new ArrayList<>())
+                  .add(
+                      new MeasuredVariant.Load(
+                          each.summary().point().writers(),
+                          each.perSecond(),
+                          each.summary().latency())));
+    }
+    Losses losses = loads.isEmpty() ? Losses.unknown() : KnownLosses.stored().read(run.path());
+    Map<String, MeasuredVariant> measured = new LinkedHashMap<>();
+    loads.forEach((variant, each) ->
+        measured.put(
+            variant,
+            new MeasuredVariant(
+                variant,
+                run.run().id(),
+                each,
+                losses.of(variant).map(LossWords::found).orElse(null))));
+    return measured;
+  }
+}

@@ -1,0 +1,208 @@
+package org.ackmark.bench.systems;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.ackmark.bench.crash.lab.CrashNotes;
+import org.ackmark.bench.crash.lab.CrashSubject;
+import org.ackmark.bench.crash.lab.StateBudget;
+import org.ackmark.bench.crash.power.PowerLab;
+import org.ackmark.bench.input.Quantity;
+import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.machine.device.FileSystemLike;
+import org.ackmark.bench.machine.device.FileSystemType;
+import org.ackmark.bench.process.Checkout;
+import org.ackmark.results.crash.CrashControl;
+import org.ackmark.results.crash.CrashRow;
+import org.ackmark.results.json.Redactor;
+import org.ackmark.results.systems.MeasuredSystems;
+import org.ackmark.results.systems.RunLoss;
+import org.ackmark.results.systems.SettingLoss;
+
+/**
+ * Cuts the power of one setting after another on one file system, and stores what was lost after
+ * each recorded run. For one thread, once.
+ */
+final class LossRuns implements PowerLab.Schedule {
+  static final String OTHER_SETUP =
+      "it was measured with other settings, or another driver or adapter; use another --out";
+
+  private static final StateBudget NO_BUDGET = StateBudget.ofStates(1); // each run has its own
+
+  private final FileSystemType fileSystem;
+  private final Urgency urgency;
+  private final Path folder;
+  private final Path work;
+  private final String kernel;
+  private final String ackmark = Checkout.versionAndCommit();
+  private final long endNs;
+  private final CrashNotes notebook;
+  private final Map<ListedSetting, SettingLoss> losses = new LinkedHashMap<>();
+  private final Map<ListedSetting, CrashSubject> subjects = new HashMap<>();
+  private ListedSetting running; // null before the first run
+  private int rows; // of earlier runs
+
+  /**
+   * Creates runs for the settings whose losses on a file system are not complete.
+   *
+   * @param urgency settings that are less urgent are left out
+   * @param folder folder of the results
+   * @param work folder for the devices, which is created and deleted
+   * @param kernel name and release of the kernel
+   * @param endNs {@link System#nanoTime} after which no other run begins
+   */
+  LossRuns(
+      FileSystemType fileSystem,
+      Urgency urgency,
+      Path folder,
+      Path work,
+      String kernel,
+      long endNs,
+      CrashNotes notebook) {
+    this.fileSystem = fileSystem;
+    this.urgency = urgency;
+    this.folder = folder;
+    this.work = work;
+    this.kernel = kernel;
+    this.endNs = endNs;
+    this.notebook = notebook;
+  }
+
+  /**
+   * Adds a setting, if its losses are not complete.
+   *
+   * @param version version of the installed system
+   * @throws UsageException if another version was measured, or with another kernel or setup
+   */
+  void add(ListedSetting setting, String version, MeasuredSystems measured) {
+    Path file =
+        MeasuredSystems.lossFile(folder, setting.system(), setting.setting(), fileSystem.text());
+    SettingLoss loss =
+        measured
+            .loss(setting.system(), setting.setting(), fileSystem.text())
+            .orElseGet(() -> empty(setting, version));
+    if (!setting.setup().isThatOf(loss.setup())) {
+      throw new UsageException(OTHER_SETUP);
+    }
+    if (!isDue(loss) || measured.unreadable().containsKey(file)) {
+      return;
+    }
+    if (!loss.version().equals(version) || !loss.kernel().equals(kernel)) {
+      throw new UsageException(
+          "version %s was measured on %s, and here are %s and %s; use another --out"
+              .formatted(loss.version(), loss.kernel(), version, kernel));
+    }
+    losses.put(setting, loss);
+  }
+
+  /** Takes over the controls of this program on this kernel, which need not be repeated. */
+  void addControls(MeasuredSystems measured) {
+    measured.losses().stream()
+        .filter(loss -> loss.fileSystem().equals(fileSystem.text()))
+        .filter(loss -> loss.kernel().equals(kernel))
+        .filter(loss -> loss.ackmark().equals(ackmark))
+        .findFirst()
+        .ifPresent(loss -> loss.controls().forEach(notebook::add));
+  }
+
+  private SettingLoss empty(ListedSetting setting, String version) {
+    return new SettingLoss(
+        setting.system(),
+        setting.setting(),
+        fileSystem.text(),
+        setting.documented(),
+        version,
+        kernel,
+        ackmark,
+        setting.repeat(fileSystem.text()),
+        List.of(),
+        List.of(),
+        List.of(),
+        setting.setup());
+  }
+
+  boolean isEmpty() {
+    return losses.isEmpty();
+  }
+
+  /**
+   * Runs the settings until all are complete or the time is over. Blocks until then.
+   *
+   * @param failed folder for states with an undocumented loss; need not exist
+   */
+  void run(Path failed, long seed) throws IOException, InterruptedException {
+    FileSystemLike ground =
+        new FileSystemLike(fileSystem, List.of(), "", List.of())
+            .ofSize(Quantity.bytes(ListedSetting.DISK_SIZE));
+    new PowerLab(seed, NO_BUDGET, ground, work, failed).run(this, SettingLoss.STATES, notebook);
+  }
+
+  @Override
+  public Optional<CrashSubject> next() {
+    if (running != null) {
+      keep();
+    }
+    rows = notebook.rows().size();
+    running =
+        System.nanoTime() - endNs >= 0 || failedControl().isPresent()
+            ? null
+            : losses.keySet().stream()
+                .filter(setting -> isDue(losses.get(setting)))
+                .min(Comparator.comparingInt(setting -> losses.get(setting).runs().size()))
+                .orElse(null);
+    if (running != null) {
+      notebook.progress(
+          "%s on %s: run %s"
+              .formatted(
+                  running.title(), fileSystem.text(), losses.get(running).runs().size() + 1));
+    }
+    return Optional.ofNullable(running)
+        .map(next -> subjects.computeIfAbsent(next, ListedSetting::subject));
+  }
+
+  private boolean isDue(SettingLoss loss) {
+    return !loss.isFull() && Urgency.of(loss).compareTo(urgency) <= 0;
+  }
+
+  private void keep() {
+    List<CrashRow> all = notebook.rows();
+    SettingLoss before = losses.get(running);
+    SettingLoss after =
+        before.with(
+            ackmark,
+            notebook.controls(),
+            RunLoss.of(Instant.now(), all.subList(rows, all.size())),
+            notebook.failures().stream()
+                .filter(each -> each.variant().equals(subjects.get(running).label()))
+                .filter(each -> !before.failures().contains(each))
+                .toList());
+    // A system that fails names its files.
+    MeasuredSystems.write(folder, after, Redactor.standard().hiding(work, "target"));
+    losses.put(running, after);
+  }
+
+  @Override
+  public boolean needsFailures(CrashSubject subject) {
+    SettingLoss loss = losses.get(running);
+    return !loss.documented().damages() && loss.failures().isEmpty();
+  }
+
+  /**
+   * Returns a crash whose known result did not show, so that nothing is measured; empty if there is
+   * none.
+   */
+  Optional<CrashControl> failedControl() {
+    return notebook.controls().stream().filter(control -> !control.asIntended()).findFirst();
+  }
+
+  /** Returns the setting whose run has begun and not ended; empty if there is none. */
+  Optional<ListedSetting> running() {
+    return Optional.ofNullable(running);
+  }
+}

@@ -1,0 +1,187 @@
+package org.ackmark.bench.systems;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonValue;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.ackmark.results.Guarantee;
+import org.ackmark.wal.Level;
+import org.ackmark.wal.Variant;
+
+/**
+ * One configuration of a system, with its guarantees and costs. Immutable.
+ *
+ * @param set names and values that take effect together
+ * @param policy when the log is synced
+ * @param syncs number of syncs that a commit or group waits for
+ * @param copies replication of the data; absent if the setting is not about it
+ * @param variant the equal variant of Ackmark, or the most similar one
+ * @param equal whether that variant syncs at the same times and gives the same guarantee
+ * @param note further advice; absent if there is none
+ * @param lines lines to write into the configuration; empty if it is not set there
+ */
+record Setting(
+    Map<String, String> set,
+    @JsonProperty("default") boolean usual,
+    Variant.Policy policy,
+    SyncCall sync,
+    int syncs,
+    Loss loses,
+    Copies copies,
+    String variant,
+    boolean equal,
+    String note,
+    String source,
+    Evidence evidence,
+    List<String> lines) {
+
+  Setting {
+    set = Collections.unmodifiableMap(new LinkedHashMap<>(set));
+    lines = List.copyOf(lines);
+  }
+
+  /** The copies that must have a write before it is acknowledged. */
+  record Copies(int n, int w, Level level) {}
+
+  /**
+   * Returns what an acknowledged write survives if all copies that acknowledged it crash at once.
+   */
+  @JsonProperty
+  public Guarantee guarantee() {
+    return loses.guarantee();
+  }
+
+  /** Returns the setting as people write it: {@code appendonly = yes, appendfsync = always}. */
+  String title() {
+    return set.entrySet().stream()
+        .map(each -> each.getKey() + " = " + each.getValue())
+        .collect(Collectors.joining(", "));
+  }
+
+  /**
+   * Returns whether it can be recommended to users who accept its loss. A setting that never syncs,
+   * and differs from Ackmark's own logs, may leave data damaged beyond repair, not only out of
+   * date.
+   */
+  boolean advisable() {
+    return policy != Variant.Policy.NEVER || equal;
+  }
+
+  /**
+   * Returns whether a commit waits for no more than with the variant. Otherwise the variant's cost
+   * says little about it.
+   */
+  boolean costsAsVariant() {
+    String promised = Variant.labelled(variant).orElseThrow().guarantee().name();
+    return Guarantee.valueOf(promised).compareTo(guarantee()) >= 0;
+  }
+
+  /** Returns whether a longer {@link #title} names all of this. */
+  boolean isPartOf(String title) {
+    return List.of(title.split(", ")).containsAll(List.of(title().split(", ")));
+  }
+
+  /** Returns whether a system that is configured so has this setting. */
+  boolean appliesTo(Map<String, String> configured) {
+    return configured.entrySet().containsAll(set.entrySet());
+  }
+
+  /** Returns whether {@code text}, a name or {@code name=value}, matches this setting. */
+  boolean isMeantBy(String text) {
+    String[] parts = text.split("=", 2);
+    return valuesOf(parts[0].strip())
+        .anyMatch(value -> parts.length == 1 || value.equalsIgnoreCase(parts[1].strip()));
+  }
+
+  String valueOf(String name) {
+    return valuesOf(name).findFirst().orElseThrow();
+  }
+
+  private Stream<String> valuesOf(String name) {
+    return set.entrySet().stream()
+        .filter(each -> names(each.getKey()).anyMatch(name::equalsIgnoreCase))
+        .map(Map.Entry::getValue);
+  }
+
+  Stream<String> names() {
+    return set.keySet().stream().flatMap(Setting::names);
+  }
+
+  /**
+   * Splits a key with several names for the same setting: {@code flush.ms (log.flush.interval.ms)}.
+   */
+  private static Stream<String> names(String key) {
+    return Stream.concat(Stream.of(key), Stream.of(key.split("[\\s(),]+")))
+        .filter(name -> !name.isEmpty())
+        .distinct();
+  }
+
+  String timing() {
+    String each = (syncs > 1 ? syncs : "one") + " " + sync.label();
+    boolean waits = guarantee() == Guarantee.POWER_LOSS;
+    return switch (policy) {
+      case PER_COMMIT -> each + " for each commit";
+      case GROUP, PIPELINED_GROUP -> each + " for all waiting commits";
+      case INTERVAL ->
+          sync == SyncCall.NONE
+              ? "never; it is written at an interval"
+              : sync.label() + " at an interval" + (waits ? ", and the commit waits for it" : "");
+      case NEVER, NONE -> sync == SyncCall.NONE ? "never" : "no commit waits for one";
+    };
+  }
+
+  boolean waits() {
+    return policy == Variant.Policy.PER_COMMIT
+        || policy == Variant.Policy.GROUP
+        || guarantee() == Guarantee.POWER_LOSS;
+  }
+
+  /** Returns whether other copies must answer before a write is acknowledged. */
+  boolean isCopied() {
+    return copies != null && copies.w() > 1;
+  }
+
+  /** Describes the copies; empty if the setting is not about them. */
+  String replication() {
+    return copies == null
+        ? ""
+        : "%s of %s acknowledge, each when the write is %s there"
+            .formatted(copies.w(), copies.n(), copies.level().name().toLowerCase(Locale.ROOT));
+  }
+
+  /** The call by which a system makes its log durable. */
+  enum SyncCall {
+    /** It makes none; the kernel writes when it likes. */
+    NONE("none"),
+    /** Data, and the metadata without which it can't be found. */
+    FDATASYNC("fdatasync"),
+    /** Data and all metadata. */
+    FSYNC("fsync"),
+    /** Each write returns when it is durable. */
+    DSYNC("O_DSYNC"),
+    /** The same, past the page cache. */
+    DIRECT_DSYNC("O_DIRECT|O_DSYNC"),
+    /** The pages of a mapped file. */
+    MSYNC("msync");
+
+    private final String label;
+
+    SyncCall(String label) {
+      this.label = label;
+    }
+
+    public boolean isMade() {
+      return this != NONE;
+    }
+
+    @JsonValue
+    public String label() {
+      return label;
+    }
+  }
+}

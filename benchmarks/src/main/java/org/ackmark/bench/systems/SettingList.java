@@ -1,0 +1,196 @@
+package org.ackmark.bench.systems;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.ackmark.bench.crash.driver.Driver;
+import org.ackmark.bench.crash.lab.TestedLog;
+import org.ackmark.bench.input.Fields;
+import org.ackmark.bench.input.ProfileException;
+import org.ackmark.bench.input.Rule;
+import org.ackmark.bench.input.YamlNode;
+import org.ackmark.bench.input.YamlNode.Mapping;
+import org.ackmark.bench.input.YamlReader;
+import org.ackmark.bench.objective.CrashKind;
+import org.ackmark.bench.objective.LossBound;
+import org.ackmark.bench.systems.ListedSetting.Kind;
+import org.ackmark.results.Guarantee;
+import org.ackmark.results.crash.CrashedLog;
+import org.ackmark.results.systems.DocumentedLoss;
+import org.ackmark.results.systems.Setup;
+import org.ackmark.wal.Variant;
+import org.ackmark.wal.WalOptions;
+
+/**
+ * Reads the file of the settings to measure. What a setting may lose comes from the systems that
+ * {@code ackmark explain} knows, unless the file states it.
+ */
+final class SettingList {
+  private static final String NOUN = "file of settings";
+  private static final String OWN_PAGE = "wal/README.md";
+  private static final String LAST_COMMIT = "the last commit";
+
+  private static final List<String> KEYS =
+      List.of(
+          "system set exec variant log user version loses damages source others adds workload operations"
+              .split(" "));
+
+  private final Systems systems = Systems.embedded();
+  private final Map<List<String>, String> shared = new HashMap<>(); // by system and key
+
+  private SettingList() {}
+
+  /** Returns the settings that come with this program. */
+  static List<ListedSetting> embedded() {
+    String name = "settings.yaml";
+    try (InputStream in = SettingList.class.getResourceAsStream(name)) {
+      String text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
+      return new SettingList().settings(YamlReader.read(name, NOUN, text));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /**
+   * Reads a file of the user's.
+   *
+   * @throws ProfileException if it is invalid; says what is wrong, and where
+   */
+  static List<ListedSetting> read(Path file) {
+    return new SettingList().settings(YamlReader.read(file, NOUN));
+  }
+
+  private List<ListedSetting> settings(Mapping root) {
+    Fields fields = new Fields(root, List.of("settings"));
+    List<ListedSetting> settings = new ArrayList<>();
+    for (YamlNode item : Fields.items("settings", fields.requiredNode("settings"))) {
+      ListedSetting next = setting(new Fields(item.mapping("a setting"), KEYS));
+      if (settings.stream().anyMatch(each -> each.title().equals(next.title()))) {
+        throw new ProfileException(item.place(), next.title() + " is listed twice");
+      }
+      settings.add(next);
+    }
+    return settings;
+  }
+
+  private ListedSetting setting(Fields fields) {
+    Map<String, String> set = set(fields);
+    Kind kind = kind(fields);
+    String command =
+        switch (kind) {
+          case EXEC -> fields.required("exec", Rule.text());
+          case VARIANT -> fields.required("variant", Rule.choice(Variant.labels(), name -> name));
+          case LOG -> fields.required("log", Rule.text());
+        };
+    return new ListedSetting(
+        fields.required("system", Rule.text()),
+        set.entrySet().stream()
+            .map(each -> each.getKey() + " = " + each.getValue())
+            .collect(Collectors.joining(", ")),
+        kind == Kind.VARIANT ? documented(command) : documented(fields, set),
+        kind,
+        command,
+        fields.one("user", Rule.text(), ""),
+        kind == Kind.EXEC
+            ? fields.required("version", Rule.text())
+            : fields.one("version", Rule.text(), ""),
+        new Setup(shared(fields, "others"), shared(fields, "adds")),
+        shared(fields, "workload"),
+        fields.one("operations", Rule.count(1, Driver.MAX_OPERATIONS), Driver.OPERATIONS));
+  }
+
+  /** Returns the text of a key, else that of the system's last setting that had it, else null. */
+  private String shared(Fields fields, String key) {
+    List<String> name = List.of(fields.required("system", Rule.text()), key);
+    if (fields.node(key).isPresent()) {
+      shared.put(name, fields.required(key, Rule.text()));
+    }
+    return shared.get(name);
+  }
+
+  private static Map<String, String> set(Fields fields) {
+    Mapping mapping = fields.requiredNode("set").mapping("'set'");
+    Fields given = new Fields(mapping, mapping.entries().keySet());
+    Map<String, String> set = new LinkedHashMap<>();
+    given.given().forEach(name -> set.put(name, given.required(name, Rule.text())));
+    return set;
+  }
+
+  private static Kind kind(Fields fields) {
+    List<Kind> kinds =
+        Stream.of(Kind.values())
+            .filter(kind -> fields.node(kind.name().toLowerCase(Locale.ROOT)).isPresent())
+            .toList();
+    if (kinds.size() != 1) {
+      throw new ProfileException(
+          fields.place(),
+          "a setting needs either 'exec', the command of a driver, or 'variant' or 'log'");
+    }
+    return kinds.getFirst();
+  }
+
+  private static DocumentedLoss documented(String variant) {
+    CrashedLog log = TestedLog.of(WalOptions.of(Variant.labelled(variant).orElseThrow())).log();
+    boolean all = log.guarantee() == Guarantee.POWER_LOSS;
+    return new DocumentedLoss(
+        all ? "none" : log.statesWindow() ? "at most its lag" : "writeback",
+        all ? 0L : null,
+        log.statedWindowNs(),
+        false,
+        OWN_PAGE);
+  }
+
+  private DocumentedLoss documented(Fields fields, Map<String, String> set) {
+    boolean damages =
+        fields.one("damages", Rule.choice(List.of(true, false), String::valueOf), false);
+    if (fields.node("loses").isPresent()) {
+      return documented(
+          fields.required("loses", Rule.text()), damages, fields.required("source", Rule.text()));
+    }
+    String name = fields.required("system", Rule.text());
+    StorageSystem system =
+        systems
+            .named(name)
+            .orElseThrow(() ->
+                new ProfileException(
+                    fields.placeOf("system"),
+                    "unknown system '%s'; %s, or state 'loses' and 'source'"
+                        .formatted(name, systems.hint(name).replace("?", ""))));
+    Setting explained =
+        explained(system, set)
+            .orElseThrow(() ->
+                new ProfileException(
+                    fields.placeOf("set"),
+                    "'ackmark explain %s' has no such setting; state 'loses' and 'source'"
+                        .formatted(name)));
+    return documented(
+        explained.loses().power(), damages, fields.one("source", Rule.text(), explained.source()));
+  }
+
+  /** Returns the most specific setting that applies. */
+  private static Optional<Setting> explained(StorageSystem system, Map<String, String> set) {
+    return system.settings().stream()
+        .filter(each -> each.appliesTo(set))
+        .max(Comparator.comparingInt(each -> each.set().size()));
+  }
+
+  private static DocumentedLoss documented(String text, boolean damages, String source) {
+    LossBound bound = new Loss(text, text, text).bound(CrashKind.POWER);
+    Long mostCommits =
+        text.equals(LAST_COMMIT) ? Long.valueOf(1) : bound.equals(LossBound.NOTHING) ? 0L : null;
+    boolean timed = mostCommits == null && bound.isStated();
+    return new DocumentedLoss(text, mostCommits, timed ? bound.ns() : null, damages, source);
+  }
+}

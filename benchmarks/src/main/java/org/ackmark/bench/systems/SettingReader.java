@@ -1,0 +1,119 @@
+package org.ackmark.bench.systems;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.ackmark.bench.input.Fields;
+import org.ackmark.bench.input.ProfileException;
+import org.ackmark.bench.input.Rule;
+import org.ackmark.bench.input.YamlNode.Mapping;
+import org.ackmark.bench.systems.Setting.Copies;
+import org.ackmark.bench.systems.Setting.SyncCall;
+import org.ackmark.wal.Level;
+import org.ackmark.wal.Variant;
+
+final class SettingReader {
+
+  static final List<String> KEYS =
+      List.of(
+          ("set default policy sync syncs loses copies variant nearest note source evidence"
+                  + " lines")
+              .split(" "));
+
+  private static final int MAX_SYNCS = 100;
+  private static final int MAX_COPIES = 100;
+
+  private static final List<Variant.Policy> POLICIES =
+      List.of(
+          Variant.Policy.PER_COMMIT,
+          Variant.Policy.GROUP,
+          Variant.Policy.INTERVAL,
+          Variant.Policy.NEVER);
+
+  private SettingReader() {}
+
+  /**
+   * Returns the setting that {@code mapping} describes.
+   *
+   * @param line template of a line in the configuration, with {name} and {value}
+   */
+  static Setting read(Mapping mapping, String line) {
+    Fields fields = new Fields(mapping, KEYS);
+    Map<String, String> set = Systems.texts("set", fields.requiredNode("set").mapping("'set'"));
+    boolean equal = fields.node("variant").isPresent();
+    if (equal == fields.node("nearest").isPresent()) {
+      throw new ProfileException(
+          fields.place(),
+          "a setting needs either 'variant', for an equal variant of Ackmark, or 'nearest'");
+    }
+    Setting setting = setting(fields, set, equal, line);
+    if (equal && !isEqual(setting, Variant.labelled(setting.variant()).orElseThrow())) {
+      throw new ProfileException(
+          fields.placeOf("variant"),
+          "'%s' syncs at other times or gives another guarantee than this; write 'nearest: %s'"
+              .formatted(setting.variant(), setting.variant()));
+    }
+    return setting;
+  }
+
+  private static boolean isEqual(Setting setting, Variant variant) {
+    boolean alike =
+        switch (variant.policy()) {
+          case NONE -> setting.policy() == Variant.Policy.NEVER;
+          case PIPELINED_GROUP -> setting.policy() == Variant.Policy.GROUP;
+          default -> setting.policy() == variant.policy();
+        };
+    return alike && setting.guarantee().name().equals(variant.guarantee().name());
+  }
+
+  private static Setting setting(
+      Fields fields, Map<String, String> set, boolean equal, String line) {
+    return new Setting(
+        set,
+        fields.one("default", Rule.choice(List.of(true, false), String::valueOf), false),
+        fields.required("policy", Rule.constant(POLICIES)),
+        fields.required("sync", Rule.choice(Arrays.asList(SyncCall.values()), SyncCall::label)),
+        fields.one("syncs", Rule.count(1, MAX_SYNCS), 1),
+        loss(fields),
+        copies(fields),
+        fields.required(
+            equal ? "variant" : "nearest", Rule.choice(Variant.labels(), label -> label)),
+        equal,
+        fields.one("note", Rule.text(), null),
+        fields.required("source", Rule.text()),
+        Systems.evidence(fields),
+        lines(fields, set, line));
+  }
+
+  private static Loss loss(Fields setting) {
+    setting.requiredNode("loses");
+    Fields fields = setting.section("loses", List.of("process", "os", "power"));
+    return new Loss(
+        fields.required("process", Rule.text()),
+        fields.required("os", Rule.text()),
+        fields.required("power", Rule.text()));
+  }
+
+  private static Copies copies(Fields setting) {
+    if (setting.node("copies").isEmpty()) {
+      return null;
+    }
+    Fields fields = setting.section("copies", List.of("n", "w", "level"));
+    int n = fields.required("n", Rule.count(1, MAX_COPIES));
+    return new Copies(
+        n,
+        fields.required("w", Rule.count(0, n)),
+        fields.required("level", Rule.constant(Level.class)));
+  }
+
+  private static List<String> lines(Fields fields, Map<String, String> set, String line) {
+    List<String> own = fields.many("lines", Rule.text(), List.of());
+    if (own.isEmpty()) {
+      return set.entrySet().stream()
+          .map(each -> line.replace("{name}", each.getKey()).replace("{value}", each.getValue()))
+          .toList();
+    }
+    return Optional.of(own).filter(each -> !each.equals(List.of("none"))).orElse(List.of());
+  }
+}

@@ -1,0 +1,115 @@
+package org.ackmark.bench.systems;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Stream;
+import org.ackmark.bench.input.NearestName;
+import org.ackmark.results.Labelled;
+
+/**
+ * A storage system, with the settings that decide which data a crash can destroy. Immutable.
+ *
+ * @param version the version that the statements are about
+ * @param source where that version was read
+ * @param configuredIn place of its settings, such as a file
+ * @param requires what its makers require of a disk; absent if they give no figure
+ * @param settings exactly one is the default
+ * @param grouping settings that make groups larger
+ * @param traps behaviour that often surprises users
+ */
+record StorageSystem(
+    String name,
+    List<String> aliases,
+    String version,
+    String source,
+    String configuredIn,
+    Writes writes,
+    Requirement requires,
+    List<Setting> settings,
+    List<Remark> grouping,
+    List<Remark> traps) {
+
+  StorageSystem {
+    aliases = List.copyOf(aliases);
+    settings = List.copyOf(settings);
+    grouping = List.copyOf(grouping);
+    traps = List.copyOf(traps);
+  }
+
+  /**
+   * What a commit writes.
+   *
+   * @param file whether the file's blocks are overwritten, reserved or new
+   * @param source where this is stated; absent if nowhere
+   */
+  record Writes(int sizeBytes, FileUse file, String source, Evidence evidence) {}
+
+  /**
+   * What its makers require of a disk.
+   *
+   * @param slo limits for the time of a write with its sync
+   * @param source where they state it
+   */
+  record Requirement(String slo, String source) {}
+
+  Stream<String> names() {
+    return Stream.concat(Stream.of(name), aliases.stream());
+  }
+
+  /**
+   * Returns a copy with only the statements about {@code setting}, a name or {@code name=value}.
+   */
+  StorageSystem about(String setting) {
+    String name = setting.split("=", 2)[0].strip();
+    return new StorageSystem(
+        this.name,
+        aliases,
+        version,
+        source,
+        configuredIn,
+        writes,
+        requires,
+        settings.stream().filter(each -> each.isMeantBy(setting)).toList(),
+        grouping.stream().filter(each -> each.mentions(name)).toList(),
+        traps.stream().filter(each -> each.mentions(name)).toList());
+  }
+
+  String hint(String setting) {
+    List<String> names = settings.stream().flatMap(Setting::names).distinct().toList();
+    return NearestName.hint(setting.split("=", 2)[0].strip(), names);
+  }
+
+  boolean empty() {
+    return settings.isEmpty() && grouping.isEmpty() && traps.isEmpty();
+  }
+
+  Setting usual() {
+    return settings.stream().filter(Setting::usual).findFirst().orElseThrow();
+  }
+
+  /** The state of a log file's blocks when a commit writes them. */
+  enum FileUse implements Labelled {
+    OVERWRITTEN,
+    /** They were reserved, but never written. */
+    RESERVED,
+    /** They are not allocated yet. */
+    GROWING;
+  }
+
+  /**
+   * A further fact about a system. Immutable.
+   *
+   * @param source source of the fact; absent if there is none
+   */
+  record Remark(String text, String source, Evidence evidence) {
+
+    boolean mentions(String name) {
+      return Arrays.asList(text.split("[^A-Za-z0-9_.-]+")).contains(name);
+    }
+
+    String sourced() {
+      String from = evidence.of(source);
+      return from.isEmpty() ? text : text + " [" + from + "]";
+    }
+  }
+}

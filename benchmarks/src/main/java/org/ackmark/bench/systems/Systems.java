@@ -1,0 +1,193 @@
+package org.ackmark.bench.systems;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import org.ackmark.bench.input.Fields;
+import org.ackmark.bench.input.NearestName;
+import org.ackmark.bench.input.ProfileException;
+import org.ackmark.bench.input.Rule;
+import org.ackmark.bench.input.YamlNode;
+import org.ackmark.bench.input.YamlNode.Mapping;
+import org.ackmark.bench.input.YamlReader;
+import org.ackmark.bench.objective.Slo;
+import org.ackmark.bench.systems.StorageSystem.FileUse;
+import org.ackmark.bench.systems.StorageSystem.Remark;
+import org.ackmark.bench.systems.StorageSystem.Requirement;
+import org.ackmark.bench.systems.StorageSystem.Writes;
+
+/** The storage systems that Ackmark can explain. Immutable. */
+record Systems(List<StorageSystem> all) {
+  private static final String NOUN = "file of systems";
+
+  static final List<String> SYSTEM_KEYS =
+      List.of(
+          "name aliases version source configure writes requires settings grouping traps"
+              .split(" "));
+
+  private static final Rule<Long> SIZE = Rule.between("1B", "1MiB"); // the probe writes no more
+
+  Systems {
+    all = List.copyOf(all);
+  }
+
+  static Systems embedded() {
+    return new Systems(embedded("systems.yaml"));
+  }
+
+  /** Returns a log with commits of 4 KiB, whose waiting commits share each sync. */
+  static StorageSystem plainLog() {
+    return embedded("plain-log.yaml").getFirst();
+  }
+
+  private static List<StorageSystem> embedded(String name) {
+    try (InputStream in = Systems.class.getResourceAsStream(name)) {
+      String text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
+      return systems(YamlReader.read(name, NOUN, text));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /**
+   * Adds the systems of a file, which replace those with the same name. Blocks while it reads the
+   * file.
+   *
+   * @throws org.ackmark.bench.input.ProfileException if the file is invalid; says what is wrong,
+   *     and where
+   */
+  Systems with(Path file) {
+    Map<String, StorageSystem> byName = new LinkedHashMap<>();
+    all.forEach(system -> byName.put(lower(system.name()), system));
+    systems(YamlReader.read(file, NOUN))
+        .forEach(system -> byName.put(lower(system.name()), system));
+    return new Systems(List.copyOf(byName.values()));
+  }
+
+  Optional<StorageSystem> named(String name) {
+    return all.stream()
+        .filter(system -> system.names().anyMatch(name::equalsIgnoreCase))
+        .findFirst();
+  }
+
+  String hint(String name) {
+    List<String> names = all.stream().flatMap(StorageSystem::names).toList();
+    return NearestName.of(name, names)
+        .map(nearest -> "did you mean '" + nearest + "'?")
+        .orElse("ackmark explain lists them");
+  }
+
+  private static String lower(String name) {
+    return name.toLowerCase(Locale.ROOT);
+  }
+
+  private static List<StorageSystem> systems(Mapping root) {
+    List<StorageSystem> systems = new ArrayList<>();
+    for (YamlNode item : items(new Fields(root, List.of("systems")), "systems")) {
+      Fields fields = new Fields(item.mapping("a system"), SYSTEM_KEYS);
+      StorageSystem system = system(fields);
+      if (systems.stream().anyMatch(each -> each.name().equalsIgnoreCase(system.name()))) {
+        throw new ProfileException(
+            item.place(), "system '" + system.name() + "' is described twice");
+      }
+      systems.add(system);
+    }
+    return systems;
+  }
+
+  private static StorageSystem system(Fields fields) {
+    Fields configure =
+        new Fields(fields.requiredNode("configure").mapping("'configure'"), List.of("in", "line"));
+    String line = configure.required("line", Rule.text());
+    List<Setting> settings = new ArrayList<>();
+    for (YamlNode item : items(fields, "settings")) {
+      settings.add(SettingReader.read(item.mapping("a setting"), line));
+      if (settings.stream().filter(Setting::usual).count() > 1) {
+        throw new ProfileException(
+            item.place(), "a second default; write 'default: true' to one setting only");
+      }
+    }
+    if (settings.stream().noneMatch(Setting::usual)) {
+      throw new ProfileException(
+          fields.placeOf("settings"),
+          "no setting is the default; write 'default: true' to the one that applies when nobody"
+              + " sets anything");
+    }
+    return new StorageSystem(
+        fields.required("name", Rule.text()),
+        fields.many("aliases", Rule.text(), List.of()),
+        fields.required("version", Rule.text()),
+        fields.required("source", Rule.text()),
+        configure.required("in", Rule.text()),
+        writes(fields),
+        requirement(fields),
+        settings,
+        remarks(fields, "grouping"),
+        remarks(fields, "traps"));
+  }
+
+  private static Writes writes(Fields system) {
+    Fields fields =
+        new Fields(
+            system.requiredNode("writes").mapping("'writes'"),
+            List.of("size", "file", "source", "evidence"));
+    return new Writes(
+        Math.toIntExact(fields.required("size", SIZE)),
+        fields.required("file", Rule.constant(FileUse.class)),
+        fields.one("source", Rule.text(), null),
+        evidence(fields));
+  }
+
+  private static Requirement requirement(Fields system) {
+    if (system.node("requires").isEmpty()) {
+      return null;
+    }
+    Fields fields = system.section("requires", List.of("slo", "source"));
+    return new Requirement(
+        fields.required("slo", text -> Slo.parse(text).toString()),
+        fields.required("source", Rule.text()));
+  }
+
+  private static List<Remark> remarks(Fields system, String key) {
+    if (system.node(key).isEmpty()) {
+      return List.of();
+    }
+    List<Remark> remarks = new ArrayList<>();
+    for (YamlNode item : items(system, key)) {
+      Fields fields =
+          new Fields(item.mapping("each of '" + key + "'"), List.of("text", "source", "evidence"));
+      remarks.add(
+          new Remark(
+              fields.required("text", Rule.text()),
+              fields.one("source", Rule.text(), null),
+              evidence(fields)));
+    }
+    return remarks;
+  }
+
+  static Evidence evidence(Fields fields) {
+    return fields.one("evidence", Rule.constant(Evidence.class), Evidence.READ);
+  }
+
+  private static List<YamlNode> items(Fields fields, String key) {
+    return Fields.items(key, fields.requiredNode(key));
+  }
+
+  /** Returns the entries of a mapping with any keys, in the order written. */
+  static Map<String, String> texts(String key, Mapping mapping) {
+    Fields fields = new Fields(mapping, mapping.entries().keySet());
+    Map<String, String> texts = new LinkedHashMap<>();
+    fields.given().forEach(name -> texts.put(name, fields.required(name, Rule.text())));
+    return Optional.of(texts)
+        .filter(each -> !each.isEmpty())
+        .orElseThrow(() -> new ProfileException(mapping.place(), "'" + key + "' is empty"));
+  }
+}

@@ -1,0 +1,241 @@
+package org.ackmark.bench.systems;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.ackmark.bench.command.DirectoryOption;
+import org.ackmark.bench.command.ExitCode;
+import org.ackmark.bench.command.ForeignLogOptions;
+import org.ackmark.bench.command.Peers;
+import org.ackmark.bench.command.ResultCommand;
+import org.ackmark.bench.command.Within;
+import org.ackmark.bench.input.NearestName;
+import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.machine.KernelFiles;
+import org.ackmark.bench.machine.device.FileSystemType;
+import org.ackmark.bench.machine.device.LabRequirements;
+import org.ackmark.bench.machine.doctor.Diagnosis;
+import org.ackmark.bench.machine.doctor.Doctor;
+import org.ackmark.bench.machine.doctor.DoctorOptions;
+import org.ackmark.bench.machine.doctor.DoctorText;
+import org.ackmark.bench.machine.doctor.WorkDirectory;
+import org.ackmark.bench.process.Checkout;
+import org.ackmark.bench.process.Interruption;
+import org.ackmark.results.files.DurableFile;
+import org.ackmark.results.files.RunDirectory;
+import org.ackmark.results.json.JsonText;
+import org.ackmark.results.json.Redactor;
+import org.ackmark.results.systems.MeasuredSetting;
+import org.ackmark.results.systems.MeasuredSystems;
+import org.ackmark.results.table.SystemsTable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+    name = "systems",
+    description = {
+      "Show what PostgreSQL, SQLite, Redis and others cost and lose with their durability"
+          + " settings.",
+      "Each loss was measured by cutting the power, and stands beside what the documentation says."
+    },
+    footer = {
+      "",
+      "Example: ackmark systems",
+      "         ackmark systems sqlite redis",
+      "         ackmark systems --cost --measure 10m",
+      "         ackmark systems --measure 10m --fs ext4 --file mine.yaml --out mine",
+      "",
+      "A measurement continues where the last one stopped, and can be stopped at any time.",
+      "",
+      "Exit codes:",
+      "    0  shown",
+      "    2  usage or directory error, or a result can't be read; the others are shown",
+      "    3  a control did not come out as intended; nothing was stored",
+      "    4  the doctor refused to measure costs here",
+      "  130  interrupted; what was measured is kept"
+    })
+public final class SystemsCommand extends ResultCommand {
+  private static final String FOLDER = "systems";
+  private static final String PAGE = "systems.md";
+  private static final long COST_NS = 3_000_000_000L;
+
+  @Mixin private DirectoryOption directory;
+  @Mixin private ForeignLogOptions logs;
+
+  @Parameters(
+      arity = "0..*",
+      paramLabel = "SYSTEM",
+      description = "Only these systems (default: all).")
+  private List<String> systems = new ArrayList<>();
+
+  @Option(
+      names = "--measure",
+      paramLabel = "TIME",
+      description =
+          "First measure losses that are missing, for about this long. It needs root, and each"
+              + " setting takes some minutes on each file system.")
+  @Within(least = "1s", most = "8760h")
+  private Long measureNs;
+
+  @Option(
+      names = "--cost",
+      description = "First measure costs that are missing, on the disk of --dir; 3 s each.")
+  private boolean cost;
+
+  @Option(names = "--allow-busy", description = "With --cost, only warn if others use the disk.")
+  private boolean allowBusy;
+
+  @Option(
+      names = "--fs",
+      split = ",",
+      paramLabel = "FS",
+      description = "Measure only on these file systems (default: ext4, xfs and btrfs).")
+  private List<FileSystemType> fileSystems = new ArrayList<>();
+
+  @Option(
+      names = "--file",
+      paramLabel = "FILE",
+      description = "Measure the settings in this YAML file instead of those that are known.")
+  private Path file;
+
+  @Option(
+      names = "--out",
+      paramLabel = "DIR",
+      description =
+          "Folder of the measurements (default: results/runs/systems in the checkout). Without"
+              + " --out, those that come with the source are shown, too.")
+  private Path out;
+
+  @Override
+  protected ExitCode run() throws IOException, InterruptedException {
+    systems = systems.stream().map(this::fullName).toList();
+    List<ListedSetting> listed = listed();
+    ExitCode code = measures() ? measure(listed) : ExitCode.OK;
+    MeasuredSystems measured = MeasuredSystems.in(out == null ? folders() : List.of(out));
+    measured
+        .unreadable()
+        .forEach((path, why) ->
+            terminal.error(
+                "%s can't be read: %s; delete it to measure again".formatted(path, why)));
+    List<String> order = listed.stream().map(ListedSetting::title).toList();
+    List<MeasuredSetting> settings =
+        measured.settings(order).stream()
+            .filter(each -> systems.isEmpty() || isNamed(each.system()))
+            .toList();
+    print(
+        json
+            ? JsonText.pretty(settings, Redactor.standard())
+            : SystemsTable.render(settings, terminal.style()));
+    if (!json && !MeasuredSystems.in(List.of(folder())).settings(order).containsAll(settings)) {
+      terminal.note(
+          "figures that were not measured here are from results/recorded, of another machine");
+    }
+    return code == ExitCode.OK && !measured.unreadable().isEmpty() ? ExitCode.USAGE : code;
+  }
+
+  /** Writes the table of all measurements in the folder beside them. */
+  private void writePage() {
+    List<String> order = settings().stream().map(ListedSetting::title).toList();
+    String page = SystemsTable.markdown(MeasuredSystems.in(List.of(folder())).settings(order));
+    DurableFile.replace(folder().resolve(PAGE), page.getBytes(StandardCharsets.UTF_8));
+  }
+
+  private List<ListedSetting> settings() {
+    return file == null ? SettingList.embedded() : SettingList.read(file);
+  }
+
+  private boolean measures() {
+    return cost || measureNs != null;
+  }
+
+  private List<ListedSetting> listed() {
+    List<ListedSetting> all = settings();
+    List<String> known = all.stream().map(ListedSetting::system).distinct().toList();
+    for (String name : systems) {
+      if (known.stream().noneMatch(name::equalsIgnoreCase)) {
+        throw new UsageException(
+            "there is no system '%s' to measure; %s"
+                .formatted(name, NearestName.hint(name, known)));
+      }
+    }
+    return all.stream().filter(each -> systems.isEmpty() || isNamed(each.system())).toList();
+  }
+
+  /** Takes the short names that {@code explain} takes, unless a listed system has that name. */
+  private String fullName(String name) {
+    return settings().stream().anyMatch(each -> each.system().equalsIgnoreCase(name))
+        ? name
+        : Systems.embedded().named(name).map(StorageSystem::name).orElse(name);
+  }
+
+  private boolean isNamed(String system) {
+    return systems.stream().anyMatch(system::equalsIgnoreCase);
+  }
+
+  private Path folder() {
+    return out == null ? Checkout.runs().resolve(FOLDER) : out;
+  }
+
+  /** Returns the folders of this machine's measurements and of those that come with the source. */
+  public static List<Path> folders() {
+    List<Path> recorded = RunDirectory.entries(Checkout.recorded(), Files::isDirectory).reversed();
+    return Stream.concat(Stream.of(Checkout.runs().resolve(FOLDER)), recorded.stream()).toList();
+  }
+
+  private ExitCode measure(List<ListedSetting> listed) throws IOException, InterruptedException {
+    if (listed.stream().anyMatch(each -> each.kind() == ListedSetting.Kind.LOG)) {
+      Peers.built().map(Peers::logs).ifPresent(logs::add);
+    }
+    logs.load();
+    List<FileSystemType> types =
+        fileSystems.isEmpty() ? List.of(FileSystemType.values()) : fileSystems;
+    if (measureNs != null) {
+      LabRequirements.missing(types)
+          .ifPresent(why -> {
+            throw new UsageException(why);
+          });
+    }
+    try (Interruption interruption = new Interruption()) {
+      try (WorkDirectory work = WorkDirectory.claim(directory.path())) {
+        ExitCode code = measure(listed, types, work);
+        writePage();
+        return code;
+      } catch (IOException | InterruptedException | RuntimeException e) {
+        if (!interruption.requested()) {
+          throw e;
+        }
+        terminal.overwrite("");
+        terminal.err().println("Interrupted; the next measurement continues after the last run.");
+        return ExitCode.INTERRUPTED;
+      } finally {
+        terminal.overwrite("");
+      }
+    }
+  }
+
+  private ExitCode measure(
+      List<ListedSetting> listed, List<FileSystemType> types, WorkDirectory work)
+      throws IOException, InterruptedException {
+    if (cost) {
+      DoctorOptions options = new DoctorOptions(false, allowBusy, 0);
+      Diagnosis diagnosis = new Doctor(KernelFiles.live()).examine(work.path(), options);
+      terminal.err().print(DoctorText.render(diagnosis));
+      if (diagnosis.refused()) {
+        return ExitCode.REFUSED;
+      }
+    }
+    SystemsMeasurement measurement =
+        new SystemsMeasurement(work, folder(), listed, terminal.console());
+    if (cost) {
+      measurement.costs(COST_NS);
+    }
+    long endNs = System.nanoTime() + (measureNs == null ? 0 : measureNs);
+    return measurement.losses(types, endNs) ? ExitCode.OK : ExitCode.INCONCLUSIVE;
+  }
+}

@@ -1,0 +1,164 @@
+package org.ackmark.bench.systems;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
+import org.ackmark.bench.crash.lab.CrashNotes;
+import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.machine.KernelFiles;
+import org.ackmark.bench.machine.Surroundings;
+import org.ackmark.bench.machine.device.FileSystemType;
+import org.ackmark.bench.machine.doctor.WorkDirectory;
+import org.ackmark.bench.session.RunConsole;
+import org.ackmark.results.environment.Environment;
+import org.ackmark.results.files.RunDirectory;
+import org.ackmark.results.json.Redactor;
+import org.ackmark.results.systems.MeasuredSystems;
+
+/**
+ * Measures what is missing in a folder of results. Each result is stored as soon as it is complete.
+ * For one thread.
+ */
+final class SystemsMeasurement {
+  private static final String ENVIRONMENT = "environment.json";
+
+  private final WorkDirectory work;
+  private final Path folder;
+  private final Path scratch;
+  private final List<ListedSetting> left;
+  private final RunConsole console;
+  private final Environment here;
+  private final Map<ListedSetting, String> versions = new HashMap<>();
+
+  /**
+   * Creates a measurement, and stores what machine this is if the folder is new.
+   *
+   * @param settings those that are not installed are left out, with a message
+   * @param folder folder of the results
+   */
+  SystemsMeasurement(
+      WorkDirectory work, Path folder, List<ListedSetting> settings, RunConsole console)
+      throws IOException, InterruptedException {
+    this.work = work;
+    this.folder = folder;
+    this.scratch = work.folder("systems");
+    this.left = new ArrayList<>(settings);
+    this.console = console;
+    this.here = Surroundings.read(KernelFiles.live(), List.of(work.path()), Instant.now());
+    if (!Files.exists(folder.resolve(ENVIRONMENT))) {
+      RunDirectory.createAt(folder, Redactor.standard()).write(here);
+    }
+    for (ListedSetting setting : settings) {
+      Optional<String> version = setting.version();
+      if (version.isEmpty()) {
+        skip(
+            setting,
+            setting.kind() == ListedSetting.Kind.LOG
+                ? "its log is not loaded; ./ackmark run peers builds those of other projects, and"
+                    + " --log-path names your own"
+                : "it is not installed");
+      } else {
+        versions.put(setting, version.get());
+      }
+    }
+  }
+
+  private void skip(ListedSetting setting, String why) {
+    say(setting.title() + " is skipped: " + why);
+    left.remove(setting);
+  }
+
+  private void say(String sentence) {
+    console.overwrite("");
+    console.notes().println(sentence);
+  }
+
+  private MeasuredSystems measured() {
+    return MeasuredSystems.in(List.of(folder));
+  }
+
+  /** Measures the costs that are missing, for so long each. Blocks until that is done. */
+  void costs(long timeNs) throws IOException, InterruptedException {
+    CostRuns runs =
+        new CostRuns(work, scratch.resolve("cost"), here.targets().getFirst().fileSystem(), timeNs);
+    for (ListedSetting setting : List.copyOf(left)) {
+      Path file = MeasuredSystems.costFile(folder, setting.system(), setting.setting());
+      if (hasCostOfAnotherSetup(setting)) {
+        skip(setting, LossRuns.OTHER_SETUP);
+      } else if (!Files.exists(file)) {
+        console.overwrite("cost of " + setting.title());
+        try {
+          MeasuredSystems.write(folder, runs.measure(setting, versions.get(setting)));
+        } catch (UsageException e) {
+          say("the cost of %s is skipped: %s".formatted(setting.title(), e.getMessage()));
+        }
+      }
+    }
+  }
+
+  private boolean hasCostOfAnotherSetup(ListedSetting setting) {
+    return measured().costs().stream()
+        .filter(cost -> cost.system().equals(setting.system()))
+        .filter(cost -> cost.setting().equals(setting.setting()))
+        .anyMatch(cost -> !setting.setup().isThatOf(cost.setup()));
+  }
+
+  /**
+   * Cuts the power of settings whose losses are not complete. The most urgent runs come first on
+   * all file systems, so that a short measurement leaves no column empty.
+   *
+   * @param endNs {@link System#nanoTime} after which no other run begins
+   * @return false if a control failed, so that nothing was measured
+   */
+  boolean losses(List<FileSystemType> types, long endNs) throws IOException, InterruptedException {
+    for (Urgency urgency : Urgency.values()) {
+      for (FileSystemType type : types) {
+        if (!losses(type, urgency, endNs)) {
+          return false;
+        }
+      }
+    }
+    return true;
+  }
+
+  private boolean losses(FileSystemType type, Urgency urgency, long endNs)
+      throws IOException, InterruptedException {
+    String kernel = here.kernel().name() + " " + here.kernel().release();
+    while (System.nanoTime() - endNs < 0) {
+      CrashNotes notebook = new CrashNotes(stage -> {}, console::overwrite);
+      LossRuns runs =
+          new LossRuns(type, urgency, folder, scratch.resolve("lab"), kernel, endNs, notebook);
+      MeasuredSystems before = measured();
+      for (ListedSetting setting : List.copyOf(left)) {
+        try {
+          runs.add(setting, versions.get(setting), before);
+        } catch (UsageException e) {
+          skip(setting, e.getMessage());
+        }
+      }
+      if (runs.isEmpty()) {
+        return true;
+      }
+      runs.addControls(before);
+      try {
+        runs.run(folder.resolve("failed"), ThreadLocalRandom.current().nextLong());
+        runs.failedControl()
+            .ifPresent(control ->
+                say(
+                    "%s: control \"%s\" failed, so nothing is measured: %s"
+                        .formatted(type.text(), control.name(), control.seen())));
+        return runs.failedControl().isEmpty();
+      } catch (UsageException e) {
+        skip(runs.running().orElseThrow(() -> e), e.getMessage());
+      }
+    }
+    return true;
+  }
+}

@@ -1,0 +1,18 @@
+/**
+ * What other storage systems promise, cost and lose. It holds three commands.
+ *
+ * <pre>
+ *   explain   systems.yaml ── Systems ── StorageSystem ── Setting ──▶ ExplainText
+ *             stored runs ─── LocalCosts ── MeasuredVariant ────────▶
+ *
+ *   check     Setting ── WritePattern ── Probe ── MeasuredWrites ──▶ CheckResult ── CheckText
+ *             DiskRequirement, and the doctor's findings ──────────▶
+ *
+ *   systems   settings.yaml ── SettingList ── ListedSetting ── SystemsMeasurement ── CostRuns, LossRuns
+ * </pre>
+ *
+ * <p>The facts are data, and each names its source; {@code systems.yaml} explains its keys. A long
+ * check uses {@code SustainedProbe}; {@code RateDrops} divides its series into plateaus, and the
+ * last one is judged.
+ */
+package org.ackmark.bench.systems;

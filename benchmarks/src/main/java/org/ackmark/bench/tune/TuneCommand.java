@@ -1,0 +1,307 @@
+package org.ackmark.bench.tune;
+
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.ackmark.bench.command.DoctorStrictness;
+import org.ackmark.bench.command.ExitCode;
+import org.ackmark.bench.command.OptionValues;
+import org.ackmark.bench.command.OwnLogs;
+import org.ackmark.bench.command.RecordingCommand;
+import org.ackmark.bench.command.Within;
+import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.load.LoadCommand;
+import org.ackmark.bench.objective.CrashKind;
+import org.ackmark.bench.objective.LossBound;
+import org.ackmark.bench.objective.ReplicaTerms;
+import org.ackmark.bench.objective.ReplicaTerms.Failures;
+import org.ackmark.bench.objective.Requirement;
+import org.ackmark.bench.objective.Slo;
+import org.ackmark.bench.profile.TunedFile;
+import org.ackmark.bench.replicas.Hosts;
+import org.ackmark.bench.replicas.HostsReader;
+import org.ackmark.bench.replicas.Placement;
+import org.ackmark.bench.session.RecordedSession.Recorded;
+import org.ackmark.bench.session.SessionOptions;
+import org.ackmark.bench.subject.Logs;
+import org.ackmark.results.Objective.Outcome;
+import org.ackmark.results.RunStatus;
+import org.ackmark.results.ThreadKind;
+import org.ackmark.results.json.JsonText;
+import org.ackmark.results.tune.TuneResult;
+import org.ackmark.results.tune.TuneText;
+import org.ackmark.wal.WalOptions;
+import org.ackmark.wal.spi.LogProvider;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+@Command(
+    name = TuneCommand.NAME,
+    description = {
+      "Find the setting of the log that meets an objective on this disk.",
+      "",
+      "Considers only settings that lose no more than you allow. Short trials search",
+      "the variants and their knobs: delay, groups in flight, interval, lag and",
+      "preallocation. The best two are measured again in new processes on new files."
+    },
+    footer = {
+      "",
+      "Example: ackmark tune --slo 'p99<2ms' --rate 20k/s --lose nothing",
+      "         ackmark tune --slo 'p99<500us' --lose 10ms",
+      "         ackmark tune --slo 'p99<5ms' --rate 5k/s --replicas 3 --failures one",
+      "         ackmark tune --rate 5k/s --current 'variant=async lagNs=50000000'",
+      "",
+      "Exit codes:",
+      "    0  a setting meets the objective",
+      "    1  no setting meets the objective",
+      "    2  usage or directory error",
+      "    3  inconclusive; the best setting is in unverified.yaml",
+      "    4  the doctor refused to measure",
+      "    5  the loads failed",
+      "    6  a log lost more than its guarantee allows",
+      "  130  interrupted; continue with --resume"
+    })
+public final class TuneCommand extends RecordingCommand {
+  static final String NAME = "tune";
+
+  private static final String REPLICAS = "--replicas";
+
+  @Mixin private DoctorStrictness doctor;
+
+  @Option(
+      names = "--slo",
+      paramLabel = "BOUNDS",
+      description = "Keep p50, p99, p99.9 or max below these times, such as 'p99<2ms'.")
+  private Slo slo;
+
+  @Option(
+      names = "--rate",
+      description = "Hold this rate, such as 20k/s (default: the highest within --slo).")
+  @Within(least = "1/s", most = "100M/s")
+  private Long rate;
+
+  @Option(
+      names = "--lose",
+      paramLabel = "AMOUNT",
+      defaultValue = "nothing",
+      description =
+          "Most acknowledged writes that a crash may destroy: nothing, a time such as 10ms, or a"
+              + " size such as 1MiB (default: ${DEFAULT-VALUE}).")
+  private LossBound lose;
+
+  @Option(
+      names = "--survive",
+      paramLabel = "CRASH",
+      defaultValue = "power",
+      description =
+          "The worst crash to protect against: process, kernel or power (default:"
+              + " ${DEFAULT-VALUE}).")
+  private CrashKind survive;
+
+  @Option(
+      names = "--budget",
+      defaultValue = "5m",
+      description =
+          "Longest time for the whole command; it ends sooner if the answer is clear (default:"
+              + " ${DEFAULT-VALUE}).")
+  @Within(least = "1s", most = "24h")
+  private long budget;
+
+  @Option(
+      names = "--record-bytes",
+      defaultValue = "1KiB",
+      description = "Size of a record (default: ${DEFAULT-VALUE}).")
+  @Within(least = "1B", most = "16MiB")
+  private long recordBytes;
+
+  @Option(
+      names = "--writers",
+      description =
+          "Most unacknowledged records at a time; further ones start late (default: 4096, or 64 if"
+              + " threads wait).")
+  private Integer writers;
+
+  @Option(
+      names = "--threads",
+      paramLabel = "KIND",
+      defaultValue = "callbacks",
+      description =
+          "What waits for acknowledgements: callbacks, or one virtual or platform thread for each"
+              + " writer (default: ${DEFAULT-VALUE}).")
+  private ThreadKind threads;
+
+  @Option(
+      names = "--current",
+      paramLabel = "SETTING",
+      description =
+          "Also try your current setting, such as 'variant=async lagNs=50000000', with the names"
+              + " used in tuned.yaml.")
+  private String current;
+
+  @Option(
+      names = "--recover-within",
+      description =
+          "Longest recovery of the log after a crash, such as 30s. Leaves out settings that need"
+              + " longer, and says how often to take a snapshot.")
+  @Within(least = "1ms", most = "24h")
+  private Long recoverWithin;
+
+  @Option(
+      names = REPLICAS,
+      paramLabel = "N",
+      description =
+          "Keep the log on N replicas, or N/R/W such as 3/2/2 (default: a majority writes). Also"
+              + " finds out how safely each replica must store a record before it acknowledges it.")
+  private String replicas;
+
+  @Option(
+      names = "--failures",
+      paramLabel = "WHICH",
+      description =
+          "Replicas that fail at the same time: one or all (default: all). With one, copies that"
+              + " are not synced are sufficient.")
+  private Failures failures;
+
+  @Option(
+      names = "--hosts",
+      description =
+          "Measure with replicas on the hosts in this YAML file, each running ackmark quorum node"
+              + " (default: all replicas on this disk, which only ranks the settings).")
+  private Path hostsFile;
+
+  @Option(names = "--dry-run", description = "Only show what would be tried, and for how long.")
+  private boolean dryRun;
+
+  @Override
+  protected ExitCode run() throws IOException, InterruptedException {
+    TunePlan plan = resumes() ? resumed().plan() : plan();
+    plan.requirePossible();
+    TuneSession search = new TuneSession(plan, TuneCommand::uptimeNs);
+    if (dryRun) {
+      print(json ? plan.json() : plan.text());
+      return dryRunVerdict(plan.session(), search);
+    }
+    OwnLogs.requireOpening(plan.foreign(), directory.path());
+    return record(plan.session(), search, recorded -> ended(recorded, search.result()));
+  }
+
+  /** The budget is for the whole command, so it includes the start of this JVM and the doctor. */
+  private static long uptimeNs() {
+    return TimeUnit.MILLISECONDS.toNanos(ManagementFactory.getRuntimeMXBean().getUptime());
+  }
+
+  private TuneCommand resumed() {
+    TuneCommand stopped = stopped(TuneCommand.class);
+    stopped.doctor.add(doctor);
+    return stopped;
+  }
+
+  private TunePlan plan() {
+    Optional<Hosts> hosts = Optional.ofNullable(hostsFile).map(HostsReader::read);
+    return new TunePlan(
+        session(hosts, doctor),
+        requirement(hosts),
+        budget,
+        (int) recordBytes,
+        threads,
+        LoadCommand.underWay("--writers", writers, threads),
+        Optional.ofNullable(current)
+            .map(text -> OptionValues.read("--current", text, this::setting)),
+        ownLogs(),
+        seed().orElseGet(SessionOptions::newSeed));
+  }
+
+  private List<LogProvider> ownLogs() {
+    List<String> named = logs.named(List.of());
+    if (replicas != null && !named.isEmpty()) {
+      throw new UsageException("--log can't be replicated; leave out " + REPLICAS);
+    }
+    List<String> tried = named.isEmpty() && replicas == null ? logs.added() : named;
+    return tried.stream().flatMap(name -> Logs.foreign(name).stream()).toList();
+  }
+
+  private Optional<ReplicaTerms> replicas(Optional<Hosts> hosts) {
+    int machines = hosts.map(all -> 1 + all.hosts().size()).orElse(3);
+    if (replicas == null) {
+      String alone = failures != null ? "--failures" : hosts.isPresent() ? "--hosts" : null;
+      if (alone != null) {
+        throw new UsageException(
+            "%s is for a log on several machines: add %s %s".formatted(alone, REPLICAS, machines));
+      }
+      return Optional.empty();
+    }
+    Failures together = failures == null ? Failures.ALL : failures;
+    Placement placement = hosts.isPresent() ? Placement.HOSTS : Placement.ONE_PROCESS;
+    ReplicaTerms terms =
+        OptionValues.read(
+            REPLICAS, replicas, text -> ReplicaTerms.parse(text, together, placement));
+    if (hosts.isPresent() && terms.n() > machines) {
+      throw new UsageException(
+          "%s is %s, but --hosts names %s, which with this one are %s; did you mean %s %s?"
+              .formatted(REPLICAS, terms.n(), machines - 1, machines, REPLICAS, machines));
+    }
+    return Optional.of(terms);
+  }
+
+  private Requirement requirement(Optional<Hosts> hosts) {
+    return new Requirement(
+        Optional.ofNullable(slo),
+        OptionValues.optional(rate),
+        lose,
+        survive,
+        replicas(hosts),
+        OptionValues.optional(recoverWithin));
+  }
+
+  private WalOptions setting(String text) {
+    Map<String, String> settings = new LinkedHashMap<>();
+    for (String word : text.strip().split("[\\s,]+")) {
+      int equals = word.indexOf('=');
+      if (equals < 1) {
+        throw new IllegalArgumentException(
+            "has '" + word + "', which is not of the form variant=async");
+      }
+      settings.put(word.substring(0, equals), word.substring(equals + 1));
+    }
+    try {
+      return WalOptions.of(settings);
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException("is wrong: " + e.getMessage(), e);
+    }
+  }
+
+  private ExitCode ended(Recorded recorded, Optional<TuneResult> found) {
+    Path results = recorded.results().path();
+    RunStatus status = recorded.run().status();
+    Optional<Path> tunedFile = found.flatMap(_ -> TunedFile.in(results));
+    Optional<Path> unverified = found.flatMap(_ -> TunedFile.unverifiedIn(results));
+    if (json) {
+      Map<String, Object> tree = new LinkedHashMap<>();
+      tree.put("status", status);
+      tree.put("results", results.toString());
+      tunedFile.ifPresent(file -> tree.put("tunedFile", file.toString()));
+      unverified.ifPresent(file -> tree.put("unverifiedFile", file.toString()));
+      found.ifPresent(result -> tree.put("answer", result));
+      print(JsonText.pretty(tree));
+    } else {
+      found.ifPresent(result -> print(TuneText.render(result, terminal.style())));
+    }
+    tunedFile.ifPresent(file -> notes().println("Setting: " + file));
+    unverified.ifPresent(file -> notes().println("Best setting, unverified: " + file));
+    tellWhere(results, status, NAME);
+    ExitCode code = status == RunStatus.COMPLETE ? code(found.orElseThrow()) : ExitCode.of(status);
+    return report(results, recorded.observations(), code);
+  }
+
+  private static ExitCode code(TuneResult result) {
+    return result.outcome() == Outcome.NOT_MET && result.best().promiseBroken()
+        ? ExitCode.DATA_LOST
+        : ExitCode.of(result.outcome());
+  }
+}

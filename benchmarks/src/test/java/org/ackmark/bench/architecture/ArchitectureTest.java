@@ -1,0 +1,109 @@
+package org.ackmark.bench.architecture;
+
+import static java.util.Map.entry;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.ImportOption;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+
+/** Keeps the code as ARCHITECTURE.md draws it. */
+class ArchitectureTest {
+  /** Each layer may use those before it. */
+  private static final List<String> BASE =
+      List.of(
+          "input",
+          "process",
+          "machine",
+          "replicas",
+          "subject",
+          "objective",
+          "profile",
+          "session",
+          "command");
+
+  /** Each feature may use the base, and the features beside it here. */
+  private static final Map<String, Set<String>> FEATURES =
+      Map.ofEntries(
+          entry("analysis", Set.of()),
+          entry("crash", Set.of("dump")),
+          entry("dump", Set.of()),
+          entry("floor", Set.of()),
+          entry("jmh", Set.of()),
+          entry("load", Set.of()),
+          entry("packing", Set.of()),
+          entry("quorum", Set.of("run")),
+          entry("run", Set.of("jmh", "load", "crash", "systems", "analysis")),
+          entry("systems", Set.of("crash")),
+          entry("tune", Set.of("load", "crash")));
+
+  private static final String ENTRY = "cli";
+
+  /** The arrows that are still to be removed. */
+  private static final Set<String> VIOLATIONS =
+      Set.of(
+          "objective.LossBound -> crash.lab.TestedLog",
+          "session.KnownLosses -> crash.lab.TestedLog");
+
+  private static final JavaClasses PRODUCT =
+      new ClassFileImporter()
+          .withImportOption(new ImportOption.DoNotIncludeTests())
+          .withImportOption(place -> !place.contains("/test-") && !place.contains("jmh_generated"))
+          .importPackages("org.ackmark");
+
+  @Test
+  void shouldUseOnlyLowerLayersAndTheNamedFeatures() {
+    assertEquals(new TreeSet<>(VIOLATIONS), new Arrows(BASE, FEATURES, ENTRY).violations(PRODUCT));
+  }
+
+  @Test
+  void shouldReportUseOfAHigherLayer() {
+    assertReports(new Arrows(BASE.reversed(), FEATURES, ENTRY), "profile.Profile\\w* -> input.*");
+  }
+
+  @Test
+  void shouldReportUseOfAFeatureThatIsNotNamed() {
+    Map<String, Set<String>> fewer = new HashMap<>(FEATURES);
+    fewer.put("tune", Set.of("crash"));
+    assertReports(new Arrows(BASE, fewer, ENTRY), "tune.* -> load.*");
+  }
+
+  @Test
+  void shouldReportAPackageThatHasNoPlace() {
+    assertReports(new Arrows(BASE, FEATURES, "main"), "cli is neither .*");
+  }
+
+  private static void assertReports(Arrows wrong, String pattern) {
+    SortedSet<String> found = wrong.violations(PRODUCT);
+    assertTrue(found.stream().anyMatch(line -> line.matches(pattern)), found::toString);
+  }
+
+  @Test
+  void shouldKeepTheParserInCommandsAndOptions() {
+    SortedSet<String> users = usersOf(type -> type.getPackageName().equals("picocli"));
+    assertTrue(users.contains("run.RunCommand"), "the search finds nothing");
+    users.removeIf(name -> name.matches("(cli|command)\\..*|.*(Command|Options?)"));
+    assertEquals(Set.of(), users);
+  }
+
+  private static SortedSet<String> usersOf(Predicate<JavaClass> used) {
+    return PRODUCT.stream()
+        .filter(type -> type.getName().startsWith("org.ackmark.bench."))
+        .filter(type ->
+            type.getDirectDependenciesFromSelf().stream()
+                .anyMatch(dependency -> used.test(dependency.getTargetClass())))
+        .map(Arrows::name)
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+}

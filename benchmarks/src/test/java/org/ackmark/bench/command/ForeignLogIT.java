@@ -1,0 +1,176 @@
+package org.ackmark.bench.command;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.ackmark.bench.cli.Invocation;
+import org.ackmark.bench.process.ClassPath;
+import org.ackmark.bench.process.JavaCommand;
+import org.ackmark.bench.process.OwnLogSource;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A log whose classes this program was not started with. */
+class ForeignLogIT {
+  private static final OwnLogSource SOURCE =
+      new OwnLogSource(
+          "Outside",
+          """
+          import java.nio.file.Path;
+          import org.ackmark.wal.Guarantee;
+          import org.ackmark.wal.spi.*;
+
+          public class Outside implements LogProvider {
+            public String name() { return "outside"; }
+            public Guarantee guarantee() { return Guarantee.NOTHING; }
+            public ForeignLog open(Path directory) { throw new UnsupportedOperationException(); }
+            public static void main(String[] words) { System.out.print(new Outside().name()); }
+          }
+          """);
+
+  @TempDir private Path folder;
+
+  @BeforeEach
+  void compile() throws IOException {
+    SOURCE.compile(folder);
+  }
+
+  @AfterEach
+  void forget() {
+    ClassPath.add(List.of());
+  }
+
+  private void name(String provider) throws IOException {
+    Files.writeString(folder.resolve(LogPlaces.SERVICE), provider);
+  }
+
+  private Invocation dryRun(String command, String... words) {
+    List<String> all = new ArrayList<>(List.of(command.split(" ")));
+    all.addAll(List.of("--dry-run", "--json", "--log-path", folder.toString()));
+    all.addAll(List.of(words));
+    return Invocation.of(all.toArray(String[]::new));
+  }
+
+  @Test
+  void shouldFindALogInAFolderAndSoShouldTheJvmsThatMeasureIt() throws Exception {
+    Invocation invocation = dryRun("run smoke", "--log", "outside");
+    assertEquals(0, invocation.code(), invocation.err());
+    assertTrue(invocation.out().contains("\"outside\""), invocation.out());
+    Process child = new ProcessBuilder(JavaCommand.of(List.of(), "Outside", List.of())).start();
+    assertEquals(
+        "outside", new String(child.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "run smoke, true",
+    "run smoke --variant outside, false",
+    "run smoke --variant group, true",
+    "load --rate 1/s, true",
+    "load --rate 1/s --variant outside, false"
+  })
+  void shouldTreatItLikeAVariant(String command, boolean others) {
+    Invocation invocation = dryRun(command);
+    assertEquals(0, invocation.code(), invocation.err());
+    boolean chosen = !command.contains("--variant group");
+    assertEquals(chosen, invocation.out().contains("\"outside\""), invocation.out());
+    assertEquals(others, invocation.out().contains("\"group\""), invocation.out());
+  }
+
+  @Test
+  void shouldLeaveItOutWhereOnlyReplicasAreMeasured() {
+    for (String command : List.of("quorum run", "load --rate 1/s --quorum 3/2/2")) {
+      Invocation invocation = dryRun(command);
+      assertEquals(0, invocation.code(), invocation.err());
+      assertFalse(invocation.out().contains("outside"), invocation.out());
+    }
+  }
+
+  @Test
+  void shouldSayWhyALogCannotBeLoaded() throws IOException {
+    name("Outsider");
+    assertRefused("can't be loaded: Provider Outsider not found", "--log", "outside");
+    name("Outside");
+    assertRefused("did you mean 'outside'?", "--log", "outsid");
+    assertRefused("did you mean 'outside'?", "--variant", "outsid");
+    Files.delete(folder.resolve(LogPlaces.SERVICE));
+    assertRefused("no jar or folder of --log-path has a file " + LogPlaces.SERVICE);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "return \"outside\" | return \"group\" | Outside is named 'group', like a variant",
+        "return \"outside\" | return \"ratis\" | Outside is named 'ratis', like a variant",
+        "return \"outside\" | return \"a/b\" | Outside returns the name 'a/b'",
+        "return \"outside\" | return \"plain-file\" | two logs are named 'plain-file'",
+        "return \"outside\" | throw new IllegalStateException(\"why\") | Outside: java.lang.Ill",
+        "return Guarantee.NOTHING | return null | Outside returns no guarantee",
+        "public static | public Outside() { throw new Error(\"no\"); } public static | Error: no",
+      })
+  void shouldRefuseAProviderThatCannotBeUsed(String part, String other, String sentence)
+      throws IOException {
+    SOURCE.with(part, other).compile(folder);
+    assertRefused(sentence);
+  }
+
+  @Test
+  void shouldNameTheJavaThatALogWasBuiltFor() throws IOException {
+    Path file = folder.resolve("Outside.class");
+    byte[] compiled = Files.readAllBytes(file);
+    compiled[7] = 99; // the version of the format
+    Files.write(file, compiled);
+    assertRefused("Outside was built for Java 55, and this is Java " + Runtime.version().feature());
+  }
+
+  @Test
+  void shouldRefuseAFileThatIsNoJarAndASecondCopyOfALog() throws IOException {
+    Path jar = Files.writeString(folder.resolve("broken.jar"), "no archive");
+    assertRefused("broken.jar is not a jar that Java can read");
+    Files.delete(jar);
+    Path copy = SOURCE.compile(Files.createDirectory(folder.resolve("copy")));
+    assertRefused(
+        "the log Outside is there twice: %s and %s".formatted(folder.toRealPath(), copy),
+        "--log-path",
+        copy.toString());
+  }
+
+  @Test
+  void shouldFindWhatIsInAFolderOfPluginsUnlessItIsOfAnotherProgram() throws IOException {
+    Path home = Files.createDirectory(folder.resolve("home"));
+    Path own = SOURCE.compile(Files.createDirectories(home.resolve("plugins/own")));
+    Files.createDirectory(home.resolve("plugins/other"));
+    assertEquals(List.of(own.toRealPath()), LogPlaces.of(List.of(own), List.of(home, home, own)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"run smoke", "load", "tune --rate 1k/s", "crash"})
+  void shouldSayThatALogCannotBeOpenedBeforeAnythingIsMeasured(String command) {
+    List<String> words = new ArrayList<>(List.of(command.split(" ")));
+    words.addAll(List.of("--log-path", folder + "", "--dir", folder.resolve("data") + ""));
+    Invocation invocation = Invocation.of(words.toArray(String[]::new));
+    assertEquals(ExitCode.USAGE.code(), invocation.code(), invocation.err());
+    assertTrue(invocation.err().contains("'outside' can't be opened"), invocation.err());
+    assertEquals("", invocation.out());
+  }
+
+  private void assertRefused(String sentence, String... words) {
+    Invocation invocation = dryRun("run smoke", words);
+    assertEquals(ExitCode.USAGE.code(), invocation.code(), invocation.err());
+    assertTrue(invocation.err().contains(sentence), invocation.err());
+    assertEquals(1, invocation.err().lines().count(), invocation.err());
+  }
+}

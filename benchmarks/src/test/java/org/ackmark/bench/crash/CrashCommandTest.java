@@ -1,0 +1,89 @@
+package org.ackmark.bench.crash;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import java.time.Instant;
+import java.util.List;
+import org.ackmark.bench.command.ExitCode;
+import org.ackmark.bench.crash.lab.TestedLog;
+import org.ackmark.results.Parameters;
+import org.ackmark.results.Run;
+import org.ackmark.results.RunStatus;
+import org.ackmark.results.crash.CrashClass;
+import org.ackmark.results.crash.CrashControl;
+import org.ackmark.results.crash.CrashOutcome;
+import org.ackmark.results.crash.CrashResult;
+import org.ackmark.results.crash.CrashRow;
+import org.ackmark.results.crash.Spread;
+import org.ackmark.wal.Variant;
+import org.ackmark.wal.WalOptions;
+import org.junit.jupiter.api.Test;
+
+class CrashCommandTest {
+  private static final Instant START = Instant.parse("2026-01-31T12:00:00Z");
+
+  /** What power cuts took from a variant. */
+  private static CrashRow row(Variant variant, long lost) {
+    Spread records = new Spread(0, 0, lost);
+    CrashOutcome outcome =
+        new CrashOutcome(
+            3,
+            900,
+            800,
+            new Spread(500, 500, 500),
+            Math.min(1, lost),
+            records,
+            records,
+            null,
+            null,
+            0,
+            0,
+            0,
+            0,
+            0L,
+            0L,
+            new Spread(1, 1, 1),
+            null);
+    return CrashRow.of(
+        TestedLog.of(WalOptions.of(variant)).log(), CrashClass.SIMULATED, "posix-worst", outcome);
+  }
+
+  private static ExitCode code(CrashRow row, boolean controlAsIntended, RunStatus status) {
+    Run run =
+        Run.started(
+            "crash",
+            1,
+            "0.1.0",
+            "any",
+            JsonNodeFactory.instance.objectNode(),
+            1,
+            List.of(),
+            null,
+            START);
+    CrashControl control =
+        new CrashControl("a", CrashClass.POWER, "ext4", "loses", "lost", controlAsIntended);
+    return CrashCommand.code(
+        CrashResult.of(
+            run,
+            "Linux",
+            START,
+            Parameters.none(),
+            List.of(row),
+            List.of(control),
+            List.of(),
+            List.of()),
+        status);
+  }
+
+  @Test
+  void shouldFailWhereAGuaranteeIsBrokenWhateverElseHappened() {
+    CrashRow broken = row(Variant.GROUP, 7);
+    assertEquals(ExitCode.DATA_LOST, code(broken, true, RunStatus.COMPLETE));
+    assertEquals(ExitCode.DATA_LOST, code(broken, false, RunStatus.INTERRUPTED));
+    CrashRow allowed = row(Variant.BUFFERED, 7);
+    assertEquals(ExitCode.OK, code(allowed, true, RunStatus.COMPLETE));
+    assertEquals(ExitCode.INCONCLUSIVE, code(allowed, false, RunStatus.COMPLETE));
+    assertEquals(ExitCode.INTERRUPTED, code(allowed, true, RunStatus.INTERRUPTED));
+  }
+}

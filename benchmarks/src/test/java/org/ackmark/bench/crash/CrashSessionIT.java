@@ -1,0 +1,116 @@
+package org.ackmark.bench.crash;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.ackmark.bench.crash.driver.Driver;
+import org.ackmark.bench.crash.driver.DriverPromise;
+import org.ackmark.bench.crash.lab.CrashNotes;
+import org.ackmark.bench.crash.lab.TestedLog;
+import org.ackmark.bench.process.Interruption;
+import org.ackmark.bench.session.RunConsole;
+import org.ackmark.bench.session.SessionOptions;
+import org.ackmark.results.Observation;
+import org.ackmark.results.RunStatus;
+import org.ackmark.results.crash.CrashClass;
+import org.ackmark.results.crash.CrashResult;
+import org.ackmark.results.files.RunDirectory;
+import org.ackmark.results.json.Redactor;
+import org.ackmark.wal.Variant;
+import org.ackmark.wal.WalOptions;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class CrashSessionIT {
+  @TempDir Path folder;
+
+  private CrashResult run(Optional<Path> out, Optional<Path> resume) throws Exception {
+    return run(
+        out,
+        resume,
+        Stream.of(Variant.GROUP, Variant.ASYNC).map(WalOptions::of).map(TestedLog::of).toList(),
+        Optional.empty(),
+        CrashClass.SIMULATED);
+  }
+
+  private CrashResult run(
+      Optional<Path> out,
+      Optional<Path> resume,
+      List<TestedLog> logs,
+      Optional<Driver> driver,
+      CrashClass crashClass)
+      throws Exception {
+    CrashOptions options =
+        new CrashOptions(
+            new SessionOptions(
+                folder.resolve("data"),
+                out,
+                resume,
+                Optional.empty(),
+                false,
+                true,
+                List.of("crash")),
+            logs,
+            driver,
+            driver.isEmpty() ? 0 : 1_000_000,
+            Set.of(crashClass),
+            List.of(),
+            Optional.empty(),
+            Optional.empty(),
+            CrashExtent.QUICK,
+            Optional.of(20L),
+            Optional.empty(),
+            1);
+    CrashNotes notebook = new CrashNotes(stage -> {}, detail -> {});
+    PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream());
+    try (Interruption interruption = new Interruption()) {
+      return CrashSession.run(options, notebook, new RunConsole(nowhere, false), interruption)
+          .orElseThrow()
+          .result();
+    }
+  }
+
+  @Test
+  void shouldMakeOnlyThoseRowsAgainThatWereCutShort() throws Exception {
+    Path out = folder.resolve("out");
+    CrashResult first = run(Optional.of(out), Optional.empty());
+    assertEquals(2, first.rows().size());
+    RunDirectory results = RunDirectory.reopen(out, Redactor.none());
+    results.write(results.run().ended(RunStatus.INTERRUPTED, "stopped", Instant.now()));
+    results.write("cut-short.json", List.of(first.rows().getLast()));
+
+    CrashResult second = run(Optional.empty(), Optional.of(out));
+    assertEquals(2, second.rows().size());
+    assertEquals(first.rows().getFirst(), second.rows().getFirst());
+    assertNotEquals(first.rows().getLast(), second.rows().getLast(), "it was not tried again");
+    assertEquals(first.controls().size(), second.controls().size());
+    assertEquals(List.of(second), CrashResult.read(results));
+    assertEquals(RunStatus.COMPLETE, results.run().status());
+  }
+
+  @Test
+  void shouldStoreWhatTheCommitsOfADriverCost() throws Exception {
+    String loop = "i=0; while i=$((i + 1)); do echo begin $i put k $i; echo ack $i; done";
+    Path file =
+        Files.writeString(
+            folder.resolve("driver"), "case $1 in run) " + loop + ";; check) echo end 0;; esac");
+    Driver driver = Driver.of("sh " + file, "", DriverPromise.parse("nothing"), 60_000_000_000L);
+    Path out = folder.resolve("out");
+    CrashResult result =
+        run(Optional.of(out), Optional.empty(), List.of(), Optional.of(driver), CrashClass.KILL);
+    Observation cost = result.costs().getFirst();
+    assertEquals(driver.label(), cost.point().variant());
+    assertTrue(cost.cost().commitsPerSecond() > 0, cost.toString());
+    assertEquals(List.of(result), CrashResult.read(RunDirectory.open(out)));
+  }
+}

@@ -1,0 +1,67 @@
+package org.ackmark.bench.crash;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.ackmark.bench.cli.Invocation;
+import org.ackmark.bench.command.ExitCode;
+import org.ackmark.bench.crash.lab.RecordScript;
+import org.ackmark.bench.crash.lab.SavedState;
+import org.ackmark.bench.crash.lab.TestedLog;
+import org.ackmark.wal.Variant;
+import org.ackmark.wal.WalOptions;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The stored state of a killed log; those of a lost power need root. */
+class ReplayTest {
+  @TempDir private Path folder;
+
+  /** Stores an empty log of which so many records were acknowledged. */
+  private Path state(String name, long acknowledged) throws Exception {
+    Path state = folder.resolve("failed").resolve(name);
+    TestedLog subject = TestedLog.of(WalOptions.of(Variant.GROUP));
+    new SavedState(subject, new RecordScript(1, 100), acknowledged, "records are missing")
+        .save(state, Map.of());
+    return state;
+  }
+
+  private Invocation replay(Path state, String... more) {
+    List<String> words = List.of("crash", "--dir", folder + "/data", "--replay", state.toString());
+    return Invocation.of(Stream.concat(words.stream(), Stream.of(more)).toArray(String[]::new));
+  }
+
+  @Test
+  void shouldSayWhetherARecoveryStillLosesRecords() throws Exception {
+    Invocation lost = replay(state("a", 7));
+    assertEquals(ExitCode.DATA_LOST.code(), lost.code(), lost.toString());
+    assertTrue(lost.out().contains("then: records are missing"), lost.out());
+    assertTrue(lost.out().contains("now:  it ends at lsn=0, but must hold 7"), lost.out());
+    Files.delete(folder.resolve("failed/a/state.json"));
+    state("b", 0);
+    Invocation kept = replay(folder.resolve("failed"));
+    assertEquals(ExitCode.OK.code(), kept.code(), kept.toString());
+    assertTrue(kept.out().contains("now:  every record is there"), kept.out());
+  }
+
+  @Test
+  void shouldSayWhatCanNotBeRepeated() throws Exception {
+    assertRefused("holds no stored crash state", replay(folder));
+    Path state = state("a", 7);
+    assertRefused("is the state of a log, not of a driver", replay(state, "--exec", "./driver"));
+    assertRefused("leave out --before", replay(state, "--before", "3"));
+    state("b", 7);
+    assertRefused("holds 2 crash states; name one of them", replay(folder));
+    assertRefused("--mount needs --replay", Invocation.of("crash", "--mount"));
+  }
+
+  private static void assertRefused(String why, Invocation refused) {
+    assertEquals(ExitCode.USAGE.code(), refused.code(), refused.toString());
+    assertTrue(refused.err().contains(why), refused.err());
+  }
+}

@@ -1,0 +1,87 @@
+package org.ackmark.bench.crash.lab;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import org.ackmark.wal.Variant;
+import org.ackmark.wal.Wal;
+import org.ackmark.wal.WalOptions;
+import org.ackmark.wal.sim.SimDisk;
+import org.ackmark.wal.store.StoreRecord;
+import org.junit.jupiter.api.Test;
+
+/** Whatever is wrong with what a log returns is seen, and called by its name. */
+class InspectionTest {
+  private static final WalOptions OPTIONS = WalOptions.of(Variant.SYNC).withSegmentBytes(1 << 16);
+  private static final RecordScript SCRIPT = new RecordScript(20261217, 40);
+
+  @Test
+  void shouldFindTheLastRecordOfASoundLog() throws Exception {
+    assertEquals(new RecoveryFinding(20, ContentFault.NONE, "", 0), inspected(records(1, 20)));
+    assertEquals(0, inspected(List.of()).lsn());
+  }
+
+  @Test
+  void shouldSeeARecordInThePlaceOfAnother() throws Exception {
+    List<ByteBuffer> records = new java.util.ArrayList<>(records(1, 20));
+    records.set(7, SCRIPT.record(3));
+
+    RecoveryFinding found = inspected(records);
+
+    assertEquals(ContentFault.PHANTOM, found.fault(), found.detail());
+    assertTrue(found.detail().contains("lsn=8 holds the record of 3"), found.detail());
+  }
+
+  @Test
+  void shouldSeeARecordThatWasCutOffAndIsBack() throws Exception {
+    SimDisk disk = written(records(1, 20));
+
+    RecoveryFinding found =
+        Inspection.of(() -> TestedLog.of(OPTIONS).open(disk), SCRIPT.resumedAfter(15));
+
+    assertEquals(ContentFault.PHANTOM, found.fault(), found.detail());
+    assertTrue(found.detail().contains("lsn=16 is a record that had been cut off"), found.detail());
+  }
+
+  @Test
+  void shouldSeeBytesThatWereNeverWritten() throws Exception {
+    List<ByteBuffer> records = new java.util.ArrayList<>(records(1, 20));
+    records.set(4, StoreRecord.encode(new RecordScript(1, 40).batch(5)));
+
+    assertEquals(ContentFault.WRONG_BYTES, inspected(records).fault());
+  }
+
+  @Test
+  void shouldCallALogRefusedThatDoesNotOpen() throws Exception {
+    SimDisk disk = written(records(1, 20));
+    disk.corrupt("segment-000000000001", 10, 0);
+
+    RecoveryFinding found = Inspection.of(() -> TestedLog.of(OPTIONS).open(disk), SCRIPT);
+
+    assertEquals(ContentFault.REFUSED, found.fault(), found.detail());
+  }
+
+  private static List<ByteBuffer> records(long from, long to) {
+    return java.util.stream.LongStream.rangeClosed(from, to).mapToObj(SCRIPT::record).toList();
+  }
+
+  private static RecoveryFinding inspected(List<ByteBuffer> records) throws Exception {
+    SimDisk disk = written(records);
+    RecoveryFinding found = Inspection.of(() -> TestedLog.of(OPTIONS).open(disk), SCRIPT);
+    return new RecoveryFinding(found.lsn(), found.fault(), found.detail(), 0);
+  }
+
+  private static SimDisk written(List<ByteBuffer> records)
+      throws IOException, InterruptedException {
+    SimDisk disk = new SimDisk("inspected");
+    try (Wal log = Wal.open(disk, OPTIONS)) {
+      for (ByteBuffer record : records) {
+        log.commit(log.append(record));
+      }
+    }
+    return disk;
+  }
+}

@@ -1,0 +1,40 @@
+package org.ackmark.bench.crash.lab;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.nio.ByteBuffer;
+import org.junit.jupiter.api.Test;
+
+class RecordCheckTest {
+  private final RecordScript script = new RecordScript(1, 100);
+
+  @Test
+  void shouldNotCallWrongBytesOfAnAcknowledgedRecordATornTail() {
+    RecoveryFinding found = Inspection.of(this::readWrongThirdRecord, script);
+    assertEquals(ContentFault.TORN_TAIL, found.after(2).fault());
+    assertEquals(ContentFault.WRONG_BYTES, found.after(3).fault());
+  }
+
+  @Test
+  void shouldNotCallAGapAmongAcknowledgedRecordsATornTail() {
+    RecoveryFinding found = Inspection.of(this::skipSecondRecord, script);
+    assertEquals(ContentFault.TORN_TAIL, found.withGapAfter(1).fault());
+    assertEquals(ContentFault.HOLE, found.withGapAfter(2).fault());
+    assertEquals(ContentFault.HOLE, found.withHole("it forgot one").withGapAfter(1).fault());
+  }
+
+  private OpenedLog skipSecondRecord() throws FaultException {
+    RecordCheck check = new RecordCheck(script, 1);
+    check.visit(1, script.record(1));
+    check.visit(3, script.record(3));
+    throw new AssertionError("the gap went unnoticed");
+  }
+
+  private OpenedLog readWrongThirdRecord() throws FaultException {
+    RecordCheck check = new RecordCheck(script, 1);
+    check.visit(1, script.record(1));
+    check.visit(2, script.record(2));
+    check.visit(3, ByteBuffer.allocate(100));
+    throw new AssertionError("zeros passed for a record");
+  }
+}

@@ -1,0 +1,112 @@
+package org.ackmark.bench.floor;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import org.ackmark.bench.floor.Pairing.CommitParts;
+import org.ackmark.bench.floor.Pairing.Pair;
+import org.ackmark.bench.replicas.Replication;
+import org.ackmark.results.ThreadKind;
+import org.ackmark.results.table.TableStyle;
+import org.ackmark.wal.Variant;
+import org.junit.jupiter.api.Test;
+
+class PairedTextTest {
+  private static final Pairing PAIRING =
+      new Pairing(
+          List.of(
+              new Pair(26_000, 240_000, 0.125, 0.78),
+              new Pair(27_000, 250_000, 0.126, 0.80),
+              new Pair(28_000, 260_000, 0.127, 0.82)),
+          List.of());
+
+  @Test
+  void textThatHidesWhatWasComparedOrHowSureItIs() {
+    Contest contest = new Contest(Variant.GROUP, ThreadKind.CALLBACKS, 8, 1024, Optional.empty());
+    assertEquals(
+        """
+        group against the device floor: 8 writers (callbacks), records of 1 KiB, 3 pairs of slices
+        an acknowledged commit of group survives: power loss
+
+                            median  quartiles
+        group             27,000/s  26,500/s to 27,500/s  acknowledged commits
+        floor               250 µs  245 µs to 255 µs      one write of 8 KiB and fdatasync
+        syncs per commit     0.126  0.126 to 0.127
+        efficiency            0.80  0.79 to 0.81          1 is all that the device can sync
+
+        floor: a record of each writer in one write; efficiency: commits/s × floor ÷ writers, pair by pair
+        """,
+        PairedText.render(contest, PAIRING, TableStyle.plain()));
+  }
+
+  @Test
+  void linesThatANarrowTerminalBreaksInTheMiddleOfTheTable() {
+    Contest contest = new Contest(Variant.GROUP, ThreadKind.CALLBACKS, 8, 1024, Optional.empty());
+    String text = PairedText.render(contest, PAIRING, TableStyle.plain().withWidth(80));
+    text.lines().forEach(line -> assertTrue(line.length() <= 80, line));
+    String row =
+        """
+        floor               250 µs  245 µs to 255 µs      one write of 8 KiB and
+                                                          fdatasync
+        """;
+    assertTrue(text.contains(row), text);
+  }
+
+  @Test
+  void logThatPromisesLessThanTheFloorYetIsCalledEfficient() {
+    Contest contest = new Contest(Variant.BUFFERED, ThreadKind.PLATFORM, 1, 1024, Optional.empty());
+    String text = PairedText.render(contest, PAIRING, TableStyle.plain());
+    assertFalse(text.contains("efficiency  "), text);
+    assertTrue(text.contains("survives: process crash"), text);
+    assertTrue(text.contains("buffered acknowledges before a sync"), text);
+  }
+
+  @Test
+  void partsWhoseMeaningNobodyIsTold() throws IOException {
+    Contest contest =
+        new Contest(
+            Variant.GROUP,
+            ThreadKind.CALLBACKS,
+            8,
+            1024,
+            Replication.labelled("log-3-2-2-synced-processes"));
+    CommitParts parts = new CommitParts(900_000, 400_000, 150_000, 0.001);
+    Pairing parted = new Pairing(PAIRING.pairs(), List.of(parts, parts, parts));
+    String text = PairedText.render(contest, parted, TableStyle.plain());
+    assertTrue(
+        text.contains(
+            """
+            p50                 900 µs  900 µs to 900 µs      of a commit, all under way
+              network           150 µs  150 µs to 150 µs      one alone, 0.001 syncs per commit
+              sync              250 µs  250 µs to 250 µs      more when it is synced
+              queue             500 µs  500 µs to 500 µs      more when all are under way
+            """),
+        text);
+    assertTrue(
+        text.contains("network: p50 of a commit alone where W replicas write it and none syncs"),
+        text);
+    assertTrue(text.lines().skip(7).allMatch(line -> line.length() <= 100), text);
+    JsonNode tree = new JsonMapper().readTree(PairedJson.render(contest, parted));
+    assertEquals(250_000, tree.at("/syncNs/median").doubleValue(), 1e-9);
+    assertEquals(3, tree.get("parts").size());
+    assertFalse(
+        PairedText.render(contest, PAIRING, TableStyle.plain()).contains("network"),
+        "none were measured");
+  }
+
+  @Test
+  void jsonThatLacksThePairs() throws IOException {
+    Contest contest = new Contest(Variant.SYNC, ThreadKind.PLATFORM, 1, 1024, Optional.empty());
+    JsonNode tree = new JsonMapper().readTree(PairedJson.render(contest, PAIRING));
+    assertEquals("sync", tree.get("variant").textValue());
+    assertEquals(3, tree.get("pairs").size());
+    assertEquals(0.80, tree.at("/efficiency/median").doubleValue(), 1e-12);
+    assertEquals(27_000, tree.at("/pairs/1/commitsPerSecond").doubleValue(), 1e-12);
+  }
+}

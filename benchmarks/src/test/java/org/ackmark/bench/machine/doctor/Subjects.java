@@ -1,0 +1,68 @@
+package org.ackmark.bench.machine.doctor;
+
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.ackmark.bench.machine.CannedTree;
+import org.ackmark.bench.machine.DirectoryException;
+import org.ackmark.bench.machine.KernelFiles;
+import org.ackmark.bench.machine.MeasuredDirectory;
+import org.ackmark.bench.machine.Surroundings;
+import org.ackmark.bench.machine.limit.MachineUse;
+import org.ackmark.bench.machine.limit.Pauses;
+import org.ackmark.bench.machine.limit.Wait;
+import org.ackmark.bench.machine.probe.FlushTrial;
+
+/** Subjects for the doctor's rules: canned machines, and trials that went as told. */
+final class Subjects {
+  static final DoctorOptions OPTIONS = new DoctorOptions(false, false, 1 << 30, 0);
+
+  /** A quiet disk that flushes. */
+  static final DirectoryTrials GOOD = trials(120_000, 100, 1);
+
+  private Subjects() {}
+
+  static DirectoryTrials trials(long medianNs, long flushes, double busyPercent) {
+    return trials(medianNs, flushes, busyPercent, Pauses.NONE);
+  }
+
+  static DirectoryTrials trials(long medianNs, long flushes, double busyPercent, Pauses stalls) {
+    return new DirectoryTrials(
+        Optional.of(new IdleWatch(Optional.of(busyPercent), 42, Optional.of(0.1), 0)),
+        Optional.of(new FlushTrial(100, medianNs, OptionalLong.of(flushes))),
+        Optional.of(
+            new MachineUse(
+                1_000_000_000, Map.of(Wait.PAUSED_MACHINE, stalls), 0, null, null, 2, null, null)),
+        Optional.empty(),
+        false,
+        Optional.empty());
+  }
+
+  static ExaminedMachine of(String tree, String path, Path root, DirectoryTrials trials) {
+    return of(CannedTree.load(tree, root), path, trials, OPTIONS);
+  }
+
+  static ExaminedMachine of(
+      KernelFiles files, String path, DirectoryTrials trials, DoctorOptions options) {
+    return new ExaminedMachine(
+        Surroundings.read(files, List.of(), Instant.EPOCH),
+        MeasuredDirectory.of(Path.of(path), files),
+        Optional.empty(),
+        List.of(),
+        trials,
+        options);
+  }
+
+  static ExaminedMachine unusable(ExaminedMachine subject, DirectoryException.Reason reason) {
+    return new ExaminedMachine(
+        subject.machine(),
+        subject.directory(),
+        Optional.of(new DirectoryException(reason, "the reason")),
+        List.of("JMH, process 1"),
+        subject.trials(),
+        subject.options());
+  }
+}

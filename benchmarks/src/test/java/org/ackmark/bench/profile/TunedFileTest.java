@@ -1,0 +1,82 @@
+package org.ackmark.bench.profile;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.ackmark.results.Objective.Outcome;
+import org.ackmark.results.tune.TuneResult;
+import org.ackmark.results.tune.TunedSetting;
+import org.ackmark.results.tune.TunedSetting.Place;
+import org.ackmark.wal.Variant;
+import org.ackmark.wal.WalOptions;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class TunedFileTest {
+  @TempDir private Path run;
+
+  private boolean isWritten(Map<String, String> options) {
+    return isWritten(options, Outcome.MET);
+  }
+
+  private boolean isWritten(Map<String, String> options, Outcome outcome) {
+    TunedSetting best =
+        new TunedSetting(
+            "any",
+            outcome == Outcome.MET ? Place.RECOMMENDED : Place.NEAREST,
+            false,
+            options,
+            null,
+            1000L,
+            1L,
+            1L,
+            1L,
+            5,
+            0,
+            null,
+            0L,
+            0L,
+            "promised",
+            false,
+            null);
+    TunedFile.write(
+        run,
+        new TuneResult(
+            "1k/s",
+            outcome,
+            null,
+            null,
+            1000L,
+            0L,
+            0L,
+            "the power fails",
+            null,
+            null,
+            List.of(best),
+            null,
+            null));
+    return TunedFile.in(run).isPresent();
+  }
+
+  @Test
+  void shouldNotPassOffAnUnverifiedSettingAsTuned() throws IOException {
+    assertFalse(isWritten(Map.of("variant", "sync"), Outcome.NOT_MET));
+    assertTrue(TunedFile.unverifiedIn(run).isEmpty());
+    assertFalse(isWritten(Map.of("variant", "sync"), Outcome.INCONCLUSIVE));
+    Path file = TunedFile.unverifiedIn(run).orElseThrow();
+    assertTrue(Files.readString(file).startsWith("# UNVERIFIED"));
+    assertEquals(Variant.SYNC, WalOptions.read(file).variant());
+  }
+
+  @Test
+  void shouldWriteNoSettingForAForeignLog() {
+    assertEquals(false, isWritten(Map.of()));
+    assertEquals(true, isWritten(Map.of("variant", "group")));
+  }
+}

@@ -1,0 +1,167 @@
+package org.ackmark.bench.run;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.OptionalLong;
+import org.ackmark.bench.crash.lab.TestedLog;
+import org.ackmark.bench.machine.KernelFiles;
+import org.ackmark.bench.machine.Surroundings;
+import org.ackmark.bench.session.KnownLosses;
+import org.ackmark.bench.session.RecordedSession.Recorded;
+import org.ackmark.bench.session.SessionOptions;
+import org.ackmark.results.Cost;
+import org.ackmark.results.Guarantee;
+import org.ackmark.results.Observation;
+import org.ackmark.results.Parameters;
+import org.ackmark.results.Point;
+import org.ackmark.results.Run;
+import org.ackmark.results.ThreadKind;
+import org.ackmark.results.crash.CrashClass;
+import org.ackmark.results.crash.CrashOutcome;
+import org.ackmark.results.crash.CrashResult;
+import org.ackmark.results.crash.CrashRow;
+import org.ackmark.results.crash.Losses;
+import org.ackmark.results.crash.Spread;
+import org.ackmark.results.environment.Environment;
+import org.ackmark.results.files.RunDirectory;
+import org.ackmark.results.json.Redactor;
+import org.ackmark.wal.Variant;
+import org.ackmark.wal.WalOptions;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class KnownLossesTest {
+  private static final Instant NOW = Instant.parse("2026-01-31T12:00:00Z");
+
+  @TempDir Path folder;
+  private RunDirectory results;
+  private final ByteArrayOutputStream notes = new ByteArrayOutputStream();
+
+  /** A run of costs, and one of crashes: what async loses on a simulated disk. */
+  @BeforeEach
+  void store() throws IOException {
+    Environment environment = Surroundings.read(KernelFiles.live(), List.of(folder), NOW);
+    results = RunDirectory.create(folder.resolve("costs"), NOW, "quick", Redactor.none());
+    results.write(run(results.id()));
+    results.write(environment);
+    RunDirectory crashes =
+        RunDirectory.create(folder.resolve("runs"), NOW, "crash", Redactor.none());
+    Run run = run(crashes.id());
+    crashes.write(run);
+    CrashRow row =
+        CrashRow.of(
+            TestedLog.of(WalOptions.of(Variant.ASYNC)).log(),
+            CrashClass.SIMULATED,
+            "posix-worst",
+            outcome());
+    CrashResult.write(
+        crashes,
+        List.of(
+            CrashResult.of(
+                run,
+                "Linux 6.18",
+                NOW,
+                Parameters.none(),
+                List.of(row),
+                List.of(),
+                List.of(),
+                List.of())));
+  }
+
+  @Test
+  void shouldBeCopiedIntoTheRunThatMeasuredTheSameLog() {
+    Losses losses = losses(null);
+    assertTrue(losses.of("async").isPresent(), notes.toString(StandardCharsets.UTF_8));
+    assertEquals(losses.results(), CrashResult.read(RunDirectory.open(results.path())));
+  }
+
+  @Test
+  void shouldNotTellAnythingOfOtherSettingsBuildsOrVariants() {
+    assertTrue(losses(null, "async.maxLag=50ms").of("async").isEmpty());
+    assertTrue(losses("base").of("async").isEmpty());
+    assertTrue(losses(null).of("buffered").isEmpty());
+  }
+
+  @Test
+  void shouldBeShownWithARunThatWasMeasuredBefore() throws Exception {
+    Path later = folder.resolve("later");
+    Files.move(folder.resolve("runs"), later);
+    assertTrue(losses(null).of("async").isEmpty(), "nothing had crashed yet");
+    new KnownLosses(List.of(later)).renew(results.path(), new PrintStream(notes));
+    List<CrashResult> known = CrashResult.read(RunDirectory.open(results.path()));
+    assertTrue(new Losses(known).of("async").isPresent(), notes.toString(StandardCharsets.UTF_8));
+  }
+
+  private Losses losses(String arm, String... overrides) {
+    RunPlan plan =
+        RunPlan.of(
+            SessionOptions.in(folder),
+            "quick",
+            List.of("async", "buffered"),
+            List.of(overrides),
+            List.of(),
+            ArmChoice.ONE,
+            OptionalLong.of(1));
+    List<Observation> observations =
+        List.of(observation("async", arm), observation("buffered", arm));
+    Recorded recorded = new Recorded(results.run(), results, observations);
+    return new KnownLosses(List.of(folder.resolve("runs")))
+        .of(plan.logs(), recorded, new PrintStream(notes, true, StandardCharsets.UTF_8));
+  }
+
+  private static Observation observation(String variant, String arm) {
+    return Observation.of(
+            new Point(
+                "commit",
+                variant,
+                Guarantee.PROCESS_CRASH,
+                1,
+                ThreadKind.PLATFORM,
+                1024,
+                Parameters.none()),
+            0,
+            0)
+        .arm(arm)
+        .time(NOW, 1_000)
+        .cost(Cost.of(5, 1_000, 5, 0, 5_000))
+        .ok();
+  }
+
+  private static CrashOutcome outcome() {
+    Spread lost = new Spread(0, 10, 70);
+    return new CrashOutcome(
+        3,
+        900,
+        800,
+        new Spread(500, 500, 500),
+        30,
+        lost,
+        lost,
+        null,
+        null,
+        0,
+        0,
+        0,
+        0,
+        0L,
+        0L,
+        lost,
+        null);
+  }
+
+  private static Run run(String id) {
+    return Run.started(
+        id, 1, "0.1.0", "any", JsonNodeFactory.instance.objectNode(), 1, List.of(), null, NOW);
+  }
+}

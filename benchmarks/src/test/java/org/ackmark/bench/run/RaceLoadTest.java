@@ -1,0 +1,62 @@
+package org.ackmark.bench.run;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import org.ackmark.bench.load.LoadPlan;
+import org.ackmark.bench.session.SessionOptions;
+import org.ackmark.bench.subject.LogSetup;
+import org.ackmark.results.answer.Rivals;
+import org.junit.jupiter.api.Test;
+
+class RaceLoadTest {
+  private static final Path RESULTS = Path.of("/secret/race");
+
+  private static LoadPlan load() {
+    SessionOptions session =
+        new SessionOptions(
+            Path.of("data"),
+            Optional.of(RESULTS),
+            Optional.empty(),
+            Optional.empty(),
+            false,
+            false,
+            List.of("run", "--out", RESULTS.toString()));
+    RunPlan race =
+        RunPlan.of(
+            session,
+            "peers/peers.yaml",
+            List.of(),
+            List.of("openLoadPercent=0"),
+            List.of(),
+            new ArmChoice(Optional.empty(), List.of(), false),
+            OptionalLong.of(1));
+    Rivals.Peak peak = new Rivals.Peak(200_000, 1024, Set.of("group", "group-growing"));
+    return RaceLoad.plan(race, peak, 50, RESULTS);
+  }
+
+  @Test
+  void shouldLoadEachLogInEachBlockAtItsShareOfThePeak() {
+    assertEquals(List.of(100_000L), load().ratesPerSecond());
+    assertEquals(
+        List.of("group", "group-growing", "group-growing", "group"),
+        load().subjects().stream().map(LogSetup::label).toList());
+  }
+
+  @Test
+  void shouldNotCleanALogThatGrowsInTheRace() {
+    LoadPlan load = load();
+
+    assertEquals(
+        List.of(false, true, true, false), load.subjects().stream().map(load::grows).toList());
+  }
+
+  @Test
+  void shouldNotStoreTheFolderOfTheRace() {
+    assertEquals(List.of("run", "--out", "<out>"), load().session().command());
+  }
+}

@@ -1,0 +1,85 @@
+package org.ackmark.bench.systems;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.ackmark.bench.objective.Requirement;
+import org.ackmark.bench.systems.MeasuredVariant.Load;
+import org.ackmark.results.Latency;
+import org.ackmark.results.Objective.Outcome;
+import org.ackmark.results.table.TableStyle;
+import org.junit.jupiter.api.Test;
+
+class AdviceTest {
+  private static final Systems SYSTEMS = Systems.embedded();
+
+  @Test
+  void shouldTakeWhatLosesNoMoreThanIsAllowed() {
+    assertEquals(Optional.of("synchronous_commit = on"), taken("postgres", "lose nothing"));
+    assertEquals(
+        Optional.of("appendonly = yes, appendfsync = always"), taken("redis", "lose nothing"));
+    assertEquals(
+        Optional.of("appendonly = yes, appendfsync = everysec"), taken("redis", "p99<1ms,lose 2s"));
+  }
+
+  /** It may leave a cluster beyond repair, which no bound of a loss allows. */
+  @Test
+  void shouldNeverAdviseToLeaveOutSyncsThatKeepFilesWhole() {
+    Advice advice = advice("postgres", "lose 1h,survive process");
+    assertTrue(
+        advice.judged().stream().noneMatch(each -> each.setting().title().equals("fsync = off")));
+    assertTrue(advice.judged().size() > 5, "too few to tell");
+  }
+
+  @Test
+  void shouldNotCallASettingFastEnoughThatWasNotMeasured() {
+    assertEquals(Outcome.INCONCLUSIVE, advice("kafka", "p99<1s,lose nothing").outcome());
+    assertEquals(Outcome.NOT_MET, advice("etcd", "p99<1ms,lose nothing").outcome());
+    assertEquals(Outcome.MET, advice("etcd", "p99<3ms,lose nothing").outcome());
+  }
+
+  /** MySQL waits for two syncs, and the group that was measured for one. */
+  @Test
+  void shouldCountEverySyncThatACommitWaitsFor() {
+    assertEquals(
+        Optional.of("skip-log-bin = on, innodb_flush_log_at_trx_commit = 1"),
+        taken("mysql", "p99<3ms,lose nothing"));
+  }
+
+  /** Redis waits for the next sync then, which the variant that comes nearest does not. */
+  @Test
+  void shouldNotTakeTheCostOfAWriteThatWaitsForLess() {
+    Outcome waits =
+        advice("redis", "p99<1ms,lose nothing").judged().stream()
+            .filter(each -> each.setting().title().contains("WAITAOF"))
+            .findFirst()
+            .orElseThrow()
+            .outcome();
+    assertEquals(Outcome.INCONCLUSIVE, waits);
+  }
+
+  @Test
+  void shouldEndWithTheLinesToWrite() {
+    String text = ExplainText.advice(advice("redis", "lose nothing"), TableStyle.plain());
+    assertTrue(text.endsWith("redis.conf:\n    appendonly yes\n    appendfsync always\n"), text);
+  }
+
+  private static Optional<String> taken(String system, String requirement) {
+    return advice(system, requirement).taken().map(Setting::title);
+  }
+
+  private static Advice advice(String system, String requirement) {
+    return Advice.of(
+        SYSTEMS.named(system).orElseThrow(),
+        Requirement.parse(requirement),
+        Map.of("group", measured("group", 2_000_000), "async", measured("async", 20_000)));
+  }
+
+  private static MeasuredVariant measured(String variant, long p99Ns) {
+    Latency latency = new Latency(p99Ns / 2, p99Ns, p99Ns, p99Ns, null);
+    return new MeasuredVariant(variant, "run", List.of(new Load(1, 1e9 / p99Ns, latency)), null);
+  }
+}

@@ -1,0 +1,62 @@
+package org.ackmark.bench.systems;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.ackmark.bench.cli.Invocation;
+import org.ackmark.bench.command.ExitCode;
+import org.ackmark.bench.run.DiskFolder;
+import org.junit.jupiter.api.Test;
+
+class DiskCheckCommandIT {
+
+  /** A script reads the exit code, and a person one line. */
+  @Test
+  void shouldSayNoByItsExitCode() throws IOException {
+    try (DiskFolder folder = new DiskFolder()) {
+      Invocation check =
+          Invocation.of(
+              "check",
+              "etcd",
+              "--slo",
+              "max<1us",
+              "--time",
+              "1s",
+              "--quiet",
+              "--allow-busy",
+              "--dir",
+              folder.path().toString());
+      assertEquals(ExitCode.NOT_MET.code(), check.code(), check.err());
+      assertEquals(1, check.out().lines().count());
+      assertTrue(check.out().startsWith("NO, this disk is too slow for etcd"), check.out());
+    }
+  }
+
+  @Test
+  void shouldNameALimitWithItsAnswer() throws IOException {
+    try (DiskFolder folder = new DiskFolder()) {
+      Invocation check =
+          Invocation.of("check", "--time", "1s", "--allow-busy", "--dir", folder.path().toString());
+      assertTrue(check.out().contains("\nLimit, in a short trial"), check.out() + check.err());
+    }
+  }
+
+  @Test
+  void shouldRefuseADirectoryInMemory() throws IOException {
+    assumeTrue(Files.isDirectory(Path.of("/dev/shm")), "there is no /dev/shm here");
+    Path memory = Files.createTempDirectory(Path.of("/dev/shm"), "ackmark-");
+    try {
+      Invocation check = Invocation.of("check", "etcd", "--dir", memory.toString());
+      assertEquals(ExitCode.REFUSED.code(), check.code(), check.err());
+      assertEquals("", check.out());
+    } finally {
+      for (String name : new String[] {".ackmark", ".ackmark-lock", ""}) {
+        Files.deleteIfExists(memory.resolve(name));
+      }
+    }
+  }
+}

@@ -1,0 +1,179 @@
+package org.ackmark.bench.systems;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.IntUnaryOperator;
+import org.ackmark.bench.machine.MeasuredDirectory;
+import org.ackmark.bench.machine.probe.ProbeSeries;
+import org.ackmark.bench.machine.probe.Slice;
+import org.ackmark.bench.objective.Slo;
+import org.ackmark.results.Finding;
+import org.ackmark.results.Finding.Severity;
+import org.ackmark.results.Latency;
+import org.ackmark.results.Objective.Outcome;
+import org.ackmark.results.ProbePoint;
+import org.ackmark.results.json.JsonText;
+import org.ackmark.results.latency.LatencyHistogram;
+import org.ackmark.results.latency.PackedHistogram;
+import org.ackmark.results.table.TableStyle;
+import org.junit.jupiter.api.Test;
+
+class DiskCheckTest {
+  private static final Finding FLUSHED =
+      new Finding("D14", Severity.OK, "syncs reach the device", "100 flushes", null);
+  private static final Finding NOT_FLUSHED =
+      new Finding("D14", Severity.WARNING, "syncs do not reach the device", "0 flushes", "look");
+
+  @Test
+  void shouldAskWhatTheMakersOfASystemAsk() {
+    assertEquals(Outcome.MET, check("etcd", "", 0, carried(2, 0, false), FLUSHED).outcome());
+    assertEquals(Outcome.NOT_MET, check("etcd", "", 0, carried(12, 0, false), FLUSHED).outcome());
+    assertEquals(Outcome.MET, check("etcd", "p99<1s", 0, carried(12, 0, false), FLUSHED).outcome());
+  }
+
+  @Test
+  void shouldGiveNoVerdictWhereNothingIsAsked() {
+    CheckResult result = check("postgres", "", 0, carried(2, 0, false), FLUSHED);
+    assertNull(result.outcome());
+    assertEquals(8_000, result.commitsPerSecond());
+  }
+
+  @Test
+  void shouldNotTrustADiskThatIsFastBecauseNothingReachesIt() {
+    CheckResult silent = check("etcd", "", 0, carried(2, 0, false), NOT_FLUSHED);
+    assertEquals(Outcome.INCONCLUSIVE, silent.outcome());
+    assertTrue(silent.reason().contains("0 flushes"), silent.reason());
+    CheckResult tooFast = check("etcd", "", 0, carried(2, 0, true), FLUSHED);
+    assertEquals(Outcome.INCONCLUSIVE, tooFast.outcome());
+    CheckResult slow = check("etcd", "", 0, carried(12, 0, false), NOT_FLUSHED);
+    assertEquals(Outcome.NOT_MET, slow.outcome());
+  }
+
+  @Test
+  void shouldNotTellWhatLiesWithinTheDisksOwnDrift() {
+    assertEquals(
+        Outcome.INCONCLUSIVE, check("etcd", "", 0, carried(9, 50, false), FLUSHED).outcome());
+    assertEquals(
+        Outcome.INCONCLUSIVE, check("etcd", "", 0, carried(11, 50, false), FLUSHED).outcome());
+  }
+
+  /** An interval still syncs, and says what it loses; fsync off would be no answer. */
+  @Test
+  void shouldNeverAdviseToLeaveOutTheSync() {
+    CheckResult result = check("postgres", "p99<1ms", 0, carried(2, 0, false), FLUSHED);
+    assertEquals(
+        List.of("synchronous_commit = off"),
+        result.instead().stream().map(Setting::title).toList());
+    assertEquals(List.of(), check("etcd", "", 0, carried(12, 0, false), FLUSHED).instead());
+    String text = CheckText.render(result, TableStyle.plain().withWidth(80));
+    assertTrue(text.contains("any crash may take 600 ms"), text);
+    assertTrue(text.lines().allMatch(line -> line.length() <= 80), text);
+  }
+
+  /** SQLite has one writer, and MySQL two syncs for each group. */
+  @Test
+  void shouldCountSyncsAsTheSystemShares() {
+    assertEquals(250, check("sqlite", "", 0, carried(1, 0, false), FLUSHED).commitsPerSecond());
+    assertEquals(Outcome.MET, check("mysql", "", 8_000, carried(1, 0, false), FLUSHED).outcome());
+    assertEquals(
+        Outcome.NOT_MET, check("mysql", "", 8_001, carried(1, 0, false), FLUSHED).outcome());
+  }
+
+  @Test
+  void shouldWriteAsTheSystemDoes() {
+    StorageSystem etcd = Systems.embedded().named("etcd").orElseThrow();
+    assertEquals(
+        "2.25 KiB a commit, unwritten blocks + fdatasync",
+        WritePattern.of(etcd.writes(), etcd.usual()).words(etcd.writes()));
+  }
+
+  @Test
+  void shouldNotPassADiskOnItsBurst() {
+    CheckResult result = longCheck(i -> i < 30 ? 1 : 20);
+    assertEquals(Outcome.NOT_MET, result.outcome());
+    assertEquals(60_000_000_000L, result.droppedAtNs());
+    assertEquals(
+        List.of(16_000.0, 800.0),
+        result.plateaus().stream().map(Plateau::commitsPerSecond).toList());
+    assertEquals(800, result.commitsPerSecond());
+    String line = CheckText.line(result, TableStyle.plain());
+    assertTrue(line.contains("dropped after 1 min, from 16,000 to 800 commits/s"), line);
+    String text = CheckText.render(result, TableStyle.plain().withWidth(80));
+    assertTrue(text.contains("from 1 min to 2 min"), text);
+    assertTrue(text.lines().allMatch(each -> each.length() <= 80), text);
+    assertTrue(JsonText.pretty(result).contains("\"droppedAtNs\": 60000000000"));
+  }
+
+  @Test
+  void shouldNotMixTheIntervalOfTheDropIntoAPlateau() {
+    CheckResult result = longCheck(i -> i < 30 ? 1 : i == 30 ? 10 : 20);
+    assertEquals(800, result.commitsPerSecond());
+    assertEquals(0, result.driftPercent());
+  }
+
+  @Test
+  void shouldNotInventADropOnASteadyDisk() {
+    CheckResult result = longCheck(_ -> 1);
+    assertEquals(Outcome.MET, result.outcome());
+    assertNull(result.droppedAtNs());
+    assertEquals(1, result.plateaus().size());
+  }
+
+  @Test
+  void shouldNotPassADiskThatWasTooSlowForAWhile() {
+    CheckResult result = longCheck(i -> i >= 20 && i < 30 ? 200 : 1);
+    assertNull(result.droppedAtNs());
+    assertEquals(Outcome.INCONCLUSIVE, result.outcome());
+  }
+
+  /** Checks etcd for 60 intervals of 2 s, in each of which all writes take the given time. */
+  private static CheckResult longCheck(IntUnaryOperator msOfInterval) {
+    List<ProbeSeries.Interval> intervals = new ArrayList<>();
+    for (int i = 0; i < 60; i++) {
+      int ms = msOfInterval.applyAsInt(i);
+      LatencyHistogram times = new LatencyHistogram();
+      times.record(ms * 1_000_000L, 1_000 / ms);
+      ProbeSeries.Sample sample =
+          new ProbeSeries.Sample(
+              carried(ms, 0, false).alone(),
+              new Slice(1_000 / ms, 1_000_000_000L),
+              new PackedHistogram(times));
+      intervals.add(
+          new ProbeSeries.Interval(
+              i * 2_000_000_000L, (i + 1) * 2_000_000_000L, List.of(sample, sample)));
+    }
+    StorageSystem etcd = Systems.embedded().named("etcd").orElseThrow();
+    DiskRequirement need =
+        DiskRequirement.of(Optional.empty(), OptionalLong.empty(), Optional.of(etcd));
+    return new DiskCheck(etcd, etcd.usual(), need)
+        .judged(new ProbeSeries(intervals), MeasuredDirectory.of(Path.of(".")), List.of(FLUSHED));
+  }
+
+  /** 16 commits take as long with one sync as one does. */
+  private static MeasuredWrites carried(int ms, double driftPercent, boolean tooFast) {
+    long ns = ms * 1_000_000L;
+    ProbePoint point =
+        ProbePoint.measured(
+            "fdatasync", 4096, 1, 1000.0 / ms, new Latency(ns, ns, ns, ns, null), null);
+    return new MeasuredWrites(point, point, 16, driftPercent, tooFast);
+  }
+
+  private static CheckResult check(
+      String name, String slo, long perSecond, MeasuredWrites carried, Finding finding) {
+    StorageSystem system = Systems.embedded().named(name).orElseThrow();
+    DiskRequirement need =
+        DiskRequirement.of(
+            Optional.of(slo).filter(text -> !text.isEmpty()).map(Slo::parse),
+            perSecond == 0 ? OptionalLong.empty() : OptionalLong.of(perSecond),
+            Optional.of(system));
+    MeasuredDirectory here = MeasuredDirectory.of(Path.of("."));
+    return new DiskCheck(system, system.usual(), need).judged(carried, here, List.of(finding));
+  }
+}

@@ -1,0 +1,162 @@
+package org.ackmark.bench.systems;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.ackmark.bench.crash.lab.ContentFault;
+import org.ackmark.bench.crash.lab.CrashNotes;
+import org.ackmark.bench.crash.lab.CrashSubject;
+import org.ackmark.bench.crash.lab.CrashTally;
+import org.ackmark.bench.crash.lab.Loss;
+import org.ackmark.bench.crash.lab.RecoveryFinding;
+import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.machine.device.FileSystemType;
+import org.ackmark.results.crash.CrashClass;
+import org.ackmark.results.crash.CrashControl;
+import org.ackmark.results.crash.CrashRow;
+import org.ackmark.results.crash.FailingState;
+import org.ackmark.results.systems.MeasuredSystems;
+import org.ackmark.results.systems.SettingLoss;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class LossRunsTest {
+  private static final ListedSetting GROUP =
+      SettingList.embedded().stream()
+          .filter(each -> each.title().equals("Ackmark variant = group"))
+          .findFirst()
+          .orElseThrow();
+
+  private static final Path WORK = Path.of("/mnt/disk/lab");
+
+  @TempDir private Path folder;
+  private final CrashNotes notebook = new CrashNotes(stage -> {}, detail -> {});
+
+  private LossRuns begin(long leftNs) {
+    return begin(Urgency.LOSING, leftNs);
+  }
+
+  private LossRuns begin(Urgency urgency, long leftNs) {
+    long endNs = System.nanoTime() + leftNs;
+    LossRuns runs =
+        new LossRuns(FileSystemType.EXT4, urgency, folder, WORK, "Linux 6.18", endNs, notebook);
+    runs.add(GROUP, "0.1.0", measured());
+    return runs;
+  }
+
+  private MeasuredSystems measured() {
+    return MeasuredSystems.in(List.of(folder));
+  }
+
+  /** Does as the lab after a run whose crashes lost nothing. */
+  private void crash(CrashSubject subject) {
+    CrashTally tally = new CrashTally();
+    tally.addRun();
+    for (int state = 0; state < SettingLoss.STATES; state++) {
+      tally.add(state, 5, new RecoveryFinding(5, ContentFault.NONE, "", 1), Loss.NONE);
+    }
+    notebook.add(CrashRow.of(subject.log(), CrashClass.POWER, "ext4", tally.outcome(true)));
+  }
+
+  @Test
+  void shouldContinueAfterTheLastCompleteRun() {
+    LossRuns first = begin(Long.MAX_VALUE / 2);
+    crash(first.next().orElseThrow());
+    crash(first.next().orElseThrow());
+    first.next(); // this run is killed
+    assertEquals(2, measured().losses().getFirst().runs().size());
+    LossRuns second = begin(Long.MAX_VALUE / 2);
+    int more = 0;
+    for (var next = second.next(); next.isPresent(); next = second.next()) {
+      crash(next.get());
+      more++;
+    }
+    assertEquals(SettingLoss.RUNS - 2, more);
+    assertEquals("none", measured().losses().getFirst().words());
+    assertTrue(begin(Long.MAX_VALUE / 2).isEmpty(), "a complete setting is measured again");
+  }
+
+  @Test
+  void shouldNotStoreWhereTheFilesOfAFailureWere() {
+    LossRuns runs = begin(Long.MAX_VALUE / 2);
+    crash(runs.next().orElseThrow());
+    String found = "can't open " + WORK + "/log";
+    notebook.add(
+        new FailingState(
+            "group",
+            CrashClass.POWER,
+            "ext4",
+            found,
+            null,
+            "at the end",
+            "all",
+            "nothing",
+            "ackmark crash"));
+    runs.next();
+    assertEquals(
+        "can't open <target>/log", measured().losses().getFirst().failures().getFirst().found());
+  }
+
+  @Test
+  void shouldNotAddRunsToThoseOfAnOlderSetup() throws IOException {
+    LossRuns runs = begin(Long.MAX_VALUE / 2);
+    crash(runs.next().orElseThrow());
+    runs.next();
+    Path file = MeasuredSystems.lossFile(folder, GROUP.system(), GROUP.setting(), "ext4");
+    String older =
+        Files.readString(file).replaceAll(",\\s*\"(setup\": \\{[^}]*}|lostWhole\": false)", "");
+    Files.writeString(file, older);
+    assertNull(measured().losses().getFirst().setup());
+    assertNull(measured().losses().getFirst().runs().getFirst().lostWhole());
+    assertEquals(
+        LossRuns.OTHER_SETUP, assertThrows(UsageException.class, () -> begin(1)).getMessage());
+  }
+
+  @Test
+  void shouldBeginNoRunAfterItsTime() {
+    assertTrue(begin(0).next().isEmpty());
+  }
+
+  @Test
+  void shouldRepeatControlsOnlyForAnotherKernel() {
+    notebook.add(
+        new CrashControl("lying flush", CrashClass.POWER, "ext4", "it loses", "a loss", true));
+    LossRuns runs = begin(Long.MAX_VALUE / 2);
+    crash(runs.next().orElseThrow());
+    runs.next();
+    assertEquals(1, controlsOn("Linux 6.18"));
+    assertEquals(0, controlsOn("Linux 6.19"));
+  }
+
+  private int controlsOn(String kernel) {
+    CrashNotes fresh = new CrashNotes(stage -> {}, detail -> {});
+    new LossRuns(FileSystemType.EXT4, Urgency.LOSING, folder, WORK, kernel, 0, fresh)
+        .addControls(measured());
+    return fresh.controls().size();
+  }
+
+  @Test
+  void shouldMeasureNothingIfAControlFails() {
+    notebook.add(
+        new CrashControl("lying flush", CrashClass.POWER, "ext4", "it loses", "nothing", false));
+    LossRuns runs = begin(Long.MAX_VALUE / 2);
+    assertTrue(runs.next().isEmpty());
+    assertEquals("lying flush", runs.failedControl().orElseThrow().name());
+  }
+
+  @Test
+  void shouldLeaveTimeForOtherFileSystemsAfterAFewRuns() {
+    LossRuns runs = begin(Urgency.HARDLY_TRIED, Long.MAX_VALUE / 2);
+    for (var next = runs.next(); next.isPresent(); next = runs.next()) {
+      crash(next.get());
+    }
+    assertEquals(3, measured().losses().getFirst().runs().size());
+    assertTrue(begin(Urgency.LOST_NOTHING, Long.MAX_VALUE / 2).next().isPresent());
+  }
+}

@@ -1,0 +1,192 @@
+package org.ackmark.bench.systems;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.ackmark.bench.input.ProfileException;
+import org.ackmark.results.Guarantee;
+import org.ackmark.results.Latency;
+import org.ackmark.results.systems.MeasuredSetting;
+import org.ackmark.results.systems.MeasuredSystems;
+import org.ackmark.results.systems.SettingCost;
+import org.ackmark.results.systems.Setup;
+import org.ackmark.results.table.TableStyle;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class SystemsTest {
+  private static final Path PAGE = Path.of("SYSTEMS.md");
+
+  @TempDir private Path folder;
+
+  /** The reader refuses unknown variants, missing sources and any number of defaults but one. */
+  @Test
+  void shouldReadEverySystemThatComesWithTheProgram() {
+    List<StorageSystem> all = Systems.embedded().all();
+    assertEquals(28, all.size());
+    assertEquals(
+        List.of(),
+        all.stream()
+            .flatMap(StorageSystem::names)
+            .map(String::toLowerCase)
+            .sorted()
+            .filter(name -> all.stream().filter(each -> isCalled(each, name)).count() != 1)
+            .toList(),
+        "names that mean two systems");
+  }
+
+  private static boolean isCalled(StorageSystem system, String name) {
+    return system.names().anyMatch(name::equalsIgnoreCase);
+  }
+
+  @Test
+  void shouldTellWhatSurvivesFromWhatIsLost() {
+    assertEquals(Guarantee.NOTHING, new Loss("1s", "1s", "1s").guarantee());
+    assertEquals(Guarantee.PROCESS_CRASH, new Loss("none", "writeback", "all").guarantee());
+    assertEquals(Guarantee.OS_CRASH, new Loss("none", "none", "1s").guarantee());
+    assertEquals(Guarantee.POWER_LOSS, new Loss("none", "none", "none").guarantee());
+  }
+
+  @Test
+  void shouldSayWhatIsUnverified() {
+    List<StorageSystem> all = Systems.embedded().all();
+    List<Setting> unverified =
+        all.stream()
+            .flatMap(system -> system.settings().stream())
+            .filter(setting -> setting.evidence() == Evidence.UNVERIFIED)
+            .toList();
+    assertTrue(!unverified.isEmpty(), "nothing to test with");
+    StorageSystem pulsar = Systems.embedded().named("pulsar").orElseThrow();
+    String text = ExplainText.system(pulsar, pulsar, Map.of(), List.of(), TableStyle.plain());
+    assertTrue(text.contains("UNVERIFIED"), text);
+  }
+
+  @Test
+  void shouldShowWhatIsMeasuredOfASettingBesideItsText() {
+    StorageSystem sqlite = Systems.embedded().named("sqlite").orElseThrow();
+    SettingCost cost =
+        new SettingCost(
+            "SQLite",
+            "journal_mode = WAL, synchronous = OFF",
+            "ext4",
+            "3.40",
+            "ackmark systems",
+            Instant.EPOCH,
+            1,
+            5_000,
+            new Latency(1L, 2_000_000L, 3_000_000L, 4_000_000L, null),
+            Setup.UNSTATED,
+            null);
+    List<MeasuredSetting> measured =
+        new MeasuredSystems(List.of(), List.of(cost), Map.of()).settings(List.of());
+    String text =
+        ExplainText.system(
+            sqlite, sqlite.about("synchronous=off"), Map.of(), measured, TableStyle.plain());
+    String line = text.lines().filter(each -> each.contains("measured")).findFirst().orElse(text);
+    assertTrue(line.contains("with journal_mode = WAL, synchronous = OFF: 5,000 commits/s"), text);
+  }
+
+  /** Lines to paste are not wrapped, so they must be short. */
+  @Test
+  void shouldFitInto80Columns() {
+    TableStyle narrow = TableStyle.plain().withWidth(80);
+    List<StorageSystem> all = Systems.embedded().all();
+    List<String> texts = new ArrayList<>(List.of(ExplainText.list(all, narrow)));
+    for (StorageSystem system : all) {
+      texts.add(ExplainText.system(system, system, Map.of(), List.of(), narrow));
+      for (Setting each : system.settings()) {
+        StorageSystem one = system.about(each.names().findFirst().orElseThrow());
+        texts.add(ExplainText.system(system, one, Map.of(), List.of(), narrow));
+      }
+    }
+    assertEquals(
+        List.of(),
+        texts.stream()
+            .flatMap(String::lines)
+            .filter(line -> line.length() > 80)
+            .distinct()
+            .toList());
+  }
+
+  @Test
+  void shouldReadTheExampleOfThePage() throws IOException {
+    Systems systems = Systems.embedded().with(file(example()));
+    assertEquals(29, systems.all().size());
+    StorageSystem ledger = systems.named("LEDGERD").orElseThrow();
+    assertEquals(
+        List.of("flush = interval", "flush_interval = 1s"),
+        ledger.about("flush=interval").settings().getFirst().lines());
+  }
+
+  @Test
+  void shouldPutASystemOfAKnownNameInItsPlace() throws IOException {
+    Systems systems =
+        Systems.embedded().with(file(example().replace("name: Ledger", "name: postgresql")));
+    assertEquals(28, systems.all().size());
+    assertEquals(
+        "flush", systems.named("PostgreSQL").orElseThrow().usual().names().toList().getFirst());
+  }
+
+  /** Each is one change of the page's example; the line is where it stands. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      value = {
+        "variant: group | variant: grup      | 15:14: 'variant' can't be 'grup'; did you mean"
+            + " 'group'?",
+        "variant: group | variant: async     | 15:5: 'async' syncs at other times or gives another",
+        "variant: group | kind: group        | 15:5: unknown key 'kind'",
+        "variant: group | note: fast         | 10:5: a setting needs either 'variant'",
+        "default: true  | default: false     | 9:3: no setting is the default; write 'default:"
+            + " true'",
+        "policy: interval | default: true    | 17:5: key 'policy' is missing",
+        "os: 1s,        | os: ,              | 'os' has no value",
+        "size: 4KiB     | size: 4            | 7:18: 'size' needs a unit",
+        "slo: p99<5ms   | slo: p98<5ms       | 8:19: 'slo' can't bound 'p98'; did you mean 'p99'?",
+        "systems:       | system:            | 1:1: unknown key 'system'; did you mean 'systems'?",
+      })
+  void shouldSayWhatIsWrongAndWhere(String right, String wrong, String sentence)
+      throws IOException {
+    String text = example();
+    assertTrue(text.contains(right), right);
+    Path file = file(text.replaceFirst(Pattern.quote(right), Matcher.quoteReplacement(wrong)));
+    ProfileException e = assertThrows(ProfileException.class, () -> Systems.embedded().with(file));
+    assertTrue(e.getMessage().startsWith(file.toString()), e.getMessage());
+    assertTrue(e.getMessage().contains(sentence), e.getMessage());
+  }
+
+  @Test
+  void shouldNameEveryKeyOnThePage() throws IOException {
+    String page = Files.readString(PAGE);
+    List<String> missing =
+        Stream.concat(Systems.SYSTEM_KEYS.stream(), SettingReader.KEYS.stream())
+            .filter(key -> !page.contains("`" + key) && !page.contains("." + key + "`"))
+            .toList();
+    assertEquals(List.of(), missing);
+  }
+
+  private static String example() throws IOException {
+    Matcher yaml =
+        Pattern.compile("```yaml\n(.*?)```", Pattern.DOTALL).matcher(Files.readString(PAGE));
+    assertTrue(yaml.find(), "no example in " + PAGE);
+    return yaml.group(1);
+  }
+
+  private Path file(String text) throws IOException {
+    return Files.writeString(folder.resolve("systems.yaml"), text);
+  }
+}

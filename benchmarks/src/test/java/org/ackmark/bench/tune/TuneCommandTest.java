@@ -1,0 +1,138 @@
+package org.ackmark.bench.tune;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.StreamSupport;
+import org.ackmark.bench.cli.Invocation;
+import org.ackmark.bench.command.ExitCode;
+import org.ackmark.wal.Variant;
+import org.ackmark.wal.WalOptions;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class TuneCommandTest {
+  @TempDir private Path folder;
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "--slo p99<2                   | did you mean 'p99<2ms'?",
+        "--slo p97<2ms                 | --slo can't bound 'p97'; did you mean 'p99'?",
+        "--rate -5k/s                  | --rate must not be negative, but is -5k/s; did you mean"
+            + " '5k/s'?",
+        "--lose nothing                | there is nothing to be met: name a bound such as --slo"
+            + " 'p99<2ms'",
+        "--rate 1k/s --lose 5          | --lose must be 'nothing', a time such as 10ms or a size",
+        "--rate 1k/s --survive flood   | --survive can't be 'flood'; valid are process, kernel,"
+            + " power",
+        "--rate 1k/s --budget 5s       | --budget 5s is too short: the search and 5 blocks",
+        "--rate 1k/s --threads many    | --threads can't be 'many'; valid are platform, virtual",
+        "--rate 1k/s --writers 0       | --writers must be from 1 to 1048576, but is 0",
+        "--rate 1k/s --current group   | --current has 'group', which is not of the form"
+            + " variant=async",
+        "--rate 1k/s --current lagNs=1 | --current is wrong: variant is missing",
+        "--rate 1k/s --failures one    | --failures is for a log on several machines: add"
+            + " --replicas 3",
+        "--rate 1k/s --replicas 3/2/4  | did you mean 3/1/3?",
+        "--rate 1k/s --replicas 99     | --replicas must be from 2 to 7, but is 99; did you mean"
+            + " 7?",
+        "--rate 1k/s --replicas some   | --replicas must be a number such as 3, or N/R/W",
+        "--rate 1k/s --recover-within 5 | --recover-within needs a unit",
+        "--rate 1k/s --log mine        | there is no log 'mine'",
+        "--rate 1k/s --log-path a.jar  | --log-path a.jar: there is no such jar or folder",
+        "--rate 1k/s --log plain-file --replicas 3 | --log can't be replicated",
+      })
+  void shouldSayWhatIsWrongAndWhatWouldDo(String words, String sentence) {
+    Invocation invocation = Invocation.of(("tune " + words.strip()).split("\\s+"));
+    assertEquals(ExitCode.USAGE.code(), invocation.code(), invocation.err());
+    assertTrue(invocation.err().contains(sentence), invocation.err());
+  }
+
+  @Test
+  void shouldTryALogOfTheUsersOwnOnlyIfItPromisesEnough() throws IOException {
+    JsonNode tree = dryRun("tune", "--rate", "1k/s", "--log", "plain-file", "--log", "hasty");
+    assertTrue(tree.get("settings").toString().contains("plain-file"), tree::toString);
+    assertFalse(tree.get("settings").toString().contains("hasty"), tree::toString);
+  }
+
+  @Test
+  void shouldShowWhatItWouldTryAndTouchNothing() throws IOException {
+    Path data = folder.resolve("data");
+    Invocation invocation =
+        Invocation.of(
+            "tune", "--rate", "2k/s", "--lose", "10ms", "--dry-run", "--json", "--dir", "" + data);
+    JsonNode tree = new JsonMapper().readTree(invocation.out());
+    List<String> settings =
+        StreamSupport.stream(tree.get("settings").spliterator(), false)
+            .map(JsonNode::textValue)
+            .toList();
+    assertTrue(settings.contains("async (interval 5ms, maxLag 10ms)"), settings::toString);
+    assertTrue(tree.get("timeNs").longValue() <= 300_000_000_000L, tree::toString);
+    assertTrue(Files.notExists(data));
+  }
+
+  @Test
+  void shouldTakeASettingFromAFile() throws IOException {
+    Path file =
+        Files.writeString(folder.resolve("tuned.yaml"), "variant: async\nlagNs: 30000000\n");
+    JsonNode load = dryRun("load", "--rate", "1k/s", "--tuned", file.toString());
+    assertEquals("async", load.get("variants").get(0).textValue());
+    assertTrue(load.get("overrides").toString().contains("async.maxLag=30ms"), load::toString);
+    JsonNode run = dryRun("run", "smoke", "--tuned", file.toString());
+    assertTrue(run.get("observations").size() > 0, run::toString);
+    run.get("observations").forEach(each -> assertEquals("async", each.get("variant").textValue()));
+  }
+
+  @Test
+  void shouldReplicateAsTheFileSaysAndLetThoseReadItWhoOpenOneLog() throws IOException {
+    Path file =
+        Files.writeString(
+            folder.resolve("tuned.yaml"), "# replication: log-3-2-2-received\nvariant: async\n");
+    assertEquals(Variant.ASYNC, WalOptions.read(file).variant());
+    JsonNode load = dryRun("load", "--rate", "1k/s", "--tuned", file.toString());
+    assertEquals("log-3-2-2-received", load.get("replications").get(0).textValue());
+    Invocation both =
+        Invocation.of("load", "--tuned", file.toString(), "--quorum", "3/2/2", "--dry-run");
+    assertTrue(both.err().contains("leave out --quorum"), both.err());
+    Files.writeString(file, "# replication: many\nvariant: async\n");
+    Invocation wrong = Invocation.of("load", "--tuned", file.toString(), "--dry-run");
+    assertEquals(ExitCode.USAGE.code(), wrong.code(), wrong.err());
+    assertTrue(wrong.err().contains("must be like log-3-2-2-synced"), wrong.err());
+  }
+
+  @Test
+  void shouldNameFileLineAndKeyOfAWrongSetting() throws IOException {
+    Path file = Files.writeString(folder.resolve("t.yaml"), "variant: async\nlagNs: 30ms\n");
+    for (String command : List.of("run", "load", "crash")) {
+      Invocation wrong = Invocation.of(command, "--tuned", file.toString());
+      assertEquals(ExitCode.USAGE.code(), wrong.code(), wrong.err());
+      assertTrue(
+          wrong.err().contains(file + ", line 2: lagNs=30ms, must be a whole number"), wrong.err());
+    }
+    Invocation both =
+        Invocation.of("load", "--tuned", file.toString(), "--variant", "group", "--dry-run");
+    assertTrue(both.err().contains("leave out --variant"), both.err());
+    Invocation missing = Invocation.of("load", "--tuned", "nowhere.yaml", "--dry-run");
+    assertTrue(missing.err().contains("there is no file nowhere.yaml"), missing.err());
+  }
+
+  private JsonNode dryRun(String... words) throws IOException {
+    List<String> all = new ArrayList<>(List.of(words));
+    all.addAll(List.of("--dry-run", "--json", "--dir", folder.resolve("data").toString()));
+    Invocation invocation = Invocation.of(all.toArray(String[]::new));
+    assertTrue(invocation.out().startsWith("{"), invocation.err());
+    return new JsonMapper().readTree(invocation.out());
+  }
+}
