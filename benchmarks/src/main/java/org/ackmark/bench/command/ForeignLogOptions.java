@@ -3,6 +3,7 @@ package org.ackmark.bench.command;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ackmark.bench.input.NearestName;
@@ -59,9 +60,20 @@ public final class ForeignLogOptions {
     return Logs.added().stream().map(LogProvider::name).toList();
   }
 
-  /** Also loads the logs in a folder that need not be given. */
-  public void add(Path folder) {
-    known.add(folder);
+  /** Also loads the logs of {@code run peers}, if they are built. */
+  public void addPeers() {
+    Peers.built().map(Peers::logs).ifPresent(known::add);
+  }
+
+  /**
+   * Returns the file of the profile {@code peers} and adds its logs; empty for any other profile.
+   *
+   * @throws UsageException if they are not built
+   */
+  public Optional<String> addPeersIfNamed(String profile) {
+    Optional<Peers> peers = Peers.asked(profile);
+    peers.map(Peers::logs).ifPresent(known::add);
+    return peers.map(Peers::profile);
   }
 
   public void load() {
@@ -90,7 +102,7 @@ public final class ForeignLogOptions {
 
   /** Loads the logs of {@code run peers} if they are built; returns whether one has that name. */
   private boolean loadPeer(String name) {
-    Peers.built().map(Peers::logs).ifPresent(this::add);
+    addPeers();
     load();
     return OwnLogs.names().contains(name);
   }

@@ -25,7 +25,7 @@ import org.ackmark.wal.spi.LogProvider;
  * Loads the logs of the user's own, and checks them before anything is measured. They are foreign
  * code, which may throw anything.
  */
-public final class OwnLogs {
+final class OwnLogs {
   private static final Pattern CLASS_FILE = Pattern.compile("(\\S+) has been .*?version (\\d+).*");
   private static final int CLASS_FILE_OF_JAVA_0 = 44;
 
@@ -65,8 +65,7 @@ public final class OwnLogs {
    *
    * @throws UsageException if a log throws anything
    */
-  public static void requireOpening(Collection<LogProvider> logs, Path directory)
-      throws IOException {
+  static void requireOpening(Collection<LogProvider> logs, Path directory) throws IOException {
     if (logs.isEmpty()) {
       return;
     }

@@ -13,7 +13,7 @@ import org.ackmark.bench.process.Checkout;
  * @param profile the path of the profile
  * @param logs the folder of their jars
  */
-public record Peers(String profile, Path logs) {
+record Peers(String profile, Path logs) {
   private static final String NAME = "peers";
 
   /**
@@ -21,12 +21,12 @@ public record Peers(String profile, Path logs) {
    *
    * @throws UsageException if they are not there
    */
-  public static Optional<Peers> asked(String profile) {
+  static Optional<Peers> asked(String profile) {
     return NAME.equals(profile) ? Optional.of(required()) : Optional.empty();
   }
 
   /** Returns them if this is a checkout in which they were built. */
-  public static Optional<Peers> built() {
+  static Optional<Peers> built() {
     return Checkout.root()
         .map(root -> root.resolve("benchmarks").resolve(NAME))
         .map(part ->

@@ -2,6 +2,7 @@ package org.ackmark.bench.command;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -18,6 +19,7 @@ import org.ackmark.results.Run;
 import org.ackmark.results.RunStatus;
 import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.report.Report;
+import org.ackmark.wal.spi.LogProvider;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -72,6 +74,15 @@ public abstract class RecordingCommand extends ResultCommand {
         doctor.strict,
         doctor.allowBusy,
         terminal.words());
+  }
+
+  /**
+   * Opens and closes each of the user's own logs in the directory to be measured.
+   *
+   * @throws UsageException if a log throws anything
+   */
+  protected final void requireOpening(Collection<LogProvider> own) throws IOException {
+    OwnLogs.requireOpening(own, directory.path());
   }
 
   /** Lets the doctor examine the directory. Prints its findings if it refuses. */

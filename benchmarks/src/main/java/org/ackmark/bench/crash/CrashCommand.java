@@ -11,7 +11,6 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
 import org.ackmark.bench.command.ExitCode;
 import org.ackmark.bench.command.OptionValues;
-import org.ackmark.bench.command.OwnLogs;
 import org.ackmark.bench.command.RecordingCommand;
 import org.ackmark.bench.command.TunedOption;
 import org.ackmark.bench.command.Within;
@@ -137,12 +136,11 @@ public final class CrashCommand extends RecordingCommand {
             terminal.note(
                 "the setting is for %s replicas; this crashes the log of one"
                     .formatted(on.quorum().n())));
-    OwnLogs.requireOpening(
+    requireOpening(
         options.subjects().stream()
             .filter(each -> !each.isOurs())
             .flatMap(each -> Logs.foreign(each.foreignLog()).stream())
-            .toList(),
-        directory.path());
+            .toList());
     CrashNotes notebook = new CrashNotes(this::begin, this::progress);
     try (Interruption interruption = new Interruption()) {
       return CrashSession.run(options, notebook, terminal.console(), interruption)

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import org.ackmark.bench.command.DoctorStrictness;
 import org.ackmark.bench.command.ExitCode;
-import org.ackmark.bench.command.OwnLogs;
 import org.ackmark.bench.command.RecordingCommand;
 import org.ackmark.bench.command.ReplicationOptions;
 import org.ackmark.bench.command.TunedOption;
@@ -136,9 +135,7 @@ public final class LoadCommand extends RecordingCommand {
       print(json ? LoadJson.dryRun(plan) : LoadText.dryRun(plan));
       return dryRunVerdict(plan.session(), load);
     }
-    OwnLogs.requireOpening(
-        plan.subjects().stream().flatMap(each -> each.foreign().stream()).toList(),
-        directory.path());
+    requireOpening(plan.subjects().stream().flatMap(each -> each.foreign().stream()).toList());
     return record(
         plan.session(),
         load,

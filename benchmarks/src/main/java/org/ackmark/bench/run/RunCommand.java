@@ -10,8 +10,6 @@ import java.util.stream.Stream;
 import org.ackmark.bench.analysis.ComparisonOptions;
 import org.ackmark.bench.command.DoctorStrictness;
 import org.ackmark.bench.command.ExitCode;
-import org.ackmark.bench.command.OwnLogs;
-import org.ackmark.bench.command.Peers;
 import org.ackmark.bench.command.RecordingCommand;
 import org.ackmark.bench.command.ReplicationOptions;
 import org.ackmark.bench.command.TunedOption;
@@ -128,7 +126,7 @@ public class RunCommand extends RecordingCommand {
       print(json ? DryRun.json(plan) : DryRun.text(plan, list));
       return dryRunVerdict(plan.session(), session);
     }
-    OwnLogs.requireOpening(plan.foreign().values(), directory.path());
+    requireOpening(plan.foreign().values());
     ExitCode code = record(plan.session(), session, recorded -> ended(plan, recorded));
     ExitCode ofLoad = openLoad.isPresent() ? load(openLoad.get()) : ExitCode.OK;
     return code == ExitCode.OK ? ofLoad : code;
@@ -213,11 +211,10 @@ public class RunCommand extends RecordingCommand {
   }
 
   private RunPlan plan() {
-    Optional<Peers> peers = Peers.asked(profile);
-    peers.map(Peers::logs).ifPresent(logs::add);
+    Optional<String> peers = logs.addPeersIfNamed(profile);
     return RunPlan.of(
         session(replication.hosts(), doctor),
-        peers.map(Peers::profile).orElseGet(this::profile),
+        peers.orElseGet(this::profile),
         tuned.variants(changes.variants, List.of()),
         Stream.concat(
                 replication.overrides(tuned).stream(),

@@ -10,7 +10,6 @@ import java.util.stream.Stream;
 import org.ackmark.bench.command.DirectoryOption;
 import org.ackmark.bench.command.ExitCode;
 import org.ackmark.bench.command.ForeignLogOptions;
-import org.ackmark.bench.command.Peers;
 import org.ackmark.bench.command.ResultCommand;
 import org.ackmark.bench.command.Within;
 import org.ackmark.bench.input.NearestName;
@@ -190,7 +189,7 @@ public final class SystemsCommand extends ResultCommand {
 
   private ExitCode measure(List<ListedSetting> listed) throws IOException, InterruptedException {
     if (listed.stream().anyMatch(each -> each.kind() == ListedSetting.Kind.LOG)) {
-      Peers.built().map(Peers::logs).ifPresent(logs::add);
+      logs.addPeers();
     }
     logs.load();
     List<FileSystemType> types =

@@ -11,7 +11,6 @@ import java.util.concurrent.TimeUnit;
 import org.ackmark.bench.command.DoctorStrictness;
 import org.ackmark.bench.command.ExitCode;
 import org.ackmark.bench.command.OptionValues;
-import org.ackmark.bench.command.OwnLogs;
 import org.ackmark.bench.command.RecordingCommand;
 import org.ackmark.bench.command.Within;
 import org.ackmark.bench.input.UsageException;
@@ -187,7 +186,7 @@ public final class TuneCommand extends RecordingCommand {
       print(json ? plan.json() : plan.text());
       return dryRunVerdict(plan.session(), search);
     }
-    OwnLogs.requireOpening(plan.foreign(), directory.path());
+    requireOpening(plan.foreign());
     return record(plan.session(), search, recorded -> ended(recorded, search.result()));
   }
 
