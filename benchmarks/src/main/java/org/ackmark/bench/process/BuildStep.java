@@ -1,54 +1,40 @@
 package org.ackmark.bench.process;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.TimeUnit;
+import java.util.Map;
 import org.ackmark.bench.input.UsageException;
 
-/** Runs the tools that build this program. */
+/** Runs a {@link Tool} that builds or installs this program, and reports failure to the user. */
 public final class BuildStep {
-  private static final long LONGEST_MINUTES = 15;
+  private static final Duration TIMEOUT = Duration.ofMinutes(15);
 
   private BuildStep() {}
 
   /**
    * Runs a command to its end, with the Java of this process.
    *
-   * @throws UsageException with the last line that it printed, if it fails or takes too long
+   * @throws UsageException if it takes too long, or fails; then with the last line of its output
    */
   public static void run(Path directory, String... words) throws IOException, InterruptedException {
-    Path output = Files.createTempFile("ackmark-build-", ".log");
+    String java = System.getProperty("java.home");
     try {
-      ProcessBuilder builder =
-          new ProcessBuilder(words)
-              .directory(directory.toFile())
-              .redirectErrorStream(true)
-              .redirectOutput(output.toFile());
-      String java = System.getProperty("java.home");
-      builder.environment().put("ACKMARK_JAVA_HOME", java);
-      builder.environment().put("JAVA_HOME", java);
-      Process process = builder.start();
-      process.getOutputStream().close();
-      boolean ended = process.waitFor(LONGEST_MINUTES, TimeUnit.MINUTES);
-      if (!ended) {
-        process.destroyForcibly();
+      Tool.of(List.of(words), TIMEOUT)
+          .in(directory)
+          .with(Map.of("ACKMARK_JAVA_HOME", java, "JAVA_HOME", java))
+          .run();
+    } catch (ToolException e) {
+      String step = String.join(" ", List.of(words).subList(0, Math.min(2, words.length)));
+      switch (e.reason()) {
+        case NOT_STARTED -> throw e;
+        case KILLED -> throw new UsageException(e.getMessage(), e);
+        case EXIT_CODE ->
+            throw new UsageException(
+                step + " failed in " + directory + e.lastLine().map(line -> ": " + line).orElse(""),
+                e);
       }
-      if (!ended || process.exitValue() != 0) {
-        throw new UsageException(
-            String.join(" ", List.of(words).subList(0, Math.min(2, words.length)))
-                + " failed in "
-                + directory
-                + lastLine(output).map(line -> ": " + line).orElse(""));
-      }
-    } finally {
-      Files.delete(output);
     }
-  }
-
-  private static Optional<String> lastLine(Path file) throws IOException {
-    return Files.readString(file).lines().filter(l -> !l.isBlank()).reduce((a, b) -> b);
   }
 }

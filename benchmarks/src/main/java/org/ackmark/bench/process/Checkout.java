@@ -3,15 +3,14 @@ package org.ackmark.bench.process;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URISyntaxException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.jar.JarFile;
 import java.util.stream.Stream;
@@ -29,7 +28,7 @@ public final class Checkout {
       "/META-INF/maven/org.ackmark/ackmark-benchmarks/pom.properties";
   private static final String COMMIT = "Ackmark-Commit"; // written by benchmarks/pom.xml
   private static final String CHANGED = "+changes";
-  private static final long PATIENCE_S = 5;
+  private static final Duration GIT_TIMEOUT = Duration.ofMinutes(1);
 
   private Checkout() {}
 
@@ -153,17 +152,9 @@ public final class Checkout {
     try {
       List<String> command = new ArrayList<>(List.of("git", "-C", root.get().toString()));
       command.addAll(List.of(words));
-      Process git =
-          new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD).start();
-      String output = new String(git.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-      return git.waitFor(PATIENCE_S, TimeUnit.SECONDS) && git.exitValue() == 0
-          ? Optional.of(output.strip())
-          : Optional.empty();
+      return Optional.of(Tool.of(command, GIT_TIMEOUT).discardingErrors().runAsIo().strip());
     } catch (IOException e) {
-      return Optional.empty();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return Optional.empty();
+      return Optional.empty(); // a run is valid without its commit
     }
   }
 }

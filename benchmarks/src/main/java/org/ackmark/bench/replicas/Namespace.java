@@ -1,8 +1,10 @@
 package org.ackmark.bench.replicas;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
+import org.ackmark.bench.process.Tool;
+import org.ackmark.bench.process.ToolException;
 
 /**
  * A network namespace on this machine, connected to this process's namespace by a pair of virtual
@@ -12,6 +14,7 @@ import java.util.List;
 final class Namespace implements AutoCloseable {
   private static final String PREFIX = "ackmark-";
   private static final int ADDRESSES_EACH = 4; // a /30
+  private static final Duration TOOL_TIMEOUT = Duration.ofMinutes(1);
   private static final int NETWORKS = 250;
   private static final String BURST_BYTES = "65536"; // frames up to this size pass without delay
 
@@ -90,12 +93,17 @@ final class Namespace implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
+    boolean interrupted = Thread.interrupted(); // a pending interrupt would kill the cleanup
     try {
       if (names().contains(name)) {
         run("ip netns delete " + name);
       }
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+      interrupted = true;
+    } finally {
+      if (interrupted) {
+        Thread.currentThread().interrupt();
+      }
     }
   }
 
@@ -115,17 +123,17 @@ final class Namespace implements AutoCloseable {
   }
 
   private static String run(String command) throws IOException, InterruptedException {
-    Process process;
     try {
-      process = new ProcessBuilder(command.split(" ")).redirectErrorStream(true).start();
-    } catch (IOException e) {
-      throw new NodeException("network namespaces need iproute2 (ip, tc): " + e.getMessage());
-    }
-    String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    if (process.waitFor() != 0) {
+      return Tool.of(List.of(command.split(" ")), TOOL_TIMEOUT).run();
+    } catch (ToolException e) {
       throw new NodeException(
-          "network namespaces need root: '%s' failed: %s".formatted(command, said.strip()));
+          switch (e.reason()) {
+            case NOT_STARTED -> "network namespaces need iproute2 (ip, tc): " + e.getMessage();
+            case EXIT_CODE ->
+                "network namespaces need root: '%s' failed: %s"
+                    .formatted(command, e.output().strip());
+            case KILLED -> e.getMessage();
+          });
     }
-    return said;
   }
 }

@@ -1,9 +1,10 @@
 package org.ackmark.bench.systems;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -12,6 +13,8 @@ import org.ackmark.bench.crash.driver.DriverPromise;
 import org.ackmark.bench.crash.lab.CrashSubject;
 import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.process.Checkout;
+import org.ackmark.bench.process.Tool;
+import org.ackmark.bench.process.ToolException;
 import org.ackmark.bench.subject.CodeVersion;
 import org.ackmark.bench.subject.Logs;
 import org.ackmark.results.Guarantee;
@@ -50,6 +53,7 @@ record ListedSetting(
 
   private static final String DRIVERS = "benchmarks/drivers/";
   private static final long RECOVERY_NS = 300_000_000_000L; // even on a busy machine
+  private static final Duration VERSION_TIMEOUT = Duration.ofMinutes(2);
   private static final Pattern VERSION = Pattern.compile("\\d+(\\.\\d+)+[\\w.-]*");
 
   /** How a system is crashed. */
@@ -129,13 +133,15 @@ record ListedSetting(
     if (kind == Kind.VARIANT) {
       return Optional.of(CodeVersion.ofLog());
     }
-    Process process =
-        new ProcessBuilder("sh", "-c", versionCommand).redirectErrorStream(true).start();
-    process.getOutputStream().close();
-    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    Matcher version = VERSION.matcher(output);
-    return process.waitFor() == 0 && version.find()
-        ? Optional.of(version.group())
-        : Optional.empty();
+    try {
+      Matcher version =
+          VERSION.matcher(Tool.of(List.of("sh", "-c", versionCommand), VERSION_TIMEOUT).run());
+      return version.find() ? Optional.of(version.group()) : Optional.empty();
+    } catch (ToolException e) {
+      if (e.reason() == ToolException.Reason.EXIT_CODE) {
+        return Optional.empty();
+      }
+      throw e;
+    }
   }
 }

@@ -8,6 +8,7 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -56,6 +57,16 @@ class ArchitectureTest {
           "objective.LossBound -> crash.lab.TestedLog",
           "session.KnownLosses -> crash.lab.TestedLog");
 
+  /** The one class that runs tools, and the owners of long-lived processes. */
+  private static final Set<String> PROCESS_OWNERS =
+      Set.of(
+          "process.Tool",
+          "crash.driver.DriverProcess",
+          "crash.killed.VictimProcess",
+          "load.ChildJvm",
+          "replicas.NodeProcess",
+          "run.ArmHost");
+
   private static final JavaClasses PRODUCT =
       new ClassFileImporter()
           .withImportOption(new ImportOption.DoNotIncludeTests())
@@ -95,6 +106,35 @@ class ArchitectureTest {
     assertTrue(users.contains("run.RunCommand"), "the search finds nothing");
     users.removeIf(name -> name.matches("(cli|command)\\..*|.*(Command|Options?)"));
     assertEquals(Set.of(), users);
+  }
+
+  @Test
+  void shouldStartProcessesOnlyThroughToolOrTheirOwners() {
+    SortedSet<String> users = usersOf(type -> type.isEquivalentTo(ProcessBuilder.class));
+    PRODUCT.stream()
+        .filter(type -> type.getName().startsWith("org.ackmark.bench."))
+        .filter(ArchitectureTest::callsExec)
+        .map(Arrows::name)
+        .forEach(users::add);
+    assertEquals(new TreeSet<>(PROCESS_OWNERS), users, "run a program with process.Tool");
+  }
+
+  @Test
+  void shouldReportACallOfRuntimeExec() {
+    class Offender {
+      @SuppressWarnings("UnusedMethod") // only its bytecode is read
+      Process start() throws IOException {
+        return Runtime.getRuntime().exec(new String[] {"true"});
+      }
+    }
+    assertTrue(callsExec(new ClassFileImporter().importClass(Offender.class)));
+  }
+
+  private static boolean callsExec(JavaClass type) {
+    return type.getAccessesFromSelf().stream()
+        .anyMatch(access ->
+            access.getTargetOwner().isEquivalentTo(Runtime.class)
+                && access.getName().equals("exec"));
   }
 
   private static SortedSet<String> usersOf(Predicate<JavaClass> used) {

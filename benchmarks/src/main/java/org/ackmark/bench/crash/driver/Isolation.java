@@ -1,9 +1,11 @@
 package org.ackmark.bench.crash.driver;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.ackmark.bench.process.Tool;
 
 /** How the processes of a driver are kept together, and apart from others. */
 public enum Isolation {
@@ -28,6 +30,8 @@ public enum Isolation {
       wait $!
       """;
 
+  private static final Duration TRIAL_TIMEOUT = Duration.ofMinutes(1);
+
   private final String options; // of unshare(1)
 
   Isolation(String options) {
@@ -46,14 +50,10 @@ public enum Isolation {
     List<String> command = new ArrayList<>(unshare());
     command.add("true");
     try {
-      Process process =
-          new ProcessBuilder(command)
-              .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-              .redirectError(ProcessBuilder.Redirect.DISCARD)
-              .start();
-      return process.onExit().join().exitValue() == 0;
+      Tool.of(command, TRIAL_TIMEOUT).runAsIo();
+      return true;
     } catch (IOException e) {
-      return false; // there is no unshare
+      return false; // unshare is missing, is refused or hangs
     }
   }
 

@@ -70,13 +70,12 @@ public record FileSystemLike(
     try {
       FileSystemFeatures features =
           switch (type) {
-            case EXT4 ->
-                FileSystemFeatures.ext4(ToolCommand.run("dumpe2fs", "-h", node(directory)));
-            case XFS -> FileSystemFeatures.xfs(ToolCommand.run("xfs_info", point(directory)));
+            case EXT4 -> FileSystemFeatures.ext4(AdminTools.run("dumpe2fs", "-h", node(directory)));
+            case XFS -> FileSystemFeatures.xfs(AdminTools.run("xfs_info", point(directory)));
             case BTRFS ->
                 FileSystemFeatures.btrfs(
-                    ToolCommand.run("btrfs", "inspect-internal", "dump-super", node(directory)),
-                    ToolCommand.run("btrfs", "filesystem", "df", point(directory)));
+                    AdminTools.run("btrfs", "inspect-internal", "dump-super", node(directory)),
+                    AdminTools.run("btrfs", "filesystem", "df", point(directory)));
           };
       differences.addAll(features.differences());
       return features.makeOptions();

@@ -66,7 +66,7 @@ public enum FileSystemType {
     command.addAll(List.of(makeOptions.split(" ")));
     command.addAll(more);
     command.add(device.toString());
-    ToolCommand.run(command, AS_TEST);
+    AdminTools.run(command, AS_TEST);
   }
 
   String program() {

@@ -50,7 +50,7 @@ public final class LabRequirements {
       if (mountOfNoDisk(type.text()) == -SystemCalls.ENODEV) {
         lacking.add(type.text() + " in the kernel");
       }
-      if (ToolCommand.find(type.program()).isEmpty()) {
+      if (AdminTools.find(type.program()).isEmpty()) {
         lacking.add(type.program() + " (package " + type.tools() + ")");
       }
     }

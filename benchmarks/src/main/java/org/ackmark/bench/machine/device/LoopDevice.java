@@ -180,7 +180,7 @@ record LoopDevice(Path path, int fd) implements AutoCloseable {
   private static Path node(long number) throws IOException {
     Path path = Path.of("/dev/loop" + number);
     if (!Files.exists(path)) {
-      ToolCommand.run("mknod", "-m", "600", path.toString(), "b", "7", Long.toString(number));
+      AdminTools.run("mknod", "-m", "600", path.toString(), "b", "7", Long.toString(number));
     }
     return path;
   }

@@ -4,10 +4,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.ackmark.bench.machine.UsableDirectory;
 import org.ackmark.bench.machine.probe.FioReport.FioComparison;
+import org.ackmark.bench.process.Tool;
+import org.ackmark.bench.process.ToolException;
 import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.io.PosixDisk;
 
@@ -20,6 +23,7 @@ public final class FioCheck {
   private static final long FILE_BYTES = 64L << 20;
   private static final int SIZE_BYTES = ProbePlan.USUAL_SIZE_BYTES;
   private static final int PAIRS = 9;
+  private static final Duration TIMEOUT = Duration.ofMinutes(2); // in addition to the slice
   private static final JsonMapper JSON = new JsonMapper();
 
   /** Methods of the probe with the options by which fio makes the same calls. */
@@ -50,7 +54,7 @@ public final class FioCheck {
   static FioReport run(Path directory, long sliceMs, int pairs) throws IOException {
     UsableDirectory.check(directory, 2 * FILE_BYTES);
     try {
-      fio(List.of("fio", "--version"));
+      fio(List.of("fio", "--version"), TIMEOUT);
       FioCheck check = new FioCheck(directory, sliceMs, pairs);
       return new FioReport(null, check.compare());
     } catch (UnavailableException e) {
@@ -114,7 +118,7 @@ public final class FioCheck {
                 "--runtime=" + sliceMs + "ms",
                 "--output-format=json"));
     command.addAll(job.options);
-    return opsPerSecond(fio(command));
+    return opsPerSecond(fio(command, TIMEOUT.plusMillis(sliceMs)));
   }
 
   /** Returns the operations per second in fio's output, which may have notes before the JSON. */
@@ -122,7 +126,8 @@ public final class FioCheck {
     int start = output.indexOf('{');
     JsonNode job = start < 0 ? null : JSON.readTree(output.substring(start)).at("/jobs/0");
     if (job == null || job.path("error").asInt(-1) != 0) {
-      throw new UnavailableException("fio reported an error: " + Program.firstLine(output));
+      String reason = output.strip().lines().findFirst().orElse("it printed nothing");
+      throw new UnavailableException("fio reported an error: " + reason);
     }
     double opsPerSecond = job.at("/write/iops").asDouble();
     if (opsPerSecond <= 0) {
@@ -131,10 +136,15 @@ public final class FioCheck {
     return opsPerSecond;
   }
 
-  private static String fio(List<String> command) throws IOException, UnavailableException {
-    return Program.run(
-        "fio is not installed (Debian and Ubuntu: apt-get install fio; Fedora: dnf install fio)",
-        "fio failed",
-        command);
+  private static String fio(List<String> command, Duration timeout)
+      throws IOException, UnavailableException {
+    try {
+      return Tool.of(command, timeout).runAsIo();
+    } catch (ToolException e) {
+      throw new UnavailableException(
+          e,
+          "fio is not installed (Debian and Ubuntu: apt-get install fio; Fedora: dnf install fio)",
+          "fio failed");
+    }
   }
 }

@@ -2,9 +2,12 @@ package org.ackmark.bench.machine.probe;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.ackmark.bench.machine.probe.ProbeMethod.Layout;
+import org.ackmark.bench.process.Tool;
+import org.ackmark.bench.process.ToolException;
 import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.io.FileMethod;
 import org.ackmark.wal.io.LogFile;
@@ -16,6 +19,7 @@ import org.ackmark.wal.io.LogFile;
 final class ProbeFiles implements AutoCloseable {
   private static final String PREFIX = "probe-";
   private static final String ZEROED = PREFIX + "zeroed";
+  private static final Duration FALLOCATE_TIMEOUT = Duration.ofMinutes(2);
 
   private final Disk disk;
   private final Path directory;
@@ -51,17 +55,22 @@ final class ProbeFiles implements AutoCloseable {
       case GROWING -> disk.create(freshName(), method.fileMethod());
       case UNWRITTEN -> {
         String name = freshName();
-        Program.run( // the JDK has no such call
-            "the command fallocate is not installed",
-            "fallocate refused by the file system",
-            List.of(
-                "fallocate",
-                "--length",
-                Long.toString(plan.sliceBytes()),
-                directory.resolve(name).toString()));
+        fallocate(directory.resolve(name));
         yield disk.open(name, method.fileMethod());
       }
     };
+  }
+
+  /** Runs fallocate(1), because the JDK has no such call. */
+  private void fallocate(Path file) throws IOException, UnavailableException {
+    List<String> command =
+        List.of("fallocate", "--length", Long.toString(plan.sliceBytes()), file.toString());
+    try {
+      Tool.of(command, FALLOCATE_TIMEOUT).runAsIo();
+    } catch (ToolException e) {
+      throw new UnavailableException(
+          e, "the command fallocate is not installed", "fallocate refused by the file system");
+    }
   }
 
   /**
