@@ -6,10 +6,10 @@ import java.nio.file.Path;
 import java.util.List;
 import org.ackmark.bench.input.NearestForm;
 import org.ackmark.bench.input.Rule;
-import org.ackmark.bench.objective.LossBound;
 import org.ackmark.bench.objective.Requirement;
 import org.ackmark.bench.objective.Slo;
 import org.ackmark.results.Metric;
+import org.ackmark.results.crash.LossBound;
 import picocli.CommandLine;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Model.ArgSpec;
@@ -30,7 +30,7 @@ final class Converters {
   static void addTo(CommandLine line) {
     line.registerConverter(Path.class, Converters::path);
     line.registerConverter(Slo.class, Slo::parse);
-    line.registerConverter(LossBound.class, LossBound::parse);
+    line.registerConverter(LossBound.class, Requirement::parseLoss);
     line.registerConverter(Requirement.class, Requirement::parse);
     addTo(line, line.getCommandSpec());
     Rule<Metric> metrics = Rule.choice(List.of(Metric.values()), Metric::label);

@@ -8,26 +8,32 @@ import org.ackmark.wal.Guarantee;
 /** What may happen while writes are acknowledged. Each takes all that those before it do. */
 public enum CrashKind implements Label {
   /** The process is killed; the kernel goes on. */
-  PROCESS(Guarantee.PROCESS_CRASH, "the process is killed"),
+  PROCESS(CrashClass.KILL, "the process is killed"),
   /** The kernel dies; the device keeps what it was given. */
-  KERNEL(Guarantee.OS_CRASH, "the kernel dies"),
+  KERNEL(CrashClass.KERNEL, "the kernel dies"),
   /** The power fails, and the device's volatile cache is gone too. */
-  POWER(Guarantee.POWER_LOSS, "the power fails");
+  POWER(CrashClass.POWER, "the power fails");
 
-  private final Guarantee survivor;
+  private final CrashClass crashClass;
   private final String happens;
 
-  CrashKind(Guarantee survivor, String happens) {
-    this.survivor = survivor;
+  CrashKind(CrashClass crashClass, String happens) {
+    this.crashClass = crashClass;
     this.happens = happens;
   }
 
-  public boolean coveredBy(Guarantee guarantee) {
-    return guarantee.compareTo(survivor) >= 0;
+  /** Returns the class under which crash tests record this kind of crash. */
+  public CrashClass crashClass() {
+    return crashClass;
   }
 
+  boolean coveredBy(Guarantee guarantee) {
+    return crashClass.coveredBy(org.ackmark.results.Guarantee.valueOf(guarantee.name()));
+  }
+
+  /** Returns whether surviving this crash implies surviving one of the other class. */
   public boolean includes(CrashClass other) {
-    return other.coveredBy(org.ackmark.results.Guarantee.valueOf(survivor.name()));
+    return this == POWER || other.compareTo(crashClass) <= 0;
   }
 
   /** What happens, to follow "when". */

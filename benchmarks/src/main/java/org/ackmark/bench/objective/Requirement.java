@@ -8,9 +8,13 @@ import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.input.NearestForm;
 import org.ackmark.bench.input.Quantity;
 import org.ackmark.bench.input.Rule;
+import org.ackmark.results.crash.LossBound;
 import org.ackmark.wal.WalOptions;
 
 /**
@@ -30,6 +34,7 @@ public record Requirement(
     CrashKind crash,
     Optional<ReplicaTerms> replicas,
     OptionalLong recoverWithinNs) {
+  private static final String NOTHING = "nothing";
   private static final Rule<Long> RATE = Rule.between("1/s", "100M/s");
   private static final Pattern CLAUSE = Pattern.compile("(?i)\\s*(lose|survive|rate)\\s+(.*)");
   private static final Pattern BARE_RATE = Pattern.compile("\\s*-?[0-9.]+\\s*[kM]?/s\\s*");
@@ -55,7 +60,7 @@ public record Requirement(
       }
       String value = clause.group(2);
       switch (clause.group(1).toLowerCase(Locale.ROOT)) {
-        case "lose" -> lost = clause(part, value, LossBound::parse);
+        case "lose" -> lost = clause(part, value, Requirement::parseLoss);
         case "survive" -> crash = clause(part, value, CrashKind::parse);
         default ->
             rate =
@@ -76,8 +81,48 @@ public record Requirement(
     }
   }
 
+  /**
+   * Parses {@code nothing}, a duration such as {@code 10ms}, or a size such as {@code 1MiB}.
+   *
+   * @throws IllegalArgumentException whose message completes a sentence that begins with the
+   *     option's name
+   */
+  public static LossBound parseLoss(String text) {
+    String value = text.strip();
+    if (value.equalsIgnoreCase(NOTHING) || value.matches("0\\s*[A-Za-z]*")) {
+      return LossBound.NOTHING;
+    }
+    try {
+      return LossBound.ofTime(Quantity.ns(value));
+    } catch (IllegalArgumentException notATime) {
+      return LossBound.ofBytes(size(value));
+    }
+  }
+
+  private static long size(String value) {
+    try {
+      return Quantity.bytes(value);
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException(
+          "must be 'nothing', a time such as 10ms or a size such as 1MiB, not '" + value + "'", e);
+    }
+  }
+
+  /** Returns the tolerated loss as {@link #parseLoss} reads it. */
+  private String lossText() {
+    if (mostLost.isNothing() || !mostLost.isLimited()) {
+      return mostLost.brief();
+    }
+    return Stream.of(
+            Optional.ofNullable(mostLost.nsOrNull()).map(Quantity::ofNs),
+            Optional.ofNullable(mostLost.bytesOrNull()).map(Quantity::ofBytes))
+        .flatMap(Optional::stream)
+        .collect(Collectors.joining(" and "));
+  }
+
+  /** Returns whether a log with these options promises to lose no more than is tolerated. */
   public boolean isPromisedBy(WalOptions options) {
-    return LossBound.promisedBy(options, crash).within(mostLost);
+    return TestedLog.of(options).log().mayLose(crash.crashClass()).within(mostLost);
   }
 
   /** What happens in that crash, to follow "when". */
@@ -91,7 +136,7 @@ public record Requirement(
     List<String> parts = new ArrayList<>();
     slo.ifPresent(bounds -> parts.add(bounds.toString()));
     ratePerSecond.ifPresent(rate -> parts.add(rate + "/s"));
-    parts.add("lose " + mostLost);
+    parts.add("lose " + lossText());
     parts.add("survive " + crash.label());
     recoverWithinNs.ifPresent(ns -> parts.add("recover within " + Quantity.ofNs(ns)));
     replicas.ifPresent(terms -> parts.add("on " + terms.inWords()));

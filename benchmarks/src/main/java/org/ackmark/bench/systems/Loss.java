@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.ackmark.bench.input.Quantity;
 import org.ackmark.bench.objective.CrashKind;
-import org.ackmark.bench.objective.LossBound;
 import org.ackmark.results.Guarantee;
+import org.ackmark.results.crash.LossBound;
 import org.ackmark.results.report.Words;
 
 /**

@@ -24,10 +24,10 @@ import org.ackmark.bench.input.YamlNode;
 import org.ackmark.bench.input.YamlNode.Mapping;
 import org.ackmark.bench.input.YamlReader;
 import org.ackmark.bench.objective.CrashKind;
-import org.ackmark.bench.objective.LossBound;
 import org.ackmark.bench.systems.ListedSetting.Kind;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.crash.CrashedLog;
+import org.ackmark.results.crash.LossBound;
 import org.ackmark.results.systems.DocumentedLoss;
 import org.ackmark.results.systems.Setup;
 import org.ackmark.wal.Variant;
@@ -190,7 +190,7 @@ final class SettingList {
     LossBound bound = new Loss(text, text, text).bound(CrashKind.POWER);
     Long mostCommits =
         text.equals(LAST_COMMIT) ? Long.valueOf(1) : bound.equals(LossBound.NOTHING) ? 0L : null;
-    boolean timed = mostCommits == null && bound.isStated();
+    boolean timed = mostCommits == null && bound.isLimited();
     return new DocumentedLoss(text, mostCommits, timed ? bound.ns() : null, damages, source);
   }
 }

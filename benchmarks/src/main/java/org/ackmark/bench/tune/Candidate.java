@@ -6,13 +6,13 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.objective.CrashKind;
-import org.ackmark.bench.objective.LossBound;
 import org.ackmark.bench.objective.Requirement;
 import org.ackmark.bench.profile.KnobTexts;
 import org.ackmark.bench.replicas.Replication;
 import org.ackmark.bench.subject.VariantSetup;
 import org.ackmark.quorum.Quorum;
 import org.ackmark.results.Metric;
+import org.ackmark.results.crash.LossBound;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
@@ -52,7 +52,7 @@ record Candidate(
   LossBound promisedLoss(Requirement requirement) {
     CrashKind crash = requirement.crash();
     if (replication.isEmpty()) {
-      return LossBound.promisedBy(log(), crash);
+      return log().log().mayLose(crash.crashClass());
     }
     return requirement.replicas().orElseThrow().keeps(replication.get(), variant(), crash)
         ? LossBound.NOTHING

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import org.ackmark.bench.objective.LossBound;
 import org.ackmark.bench.objective.Requirement;
 import org.ackmark.bench.objective.Slo;
 import org.ackmark.bench.replicas.Replication;
@@ -13,6 +12,7 @@ import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashRow;
+import org.ackmark.results.crash.LossBound;
 import org.ackmark.results.crash.Losses;
 import org.ackmark.results.latency.LatencyHistogram;
 import org.ackmark.results.stats.Interval;
@@ -68,8 +68,8 @@ final class TuneRecords {
         requirement.slo().map(Slo::toString).orElse(null),
         p99Limit().map(Slo.Term::limitNs).orElse(null),
         requirement.ratePerSecond().isPresent() ? requirement.ratePerSecond().getAsLong() : null,
-        bounded(lost.ns()),
-        bounded(lost.bytes()),
+        lost.nsOrNull(),
+        lost.bytesOrNull(),
         requirement.happens(),
         outcome == Outcome.INCONCLUSIVE ? openAnswer(tuning.best()) : null,
         notes(tuning),
@@ -157,8 +157,8 @@ final class TuneRecords {
         loads,
         verified == null ? 0 : verified.disturbed(),
         marginPercent.orElse(null),
-        bounded(loss.ns()),
-        bounded(loss.bytes()),
+        loss.nsOrNull(),
+        loss.bytesOrNull(),
         lossKnown(candidate),
         losses.broken(candidate.label()).isPresent(),
         candidate.replication().map(Replication::label).orElse(null));
@@ -185,10 +185,6 @@ final class TuneRecords {
   private boolean tells(CrashRow row) {
     return row.outcome().isTelling()
         && (row.outcome().lostNothing() || requirement.crash().includes(row.crashClass()));
-  }
-
-  private static Long bounded(long value) {
-    return value == Long.MAX_VALUE ? null : value;
   }
 
   /** Says what would settle an answer that is open. */

@@ -14,7 +14,6 @@ import org.ackmark.bench.machine.doctor.BriefDiagnosis;
 import org.ackmark.bench.machine.doctor.Diagnosis;
 import org.ackmark.bench.machine.probe.ProbeMethod;
 import org.ackmark.bench.objective.CrashKind;
-import org.ackmark.bench.objective.LossBound;
 import org.ackmark.bench.objective.ReplicaTerms.Failures;
 import org.ackmark.bench.objective.Requirement;
 import org.ackmark.bench.process.Folders;
@@ -30,6 +29,7 @@ import org.ackmark.results.Objective;
 import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.Observation;
 import org.ackmark.results.RunStatus;
+import org.ackmark.results.crash.LossBound;
 import org.ackmark.results.tune.TuneResult;
 import org.ackmark.results.tune.TuneWords;
 

@@ -54,7 +54,7 @@ class ArchitectureTest {
   /** The arrows that are still to be removed. */
   private static final Set<String> VIOLATIONS =
       Set.of(
-          "objective.LossBound -> crash.lab.TestedLog",
+          "objective.Requirement -> crash.lab.TestedLog",
           "session.KnownLosses -> crash.lab.TestedLog");
 
   /** The one class that runs tools, and the owners of long-lived processes. */

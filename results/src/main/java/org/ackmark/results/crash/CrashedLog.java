@@ -36,4 +36,14 @@ public record CrashedLog(
   public boolean statesWindow() {
     return statedWindowNs != null || statedWindowBytes != null;
   }
+
+  /** Returns the stated limit on losses in crashes that the guarantee does not cover. */
+  public LossBound window() {
+    return LossBound.of(statedWindowNs, statedWindowBytes);
+  }
+
+  /** Returns the loss that the log allows itself in a kind of crash. */
+  public LossBound mayLose(CrashClass crash) {
+    return LossBound.promised(guarantee, window(), crash);
+  }
 }

@@ -1,0 +1,124 @@
+package org.ackmark.results.crash;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.ackmark.results.Checks;
+import org.ackmark.results.Guarantee;
+import org.ackmark.results.Quantities;
+
+/**
+ * An upper bound on the acknowledged commits that a crash may lose: what a user tolerates, or what
+ * a log or system promises. All three limits apply, and {@link #UNLIMITED} switches one off.
+ * Immutable.
+ *
+ * <p>It is never stored itself. Stored records keep their own fields and convert them to this type,
+ * so that all of them are compared and worded alike.
+ *
+ * @param commits the maximum number of lost commits
+ * @param ns the maximum time from the oldest lost commit to the newest
+ * @param bytes the maximum size of the lost commits
+ */
+public record LossBound(long commits, long ns, long bytes) {
+  public static final long UNLIMITED = Long.MAX_VALUE;
+  public static final LossBound NOTHING = new LossBound(0, 0, 0);
+  public static final LossBound ANYTHING = new LossBound(UNLIMITED, UNLIMITED, UNLIMITED);
+
+  /** Makes every bound that allows no commit or no byte equal to {@link #NOTHING}. */
+  public LossBound {
+    Checks.atLeast(0, "commits", commits);
+    Checks.atLeast(0, "ns", ns);
+    Checks.atLeast(0, "bytes", bytes);
+    if (commits == 0 || bytes == 0) {
+      commits = 0;
+      ns = 0;
+      bytes = 0;
+    }
+  }
+
+  /** Returns a bound on time and size. Null means no limit, as it does in stored records. */
+  public static LossBound of(Long ns, Long bytes) {
+    return of(null, ns, bytes);
+  }
+
+  /** Returns a bound on number, time and size. Null means no limit. */
+  public static LossBound of(Long commits, Long ns, Long bytes) {
+    return new LossBound(limit(commits), limit(ns), limit(bytes));
+  }
+
+  public static LossBound ofTime(long ns) {
+    return of(ns, null);
+  }
+
+  public static LossBound ofBytes(long bytes) {
+    return of(null, bytes);
+  }
+
+  /**
+   * Returns the loss that a log allows itself in a kind of crash.
+   *
+   * @param window the bound that it states for crashes that its guarantee does not cover
+   */
+  public static LossBound promised(Guarantee guarantee, LossBound window, CrashClass crash) {
+    return crash.coveredBy(guarantee) ? NOTHING : window;
+  }
+
+  private static long limit(Long stored) {
+    return stored == null ? UNLIMITED : stored;
+  }
+
+  /** Returns the time limit as records store it: null if there is none. */
+  public Long nsOrNull() {
+    return ns == UNLIMITED ? null : ns;
+  }
+
+  /** Returns the size limit as records store it: null if there is none. */
+  public Long bytesOrNull() {
+    return bytes == UNLIMITED ? null : bytes;
+  }
+
+  public boolean isNothing() {
+    return equals(NOTHING);
+  }
+
+  /** Returns whether there is any limit. */
+  public boolean isLimited() {
+    return !equals(ANYTHING);
+  }
+
+  /** Returns whether this bound is at least as strict as the other. */
+  public boolean within(LossBound other) {
+    return other.allows(commits, ns, bytes);
+  }
+
+  /** Returns whether a loss of this number, time span and size exceeds no limit. */
+  public boolean allows(long lostCommits, long lostNs, long lostBytes) {
+    return lostCommits == 0 || lostCommits <= commits && lostNs <= ns && lostBytes <= bytes;
+  }
+
+  /** Returns the bound for a table cell: {@code 20 ms, 4 MiB}. */
+  public String brief() {
+    return isLimited() ? String.join(", ", limits()) : "anything";
+  }
+
+  /** Returns the bound for a sentence, after "may lose": {@code 20 ms and 4 MiB}. */
+  public String inWords() {
+    return isLimited() ? String.join(" and ", limits()) : "any number of writes";
+  }
+
+  private List<String> limits() {
+    if (isNothing()) {
+      return List.of("nothing");
+    }
+    List<String> limits = new ArrayList<>();
+    if (commits != UNLIMITED) {
+      limits.add(Quantities.count(commits, "commit"));
+    }
+    if (ns != UNLIMITED) {
+      limits.add(Quantities.exactTime(ns));
+    }
+    if (bytes != UNLIMITED) {
+      limits.add(Quantities.size(bytes));
+    }
+    return limits;
+  }
+}
