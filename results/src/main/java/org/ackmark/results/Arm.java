@@ -3,18 +3,18 @@ package org.ackmark.results;
 /**
  * One of the builds or configurations that a run measures side by side.
  *
- * @param name in the observations' field {@code arm}
+ * @param name the value of the field {@code arm} in its observations
  * @param build what was measured, such as a commit or a jar's name
- * @param handicap what was done to slow it on purpose; absent if nothing
+ * @param handicap how it was slowed down on purpose; absent if it was not
  */
 public record Arm(String name, Role role, String build, String handicap) {
 
   public enum Role {
-    /** What the others are held against. */
+    /** The reference that the other arms are compared with. */
     BASE,
-    /** The base once more: what it differs by is noise. */
+    /** A second copy of the base; its difference from the base is noise. */
     CONTROL,
-    /** What is judged. */
+    /** The build or configuration under test. */
     CANDIDATE
   }
 

@@ -2,7 +2,9 @@ package org.ackmark.results;
 
 import java.util.regex.Pattern;
 
-/** The checks of the records' constructors; each failure names the field and its value. Pure. */
+/**
+ * Argument checks for the records' constructors; each failure names the field and its value. Pure.
+ */
 public final class Checks {
   private static final Pattern FIELD_NAME = Pattern.compile("[a-z][A-Za-z0-9]*");
 
@@ -15,7 +17,7 @@ public final class Checks {
     return value;
   }
 
-  /** Refuses null and blank text. */
+  /** Rejects null and blank text. */
   public static void text(String name, String value) {
     present(name, value);
     if (value.isBlank()) {
@@ -23,14 +25,14 @@ public final class Checks {
     }
   }
 
-  /** Absent, or no smaller than that. */
+  /** Rejects a value below {@code min}; null is allowed. */
   public static void atLeast(long least, String name, Number value) {
     if (value != null && value.longValue() < least) {
       throw new IllegalArgumentException(name + "=" + value + ", must be at least " + least);
     }
   }
 
-  /** Absent, or a finite number that is not negative. */
+  /** Rejects a value that is negative or not finite; null is allowed. */
   public static void quantity(String name, Double value) {
     if (value != null) {
       finite(name, value);
@@ -40,7 +42,7 @@ public final class Checks {
     }
   }
 
-  /** Refuses fewer values, and one that is not finite. */
+  /** Rejects fewer than {@code min} values, and any value that is not finite. */
   public static void values(String name, double[] values, int least) {
     if (values == null) {
       throw new IllegalArgumentException(name + "=null");
@@ -51,7 +53,7 @@ public final class Checks {
     }
   }
 
-  /** Refuses what is no share or probability, and also none and all. */
+  /** Rejects a share or probability that is not strictly between 0 and 1. */
   public static void share(String name, double value) {
     if (!(value > 0 && value < 1)) {
       throw new IllegalArgumentException(name + "=" + value + ", must be above 0 and below 1");

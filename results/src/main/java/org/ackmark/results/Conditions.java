@@ -1,13 +1,13 @@
 package org.ackmark.results;
 
 /**
- * What the machine was like around one observation. What was not measured is absent: an observation
- * that never syncs has no disk.
+ * The state of the machine around one observation. Values that were not measured are absent: an
+ * observation that never syncs has no disk times.
  *
- * @param diskBeforeP50Ns median of one small write and its sync just before it
- * @param diskAfterP50Ns the same just after it
- * @param lostCpuPercent of the processor time that was asked for while it was measured, the share
- *     that the hypervisor or a control group's limit took
+ * @param diskBeforeP50Ns median time of one small write and its sync, just before the observation
+ * @param diskAfterP50Ns that median just after the observation
+ * @param lostCpuPercent the share of the requested processor time that the hypervisor or a cgroup
+ *     limit withheld during the observation
  */
 public record Conditions(Long diskBeforeP50Ns, Long diskAfterP50Ns, Double lostCpuPercent) {
   private static final Conditions UNKNOWN = new Conditions(null, null, null);

@@ -1,7 +1,7 @@
 package org.ackmark.results;
 
 /**
- * What the commits of one observation cost. Ratios are absent where they were not measured.
+ * The cost of the commits of one observation. Ratios are absent where they were not measured.
  *
  * @param commits acknowledged commits
  * @param commitsPerSecond acknowledged commits per second of the measured time
@@ -74,7 +74,7 @@ public record Cost(
   }
 
   /**
-   * From counts over a time.
+   * Creates a cost from counts over a duration.
    *
    * @throws IllegalArgumentException if there was no commit or no time: that is a failed
    *     observation, not one of zero cost
@@ -93,12 +93,15 @@ public record Cost(
         null);
   }
 
-  /** Of a log that counts no writes; {@code syncsPerCommit} is null if it counts no syncs. */
+  /**
+   * Creates the cost of a log that does not count writes; {@code syncsPerCommit} is null if it does
+   * not count syncs either.
+   */
   public static Cost counted(long commits, double commitsPerSecond, Double syncsPerCommit) {
     return new Cost(commits, commitsPerSecond, null, syncsPerCommit, null, null, null, null);
   }
 
-  /** Returns a copy with the figures that a log does not count itself; null where unknown. */
+  /** Returns a copy with the metrics that a log does not count itself; null where unknown. */
   public Cost with(Double deviceFlushesPerSync, Double efficiency, Double allocatedBytesPerCommit) {
     return new Cost(
         commits,

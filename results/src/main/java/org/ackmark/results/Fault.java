@@ -4,29 +4,30 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What is done to one replica while a point is measured. Its figures are then a mean over before,
- * during and after, so such points are ranked and compared with no others. Immutable.
+ * A fault injected into one replica while a point is measured. The point's metrics then average
+ * over the time before, during and after the fault, so it is neither ranked nor compared with other
+ * points. Immutable.
  *
- * @param kind {@code slow}, {@code down} or {@code back}: down, and then back again
+ * @param kind {@code slow}, {@code down}, or {@code back} for a replica that goes down and returns
  */
 public record Fault(String kind) {
-  /** The parameter that names it; a point without it was left alone. */
+  /** The parameter that names the fault; a point without it had none. */
   public static final String PARAMETER = "fault";
 
-  /** The metric that tells when it began, from the begin of the measured time. */
+  /** The metric for the start of the fault, relative to the start of the measured time. */
   public static final String AT_NS = "faultAtNs";
 
-  /** The metric that tells when it was over; absent where it lasted to the end. */
+  /** The metric for the end of the fault; absent if the fault lasted to the end. */
   public static final String BACK_AT_NS = "backAtNs";
 
   private static final List<String> KINDS = List.of("slow", "down", "back");
 
-  /** What that point names; empty for a point that was left alone. */
+  /** Returns the fault of a point; empty if it had none. */
   public static Optional<Fault> of(Point point) {
     return point.params().value(PARAMETER).map(kind -> new Fault(kind.toString()));
   }
 
-  /** In words, after "with": {@code one replica slow}. */
+  /** Returns a phrase that can follow "with", such as {@code one replica slow}. */
   public String words() {
     return switch (kind) {
       case "slow", "down" -> "one replica " + kind;
@@ -35,7 +36,7 @@ public record Fault(String kind) {
     };
   }
 
-  /** Its place among others; what this version does not know comes last. */
+  /** Returns the sort position of this fault; kinds unknown to this version come last. */
   public int order() {
     int known = KINDS.indexOf(kind);
     return known < 0 ? KINDS.size() : known;

@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What the doctor found about one question, such as whether the directory is on a real disk.
+ * The result of one of the doctor's checks, such as whether the directory is on a real disk.
  *
- * @param id stable name of the question, for filters and documents
+ * @param id stable name of the check, for filters and documents
  * @param severity whether it matters
  * @param title the finding in one line
  * @param evidence what was read, and where
@@ -17,11 +17,11 @@ public record Finding(String id, Severity severity, String title, String evidenc
   private static final String SYNCS_REACH_THE_DEVICE = "D14";
 
   public enum Severity {
-    /** As it should be. */
+    /** No problem was found. */
     OK,
-    /** Figures are affected; the run goes on. */
+    /** Results are affected; the run continues. */
     WARNING,
-    /** Figures would mislead; the run does not start. */
+    /** Results would be misleading; the run does not start. */
     REFUSAL
   }
 

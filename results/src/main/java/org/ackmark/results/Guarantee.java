@@ -1,8 +1,8 @@
 package org.ackmark.results;
 
 /**
- * What an acknowledged write survives. Ordered: each survives everything that those before it do.
- * Figures of different guarantees answer different questions and are not ranked together.
+ * What an acknowledged write survives. The constants are ordered from weakest to strongest. Results
+ * with different guarantees answer different questions and are not ranked together.
  */
 public enum Guarantee {
   NOTHING("nothing", "An acknowledged write is lost when the process ends."),
@@ -29,7 +29,7 @@ public enum Guarantee {
     return label;
   }
 
-  /** The promise and its limit, in one plain sentence. */
+  /** Returns the promise and its limit in one sentence. */
   public String sentence() {
     return sentence;
   }

@@ -6,13 +6,13 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * Percentiles of a distribution of times, in nanoseconds. A percentile that too few values lie
- * beyond is absent, and {@code percentilesSkipped} says why.
+ * Percentiles of a latency distribution, in nanoseconds. A percentile with too few samples beyond
+ * it is absent, and {@code percentilesSkipped} says why.
  *
- * @param p50Ns half of the values are no greater
- * @param p99Ns 99 in 100 are no greater
- * @param p999Ns 999 in 1000 are no greater
- * @param maxNs the greatest value
+ * @param p50Ns the median
+ * @param p99Ns the 99th percentile
+ * @param p999Ns the 99.9th percentile
+ * @param maxNs the maximum
  * @param percentilesSkipped why a percentile is absent; absent if none is
  */
 public record Latency(Long p50Ns, Long p99Ns, Long p999Ns, Long maxNs, String percentilesSkipped) {
@@ -34,7 +34,7 @@ public record Latency(Long p50Ns, Long p99Ns, Long p999Ns, Long maxNs, String pe
     return NONE;
   }
 
-  /** The same distribution of what takes that many times as long. */
+  /** Returns this distribution with every time multiplied by {@code factor}. */
   public Latency times(double factor) {
     return new Latency(
         times(p50Ns, factor),

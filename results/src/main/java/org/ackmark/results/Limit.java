@@ -6,13 +6,13 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * What held a result back. Since 1.3.
+ * The bottleneck that limited a result. Since 1.3.
  *
  * @param evidence the measurements that show it, in whole sentences
  * @param advice what to try, in a sentence; absent if there is nothing to try
  */
 public record Limit(Cause cause, String evidence, String advice) {
-  /** The limits that can be told apart. */
+  /** The bottlenecks that can be distinguished. */
   public enum Cause implements Labelled {
     SYNC_TIME("the device's sync time"),
     BANDWIDTH("the device's bandwidth"),
@@ -25,9 +25,9 @@ public record Limit(Cause cause, String evidence, String advice) {
     JVM_PAUSE("pauses of the JVM"),
     SENDER("the sender"),
     QUEUE("the log's queue"),
-    /** The log kept its rate, and its commits were quick. */
+    /** The log sustained its rate with low latency. */
     NONE("none"),
-    /** Something held it back, but the measurements do not show what. */
+    /** There was a bottleneck, but the measurements do not identify it. */
     UNKNOWN("unknown");
 
     private final String words;
@@ -46,7 +46,7 @@ public record Limit(Cause cause, String evidence, String advice) {
     Checks.text("evidence", evidence);
   }
 
-  /** Returns a limit whose cause most observations name; empty if none names one. */
+  /** Returns a limit with the most common cause; empty if no observation has a limit. */
   public static Optional<Limit> mostCommon(List<Observation> observations) {
     List<Limit> all =
         observations.stream().map(Observation::limit).filter(Objects::nonNull).toList();

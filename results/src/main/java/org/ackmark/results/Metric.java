@@ -4,14 +4,14 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.stream.Stream;
 
-/** A figure by which runs may be compared, named as the field in the results that holds it. */
+/** A metric by which runs can be compared. Its label is the name of its field in the results. */
 public enum Metric {
   COMMITS_PER_SECOND("commitsPerSecond", true),
   /** Median time from submission to acknowledgement. */
   P50_NS("p50Ns", false),
-  /** The time within which 99 % are acknowledged. */
+  /** The 99th percentile of the time from submission to acknowledgement. */
   P99_NS("p99Ns", false),
-  /** The time within which 99.9 % are acknowledged. */
+  /** The 99.9th percentile of the time from submission to acknowledgement. */
   P999_NS("p999Ns", false),
   SYNCS_PER_COMMIT("syncsPerCommit", false),
   BYTES_PER_COMMIT("bytesPerCommit", false),
@@ -38,12 +38,12 @@ public enum Metric {
     return higherIsBetter;
   }
 
-  /** Its value in an observation; empty where it was not measured. */
+  /** Returns this metric's value in an observation; empty if it was not measured. */
   public OptionalDouble of(Observation observation) {
     return of(observation.cost(), observation.latency());
   }
 
-  /** Its value among those figures; empty where it was not measured. */
+  /** Returns this metric's value in a cost or latency; empty if it was not measured. */
   public OptionalDouble of(Cost cost, Latency latency) {
     Number value =
         switch (this) {

@@ -3,25 +3,25 @@ package org.ackmark.results;
 import java.util.stream.Stream;
 
 /**
- * What a run was asked to find out, and what came of it.
+ * A service-level objective that a run tested, and its outcome.
  *
  * @param subject what was measured: a variant, with its replication if it has one
- * @param bounds what was asked for, such as {@code p99<2ms}
+ * @param bounds the requested bounds, such as {@code p99<2ms}
  * @param outcome whether it is met
  * @param highestPerSecond the highest rate that meets it; absent if none was found
- * @param sentence all of that in words, with the reason
+ * @param sentence the outcome and its reason, in words
  */
 public record Objective(
     String subject, String bounds, Outcome outcome, Long highestPerSecond, String sentence) {
 
   public enum Outcome implements Labelled {
     MET,
-    /** What was measured can't tell. */
+    /** The measurements neither confirm nor refute it. */
     INCONCLUSIVE,
-    /** It is not, and that is sure. */
+    /** The measurements show that it is not met. */
     NOT_MET;
 
-    /** Of several that all have to be met; with none there is nothing that was not. */
+    /** Returns the worst of the outcomes, or {@link #MET} if there are none. */
     public static Outcome ofAll(Stream<Outcome> outcomes) {
       return outcomes.max(Outcome::compareTo).orElse(MET);
     }

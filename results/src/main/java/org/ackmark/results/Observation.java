@@ -8,26 +8,26 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * One point, in one block, in one fresh JVM: the unit that statistics count. It is one line of
- * {@code observations.jsonl}; the fields of point, cost and latency stand flat in it.
+ * One point, measured in one block in a fresh JVM: the unit of the statistics. It is one line of
+ * {@code observations.jsonl}, with the fields of point, cost and latency inlined.
  *
  * @param point what was measured
  * @param arm which build or configuration, in runs that compare several; absent otherwise
  * @param block the block, counted from 0
- * @param position the place in the order of its block, counted from 0
+ * @param position the position within its block, counted from 0
  * @param startedAt when the measured time began
  * @param durationNs the measured time; 0 if skipped
  * @param status how it ended
  * @param reason why it was disturbed, missed its rate or failed; absent otherwise
  * @param skipped why it did not run; absent otherwise
- * @param cost commits and what they cost
+ * @param cost the commits and their cost
  * @param latency service time: from submit to acknowledgement
  * @param probeBeforeP50Ns median of the device probe before its block; absent if not taken
  * @param probeAfterP50Ns median of the device probe after its block; absent if not taken
- * @param conditions what the machine was like just before, during and just after it
- * @param limit what held it back; absent if that was not examined. Since 1.3
+ * @param conditions the state of the machine just before, during and just after it
+ * @param limit its bottleneck; absent if that was not examined. Since 1.3
  * @param knobs every setting of the variant, resolved
- * @param metrics other figures; each name carries its unit, as in {@code responseP99Ns}
+ * @param metrics further metrics; each name carries its unit, as in {@code responseP99Ns}
  * @param histogram base name of its histogram files; absent if there are none
  */
 public record Observation(
@@ -76,7 +76,7 @@ public record Observation(
     return with(number, status, reason);
   }
 
-  /** This, which ran as intended, as one that was disturbed. */
+  /** Returns a copy that is marked as disturbed. */
   public Observation disturbed(String why) {
     return with(block, Status.DISTURBED, why);
   }
@@ -103,7 +103,7 @@ public record Observation(
         histogram);
   }
 
-  /** Why it is not {@link Status#OK}; null if it is. */
+  /** Returns the reason for a status other than {@link Status#OK}, or null. */
   public String why() {
     return skipped != null ? skipped : reason;
   }

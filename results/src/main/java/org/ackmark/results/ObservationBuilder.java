@@ -5,8 +5,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Gathers an {@link Observation} as it is measured. Ends with one of {@link #ok}, {@link
- * #disturbed}, {@link #missed}, {@link #failed} and {@link #skipped}. For one thread.
+ * Builds an {@link Observation} while it is measured. Finish with {@link #ok}, {@link #disturbed},
+ * {@link #missed}, {@link #failed} or {@link #skipped}. Not thread-safe.
  */
 public final class ObservationBuilder {
   private final Point point;
@@ -36,7 +36,7 @@ public final class ObservationBuilder {
     return this;
   }
 
-  /** When the measured time began, and how long it was; every observation needs it. */
+  /** Sets the start and the length of the measured time. Required. */
   public ObservationBuilder time(Instant startedAt, long durationNs) {
     this.startedAt = startedAt;
     this.durationNs = durationNs;
@@ -53,7 +53,7 @@ public final class ObservationBuilder {
     return this;
   }
 
-  /** Medians of the device probe around the block, in nanoseconds; null if not taken. */
+  /** Sets the medians of the device probe around the block, in nanoseconds; null if not taken. */
   public ObservationBuilder probe(Long beforeP50Ns, Long afterP50Ns) {
     this.probeBeforeP50Ns = beforeP50Ns;
     this.probeAfterP50Ns = afterP50Ns;
@@ -65,7 +65,7 @@ public final class ObservationBuilder {
     return this;
   }
 
-  /** Sets what held it back; null if that was not examined. */
+  /** Sets the bottleneck; null if it was not examined. */
   public ObservationBuilder limit(Limit limit) {
     this.limit = limit;
     return this;
@@ -76,7 +76,7 @@ public final class ObservationBuilder {
     return this;
   }
 
-  /** One more figure, its unit in its name. */
+  /** Adds a metric, whose name carries its unit. */
   public ObservationBuilder metric(String name, double value) {
     metrics.put(name, value);
     return this;

@@ -1,16 +1,16 @@
 package org.ackmark.results;
 
 /**
- * One variant with one set of parameters: what is compared between blocks and between runs. Two
- * observations belong together exactly if their points are equal.
+ * One variant with one set of parameters: the unit that is compared between blocks and between
+ * runs. Two observations belong together exactly if their points are equal.
  *
  * @param benchmark the kind of work, such as {@code commit}, {@code store} or {@code recovery}
- * @param variant the name of the log's variant, or of what else is measured
+ * @param variant the name of the log's variant, or of another subject of the measurement
  * @param guarantee what an acknowledged write survives
- * @param writers how many writes wait for acknowledgement at the same time
+ * @param writers the number of writes that wait for acknowledgement at the same time
  * @param threadKind how they wait
  * @param recordBytes payload of one record; 0 where the work has no record
- * @param params what else sets this point apart: replicas, quorums, a rate, a size of a store
+ * @param params further parameters, such as replicas, quorums, a rate or the size of a store
  */
 public record Point(
     String benchmark,
@@ -35,7 +35,9 @@ public record Point(
     return new Point(benchmark, variant, guarantee, writers, threadKind, recordBytes, params);
   }
 
-  /** Returns what names it in a sentence, such as {@code group commit, 64 writers (platform)}. */
+  /**
+   * Returns its name for use in a sentence, such as {@code group commit, 64 writers (platform)}.
+   */
   public String title() {
     return "%s %s, %s writers (%s)".formatted(variant, benchmark, writers, threadKind.label());
   }

@@ -4,15 +4,15 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.time.Instant;
 
 /**
- * One way to make bytes durable, measured on the device without a log; or why it was not.
+ * One way to make bytes durable, measured on the device without a log, or skipped with a reason.
  *
  * @param method how the bytes were made durable, such as {@code fdatasync}
  * @param sizeBytes bytes of one operation
  * @param queueDepth operations in flight
  * @param opsPerSecond operations per second; absent if skipped
- * @param latency of one operation
- * @param deviceFlushesPerSync flushes that the kernel counted at the device; absent if it tells
- *     none
+ * @param latency latency of one operation
+ * @param deviceFlushesPerSync flushes that the kernel counted at the device; absent if it does not
+ *     count them
  * @param skipped why it was not measured; absent if it was
  * @param block the block before which it was measured, counted from 0; absent outside a run
  * @param startedAt when it began; absent outside a run
@@ -44,7 +44,7 @@ public record ProbePoint(
     }
   }
 
-  /** A measured point; {@code deviceFlushesPerSync} may be null. */
+  /** Returns a measured point; {@code deviceFlushesPerSync} may be null. */
   public static ProbePoint measured(
       String method,
       int sizeBytes,

@@ -6,9 +6,9 @@ import java.util.Locale;
 import java.util.function.LongPredicate;
 
 /**
- * Writes numbers and units for people: three digits that count, and a unit that fits. All text, all
- * tables and all pages use these methods, so a value reads the same everywhere and under every
- * locale. Null is {@link #NONE}. Pure.
+ * Formats numbers for people, with three significant digits and a suitable unit. All text, tables
+ * and pages use these methods, so a value reads the same everywhere and in every locale. Null is
+ * formatted as {@link #NONE}. Pure.
  */
 public final class Quantities {
   /** Stands for a value that is not known. */
@@ -41,7 +41,7 @@ public final class Quantities {
         .orElse(units.getFirst());
   }
 
-  /** Returns the value of a metric by the unit in its name, such as {@code p99Ns}. */
+  /** Formats the value of a metric with the unit in its name, such as {@code p99Ns}. */
   public static String figure(String metric, Number value) {
     if (metric.endsWith("Ns")) {
       return time(value);
@@ -69,7 +69,7 @@ public final class Quantities {
         + unit.name;
   }
 
-  /** Returns a time that was set, with all its digits: {@code 1.5 ms}, {@code 2 min 30 s}. */
+  /** Returns a configured time, with all its digits: {@code 1.5 ms}, {@code 2 min 30 s}. */
   public static String exactTime(Number time) {
     long ns = Math.round(time.doubleValue());
     if (ns >= 60_000_000_000L) {
@@ -80,7 +80,7 @@ public final class Quantities {
     return number.stripTrailingZeros().toPlainString() + " " + unit.name;
   }
 
-  /** Returns how long something takes, to the second: {@code 45 s}, {@code 1 h 5 min}. */
+  /** Returns a duration, rounded to the second: {@code 45 s}, {@code 1 h 5 min}. */
   public static String duration(long ns) {
     long seconds = Math.round(ns / 1e9);
     if (seconds < 60) {
@@ -119,7 +119,7 @@ public final class Quantities {
     return perSecond >= 1e3 ? plain(perSecond / 1e3) + "k" : plain(perSecond);
   }
 
-  /** Returns a rate where there is little room: {@code 23k}. */
+  /** Returns a rate in short form: {@code 23k}. */
   public static String shortRate(double perSecond) {
     if (perSecond < 1e3) {
       return rate(perSecond);
@@ -127,7 +127,7 @@ public final class Quantities {
     return perSecond >= 999_500 ? digits(perSecond / 1e6) + "M" : times(perSecond / 1e3) + "k";
   }
 
-  /** Returns a ratio such as {@code 0.02}; one that is not zero does not look like it. */
+  /** Returns a ratio such as {@code 0.02}. A nonzero ratio is never rounded to zero. */
   public static String ratio(Number ratio) {
     if (ratio == null) {
       return NONE;
@@ -141,12 +141,15 @@ public final class Quantities {
         : String.format(Locale.ROOT, value < 0.0995 ? "%.3f" : "%.2f", value);
   }
 
-  /** Returns how many times: {@code 41}, or {@code 3.2}. */
+  /** Returns a factor such as {@code 41} or {@code 3.2}. */
   public static String times(double ratio) {
     return String.format(Locale.ROOT, ratio < 9.95 ? "%.1f" : "%,.0f", ratio);
   }
 
-  /** Returns {@code 60 %} of 50, or {@code 60.2 %} of 5,000: as many digits as so many tell. */
+  /**
+   * Returns a share with as many digits as the sample size supports: {@code 60 %} of 50, or {@code
+   * 60.2 %} of 5,000.
+   */
   public static String share(double share, long of) {
     int decimals = Math.clamp(Long.toString(of).length() - 3, 0, 3);
     return String.format(Locale.ROOT, "%." + decimals + "f %%", 100 * share);
@@ -166,7 +169,7 @@ public final class Quantities {
     return percent == null ? NONE : String.format(Locale.ROOT, "%+.1f %%", percent);
   }
 
-  /** Returns a size such as {@code 64.2 KiB}; one that is whole has no decimals. */
+  /** Returns a size such as {@code 64.2 KiB}; a whole number has no decimals. */
   public static String size(Number bytes) {
     if (bytes == null) {
       return NONE;
@@ -178,7 +181,7 @@ public final class Quantities {
     return number + " " + unit.name;
   }
 
-  /** Returns a number without digits that do not count: {@code 0.125}, {@code 3}. */
+  /** Returns a number without trailing zeros: {@code 0.125}, {@code 3}. */
   public static String plain(double number) {
     return String.format(Locale.ROOT, "%.3f", number).replaceFirst("\\.?0+$", "");
   }

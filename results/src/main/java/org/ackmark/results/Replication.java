@@ -8,11 +8,11 @@ import java.util.Optional;
 /**
  * The settings of a point that was measured on several replicas. Immutable.
  *
- * @param protocol how replicas are kept alike
+ * @param protocol the replication protocol
  * @param replicas N
  * @param readQuorum R
  * @param writeQuorum W
- * @param level how far each of those W copies has come when it acknowledges
+ * @param level how far a write must get on each of the W replicas before it is acknowledged
  * @param placement where the replicas are
  */
 public record Replication(
@@ -31,23 +31,26 @@ public record Replication(
   /** The name of the setting that says where the replicas are. */
   public static final String PLACEMENT = "placement";
 
-  /** When the log of an engine syncs that has several ways to; no setting of others. */
+  /** The name of the setting for the sync mode; only engines with several modes have it. */
   public static final String SYNC = "sync";
 
-  /** How an engine reads that has several ways to, where it is not linearizable. */
+  /** The name of the setting for the read mode; present only if reads are not linearizable. */
   public static final String READS = "reads";
 
-  /** After what time reads ask the replicas that need not answer; absent where they do at once. */
+  /**
+   * The name of the setting for the delay after which a read also asks the replicas beyond its
+   * quorum; absent if it asks them at once.
+   */
   public static final String HEDGING = "hedging";
 
-  /** All replicas in one process: what a point says that names no place. */
+  /** The default placement: all replicas in one process. */
   public static final String ONE_PROCESS = "one-process";
 
   /** The names of the settings in which replicated points of the same work differ. */
   public static final List<String> AXES =
       List.of(PROTOCOL, REPLICAS, READ_QUORUM, WRITE_QUORUM, LEVEL, SYNC, READS, HEDGING);
 
-  /** The replication that a point names; empty for a point on one log. */
+  /** Returns the replication of a point; empty if it is not replicated. */
   public static Optional<Replication> of(Point point) {
     Map<String, Object> values = point.params().values();
     if (values.get(PROTOCOL) instanceof String protocol
@@ -68,12 +71,17 @@ public record Replication(
     return Optional.empty();
   }
 
-  /** The protocol that a point names, and its ways to sync and read, if it has some; else empty. */
+  /**
+   * Returns the protocol of a point with its sync and read modes; empty if it is not replicated.
+   */
   public static String protocolOf(Point point) {
     return of(point).map(replication -> replication.protocol + ways(point)).orElse("");
   }
 
-  /** N, R, W, the level and the ways of a point, after a space; empty for one on one log. */
+  /**
+   * Returns a space followed by N, R, W, the level and the modes; empty if the point is not
+   * replicated.
+   */
   public static String labelOf(Point point) {
     return of(point).map(replication -> " " + replication.label() + ways(point)).orElse("");
   }
@@ -100,7 +108,7 @@ public record Replication(
     return parameters;
   }
 
-  /** N, R, W and the level, such as {@code 3/2/2 SYNCED}. */
+  /** Returns N, R, W and the level, such as {@code 3/2/2 SYNCED}. */
   public String label() {
     return replicas + "/" + readQuorum + "/" + writeQuorum + " " + level;
   }

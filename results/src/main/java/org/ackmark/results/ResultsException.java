@@ -8,8 +8,8 @@ import java.nio.file.Path;
 import java.util.OptionalInt;
 
 /**
- * A file of results that cannot be read or written. The message is one line for a person and names
- * the file, the line where there is one, and the problem; it needs no stack trace beside it.
+ * Thrown when a result file cannot be read or written. The message is one line that names the file,
+ * the line if known, and the problem; it needs no stack trace.
  */
 public final class ResultsException extends RuntimeException {
   private static final long serialVersionUID = 1L;
@@ -22,12 +22,12 @@ public final class ResultsException extends RuntimeException {
     this(file, 0, problem, null);
   }
 
-  /** A problem at a line of a file, counted from 1. */
+  /** Creates an exception for a line of a file, counted from 1. */
   public ResultsException(Path file, int line, String problem) {
     this(file, line, problem, null);
   }
 
-  /** A problem with its cause; line 0 means the file as a whole. */
+  /** Creates an exception with a cause; line 0 means the file as a whole. */
   public ResultsException(Path file, int line, String problem, Throwable cause) {
     super(message(file, line, problem), cause);
     this.file = file.toString();
@@ -68,7 +68,7 @@ public final class ResultsException extends RuntimeException {
     return Path.of(file);
   }
 
-  /** The line, counted from 1; empty if the problem is with the file as a whole. */
+  /** Returns the line, counted from 1; empty if the problem is with the file as a whole. */
   public OptionalInt line() {
     return line > 0 ? OptionalInt.of(line) : OptionalInt.empty();
   }

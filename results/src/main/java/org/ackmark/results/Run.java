@@ -5,27 +5,27 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * What was asked for and how it went: the content of {@code run.json}.
+ * The request and the status of a run: the content of {@code run.json}.
  *
- * <p>It is written when a run starts, as interrupted, and again when it ends: so a run that was
- * killed is on disk as what it is.
+ * <p>It is written with the status "interrupted" when a run starts, and again when the run ends. So
+ * a run that was killed has the right status on disk.
  *
- * @param schemaVersion of all files of the run
- * @param methodVersion of the way of measuring; runs of different ones are not compared
- * @param toolVersion of the program
- * @param id name of the run, that of its directory
- * @param status how far it came
+ * @param schemaVersion version of the format of all files of the run
+ * @param methodVersion version of the measuring method; runs of different versions are not compared
+ * @param toolVersion version of Ackmark
+ * @param id name of the run, which is also the name of its directory
+ * @param status whether it completed
  * @param reason why it is not complete; absent if it is, or if it was killed
  * @param profileName name of the profile
  * @param profile the profile, resolved: every key that took effect
- * @param seed of every random choice; keep it below 2^53, or JavaScript tools round it
+ * @param seed seed of every random choice; keep it below 2^53, or JavaScript tools round it
  * @param command the command line, word by word
  * @param git the commit it was built from; absent outside a checkout
  * @param startedAt when it began
- * @param endedAt when it ended; absent if it was killed, or is still going on
- * @param arms what it measured side by side; absent if it measured one thing
- * @param objectives what it was asked to find out, and what came of it; absent if it was asked for
- *     nothing, or has not ended
+ * @param endedAt when it ended; absent if it was killed, or is still running
+ * @param arms the arms that it measured side by side; absent if there was only one
+ * @param objectives the objectives and their outcomes; absent if there were none, or if the run has
+ *     not ended
  */
 public record Run(
     SchemaVersion schemaVersion,
@@ -46,7 +46,7 @@ public record Run(
   private static final String SMOKE = "smoke";
   private static final String NO_FIGURES = "none";
 
-  /** A commit by its full hash; {@code dirty} if the checkout held changes beside it. */
+  /** A commit by its full hash; {@code dirty} if the checkout had uncommitted changes. */
   public record Git(String commit, boolean dirty) {
     public Git {
       Checks.text("commit", commit);
@@ -67,7 +67,7 @@ public record Run(
     objectives = objectives == null || objectives.isEmpty() ? null : List.copyOf(objectives);
   }
 
-  /** A run that begins; {@code git} may be null. */
+  /** Returns a run that has just started; {@code git} may be null. */
   public static Run started(
       String id,
       int methodVersion,
@@ -96,7 +96,7 @@ public record Run(
         null);
   }
 
-  /** This run at its end; {@code reason} is null if it is complete. */
+  /** Returns a copy that has ended; {@code reason} is null if it is complete. */
   public Run ended(RunStatus status, String reason, Instant endedAt) {
     return with(status, reason, endedAt, arms, objectives);
   }
@@ -147,9 +147,12 @@ public record Run(
     return Metric.COMMITS_PER_SECOND;
   }
 
-  /** Whether it says what variants cost; if not, then only that each of them works. */
+  /**
+   * Returns whether the run reports measurements. If not, it only shows that each variant works.
+   */
   public boolean claimsFigures() {
-    String unlessSaid = profileName.equals(SMOKE) ? NO_FIGURES : ""; // its older runs say nothing
+    String unlessSaid =
+        profileName.equals(SMOKE) ? NO_FIGURES : ""; // older smoke runs lack the key
     return !profile.path("figures").asText(unlessSaid).equals(NO_FIGURES);
   }
 
@@ -157,7 +160,7 @@ public record Run(
     return arms == null ? List.of() : arms.stream().filter(arm -> arm.role() == role).toList();
   }
 
-  /** A copy of the profile: a tree can be changed, this record cannot. */
+  /** Returns a copy of the profile, because a JSON tree is mutable. */
   @Override
   public JsonNode profile() {
     return profile.deepCopy();

@@ -1,11 +1,11 @@
 package org.ackmark.results;
 
-/** How far a run came. */
+/** Whether a run completed. */
 public enum RunStatus implements Labelled {
   /** Every observation was made or skipped with a reason. */
   COMPLETE,
-  /** It was stopped, or is still going on; what is there is sound. */
+  /** It was stopped or is still running; the stored observations are valid. */
   INTERRUPTED,
-  /** An observation failed, or the run could not go on. */
+  /** An observation failed, or the run could not continue. */
   FAILED;
 }

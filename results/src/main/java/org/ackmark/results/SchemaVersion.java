@@ -6,17 +6,17 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The version of the files of a run, such as {@code 1.0}; it stands in {@code run.json} and holds
- * for the whole directory.
+ * The format version of a run's files, such as {@code 1.0}. It is stored in {@code run.json} and
+ * applies to the whole directory.
  *
- * <p>A minor version adds fields that may be absent. A major version changes the meaning of what is
- * there, so files of another major version are refused.
+ * <p>A minor version adds optional fields. A major version changes the meaning of existing fields,
+ * so files of another major version are rejected.
  *
  * @param major changes when old files would be misread
  * @param minor changes when fields are added
  */
 public record SchemaVersion(int major, int minor) {
-  /** The version that is written. */
+  /** The version that this build writes. */
   public static final SchemaVersion CURRENT = new SchemaVersion(1, 3);
 
   private static final Pattern FORM = Pattern.compile("(\\d{1,4})\\.(\\d{1,4})");
@@ -36,7 +36,7 @@ public record SchemaVersion(int major, int minor) {
     return major == CURRENT.major;
   }
 
-  /** Whether files of this version may hold fields that are not known here. */
+  /** Returns whether files of this version may hold fields that this build does not know. */
   public boolean newer() {
     return major == CURRENT.major && minor > CURRENT.minor;
   }

@@ -1,19 +1,19 @@
 package org.ackmark.results;
 
-/** How an observation ended. Only {@link #OK} ones enter a figure without a mark. */
+/** How an observation ended. Results from any status but {@link #OK} are marked. */
 public enum Status implements Labelled {
   /** Ran as intended. */
   OK,
-  /** Ran, but the device or the machine was not itself meanwhile: kept and marked. */
+  /** Ran, but the device or the machine was disturbed meanwhile: kept and marked. */
   DISTURBED,
-  /** Ran, but did not hold the rate that it was to hold: kept and marked. */
+  /** Ran, but did not sustain its target rate: kept and marked. */
   MISSED,
-  /** Threw, or was stopped: its figures, if any, enter nothing. */
+  /** Threw an exception or was stopped: its values, if any, are not used. */
   FAILED,
-  /** Did not run, because this machine cannot: the reason says why. */
+  /** Did not run, because this machine does not support it. */
   SKIPPED;
 
-  /** The sign before a row in tables, which a remark below it explains; a space if it ran well. */
+  /** Returns the sign that marks a table row, which a remark explains; a space for {@link #OK}. */
   public String sign() {
     return switch (this) {
       case OK -> " ";

@@ -4,21 +4,21 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Which logs to take for one promise. Immutable.
+ * The recommended logs for one promise. Immutable.
  *
- * @param need when that promise is enough, as the beginning of a sentence
- * @param picks the logs, that of the greatest load first; empty if no figure can be trusted
- * @param remark what is known of their losses, or why there is no pick; a sentence
+ * @param need when that promise is enough, as the start of a sentence
+ * @param picks the logs, highest load first; empty if there is no reliable result
+ * @param remark a sentence on their known losses, or on why there is no pick
  */
 public record Answer(String need, List<Pick> picks, String remark) {
-  /** The log to take under one load. */
+  /** The recommended log for one load. */
   public record Pick(String variant, String figures) {}
 
   public Answer {
     picks = List.copyOf(picks);
   }
 
-  /** All of it as one sentence, a line for each log, and then what is known of losses. */
+  /** Returns one sentence with a line for each log, followed by the remark on losses. */
   List<String> lines() {
     if (picks.isEmpty()) {
       return List.of(need + ": " + remark);

@@ -10,11 +10,11 @@ import org.ackmark.results.table.TableStyle;
 import org.ackmark.results.table.Wrapping;
 
 /**
- * What a run of single logs answers: for each promise the fastest log that keeps it, with the most
- * and the fewest writers. Only sound figures count. Immutable.
+ * The recommendations of a run of unreplicated logs: for each promise, the fastest log that keeps
+ * it with the most writers and with the fewest. Only valid results count. Immutable.
  *
- * @param all one for each promise, the strongest first; empty if the run does not tell
- * @param notes what holds for all of them, a sentence each
+ * @param all one for each promise, strongest first; empty if the run supports none
+ * @param notes remarks that apply to all of them, one sentence each
  */
 public record Answers(List<Answer> all, List<String> notes) {
   private static final int INDENT = 4;
@@ -24,7 +24,7 @@ public record Answers(List<Answer> all, List<String> notes) {
     notes = List.copyOf(notes);
   }
 
-  /** What those observations of a run answer; nothing if it compares builds, or has no commits. */
+  /** Returns the recommendations of a run; none if it compares builds or has no commits. */
   public static Answers of(Run run, List<Observation> observations, Losses losses) {
     List<Contender> contenders = run.arms() == null ? Contender.of(observations) : List.of();
     return contenders.isEmpty()
@@ -32,7 +32,7 @@ public record Answers(List<Answer> all, List<String> notes) {
         : new Choices(run, contenders, losses).answers();
   }
 
-  /** Returns the same answers, with a warning where what the doctor found makes them untrue. */
+  /** Returns a copy with a warning if a finding of the doctor invalidates the answers. */
   public Answers on(List<Finding> findings) {
     List<String> warned = new ArrayList<>();
     Finding.ofIgnoredSyncs(findings)
@@ -45,7 +45,7 @@ public record Answers(List<Answer> all, List<String> notes) {
     return new Answers(all, warned);
   }
 
-  /** Returns the answers as lines for a terminal, between empty ones; nothing if there are none. */
+  /** Returns the answers for a terminal, between blank lines; empty if there are none. */
   public String render(TableStyle style) {
     List<String> lines = new ArrayList<>();
     for (Answer answer : all) {

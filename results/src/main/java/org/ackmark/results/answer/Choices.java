@@ -20,15 +20,15 @@ import org.ackmark.results.crash.Losses;
 import org.ackmark.results.summary.Phrases;
 import org.ackmark.results.table.LossWords;
 
-/** Chooses among the logs of one run, and says so in words. Immutable. */
+/** Chooses among the logs of one run and words the choice. Immutable. */
 final class Choices {
-  /** An answer with more promises than these is too long; the table shows them all. */
+  /** More promises would make the answer too long; the table shows them all. */
   private static final int MOST_PROMISES = 4;
 
-  /** Where there are more names, the rest is only counted. */
+  /** Further names are only counted. */
   private static final int MOST_NAMED = 3;
 
-  private static final MathContext DIGITS = new MathContext(3); // blocks differ in the fourth
+  private static final MathContext DIGITS = new MathContext(3); // the fourth digit is noise
 
   private final Run run;
   private final List<Contender> contenders;
@@ -40,7 +40,7 @@ final class Choices {
     this.losses = losses;
   }
 
-  /** The log that is taken under one load, and those that are as fast. */
+  /** The log chosen for one load, and the logs that are as fast. */
   private record Choice(Contender taken, List<Contender> alike) {}
 
   Answers answers() {
@@ -71,7 +71,7 @@ final class Choices {
     return new Answers(answers, notes);
   }
 
-  /** Whether a log keeps its promise, and its figures can be trusted. */
+  /** Returns whether a log keeps its promise and its results are valid. */
   private boolean counts(Contender contender) {
     return contender.sound()
         && losses.broken(contender.variant()).isEmpty()
@@ -99,7 +99,7 @@ final class Choices {
         .toList();
   }
 
-  /** The choice under the greatest load, and under the least. */
+  /** Returns the choices for the highest load and for the lowest. */
   private List<Choice> choices(AnswerPromise promise) {
     List<Contender> rivals =
         contenders.stream()
@@ -115,8 +115,8 @@ final class Choices {
             .toList();
   }
 
-  /** The fastest; but of those that are as fast, one that promises more. */
-  @SuppressWarnings("ReferenceEquality") // that very one
+  /** Chooses the fastest log; among equally fast ones, that with the strongest promise. */
+  @SuppressWarnings("ReferenceEquality") // identity is intended
   private Choice choice(List<Contender> rivals) {
     Contender fastest =
         rivals.stream().max(Comparator.comparingDouble(Contender::perSecond)).orElseThrow();
@@ -169,7 +169,7 @@ final class Choices {
     return Phrases.first(names.size() <= MOST_NAMED ? MOST_NAMED : MOST_NAMED - 1, ", ", names);
   }
 
-  /** What crashes took of it, of the kind that the promise is about. */
+  /** Describes a log's measured loss in the kind of crash that the promise covers. */
   private String lost(AnswerPromise promise, String variant) {
     boolean ofPower = promise.survives() == Guarantee.POWER_LOSS || promise.statesWindow();
     CrashClass crash =
@@ -213,8 +213,8 @@ final class Choices {
   /**
    * What a log promises of an acknowledged write. Immutable.
    *
-   * @param windowNs what a loss of power takes at most, from the oldest lost write to the newest;
-   *     unbounded where the log states none
+   * @param windowNs the maximum loss in a power failure, from the oldest lost write to the newest;
+   *     unbounded if the log states none
    */
   private record AnswerPromise(Guarantee survives, long windowNs, long windowBytes) {
     static final Comparator<AnswerPromise> ORDER =
@@ -225,7 +225,10 @@ final class Choices {
 
     private static final long UNBOUNDED = Long.MAX_VALUE;
 
-    /** That of a point: a variant that syncs at intervals states its window in the profile. */
+    /**
+     * Returns the promise of a point. A variant that syncs at intervals has its window in the
+     * profile.
+     */
     static AnswerPromise of(Point point, Run run) {
       if (point.guarantee() == Guarantee.POWER_LOSS) {
         return new AnswerPromise(Guarantee.POWER_LOSS, 0, 0);
@@ -242,7 +245,7 @@ final class Choices {
       return new AnswerPromise(point.guarantee(), UNBOUNDED, UNBOUNDED);
     }
 
-    /** Whether a log that keeps the other promise keeps this one too. */
+    /** Returns whether the other promise is at least as strict as this one. */
     boolean keptBy(AnswerPromise other) {
       return other.survives.compareTo(survives) >= 0
           && other.windowNs <= windowNs
@@ -253,7 +256,7 @@ final class Choices {
       return survives != Guarantee.POWER_LOSS && windowNs < UNBOUNDED;
     }
 
-    /** When this promise is enough, as the beginning of a sentence. */
+    /** Returns when this promise is enough, as the start of a sentence. */
     String need() {
       if (statesWindow()) {
         String size = windowBytes < UNBOUNDED ? " and " + Quantities.size(windowBytes) : "";

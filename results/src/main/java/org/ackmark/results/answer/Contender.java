@@ -15,9 +15,9 @@ import org.ackmark.results.summary.Pace;
 import org.ackmark.results.summary.Summary;
 import org.ackmark.results.summary.Work;
 
-/** A point that could be the answer, and how fast it was in each block. Immutable. */
+/** A point that could be recommended, with its observations. Immutable. */
 public record Contender(Summary summary, List<Observation> all) {
-  /** A log that is faster by less than this factor is called as fast. */
+  /** Logs whose throughput differs by less than this factor count as equally fast. */
   private static final double SAME = 1.05;
 
   private static final String COMMITS = "commit";
@@ -26,7 +26,7 @@ public record Contender(Summary summary, List<Observation> all) {
     all = List.copyOf(all);
   }
 
-  /** The logs that compete: those of the work that was measured most, on one machine each. */
+  /** Returns the competing logs: the unreplicated points of the work that has the most points. */
   public static List<Contender> of(List<Observation> observations) {
     List<Observation> competing =
         observations.stream()
@@ -55,17 +55,17 @@ public record Contender(Summary summary, List<Observation> all) {
     return new LoadLevel(summary.point().writers(), summary.point().threadKind());
   }
 
-  /** Whether its figures can be trusted: it never failed, and they rest on sound blocks. */
+  /** Returns whether its results are valid: no block failed, and all used blocks are valid. */
   public boolean sound() {
     return Pace.of(summary) != null && summary.trusted();
   }
 
-  /** What it did a second, as the median over its blocks; it must have been measured. */
+  /** Returns its median throughput over its blocks, which must have been measured. */
   public double perSecond() {
     return Objects.requireNonNull(Pace.of(summary));
   }
 
-  /** Whether it was faster by more than blocks differ: slower in none than the other in any. */
+  /** Returns whether it is clearly faster: its slowest block beats the other's fastest. */
   public boolean leads(Contender other) {
     return perSecond() >= SAME * other.perSecond()
         && rates().min().orElse(0) > other.rates().max().orElse(Double.MAX_VALUE);
@@ -75,7 +75,7 @@ public record Contender(Summary summary, List<Observation> all) {
     return summary.used() == 1;
   }
 
-  /** What it did a second in each block that counts. */
+  /** Returns its throughput in each used block. */
   public DoubleStream rates() {
     return Summary.used(all).stream()
         .map(Pace::of)
@@ -83,7 +83,7 @@ public record Contender(Summary summary, List<Observation> all) {
         .mapToDouble(Double::doubleValue);
   }
 
-  /** How many writes wait for their acknowledgement at once, and how. Immutable. */
+  /** The number of concurrent writers and how they wait. Immutable. */
   record LoadLevel(int writers, ThreadKind kind) implements Comparable<LoadLevel> {
     private static final Comparator<LoadLevel> ORDER =
         Comparator.comparingInt(LoadLevel::writers).thenComparing(LoadLevel::kind);
@@ -93,7 +93,7 @@ public record Contender(Summary summary, List<Observation> all) {
       return ORDER.compare(this, other);
     }
 
-    /** In words: how they wait is said only where others wait in another way. */
+    /** Describes the load. The thread kind is named only if it is needed to avoid ambiguity. */
     String among(List<Contender> contenders) {
       boolean alone =
           contenders.stream()

@@ -14,11 +14,11 @@ import org.ackmark.results.summary.Pace;
 import org.ackmark.results.summary.Summary;
 
 /**
- * Chooses the foreign logs that are measured again. Each is judged under each load by its best
- * sound block, so a finalist does not drop out for one slow block. Immutable.
+ * Chooses the third-party logs that are measured again. Each is judged under each load by its best
+ * valid block, so a finalist does not drop out because of one slow block. Immutable.
  *
- * @param count how many go on under each load; 0 for all
- * @param foreign the labels of the foreign logs
+ * @param count the number that advance under each load; 0 for all
+ * @param foreign the labels of the third-party logs
  */
 public record Finalists(int count, Set<String> foreign) {
   /** A log whose first observation was disturbed or failed gets another. */
@@ -30,7 +30,7 @@ public record Finalists(int count, Set<String> foreign) {
     return block.stream().filter(subject -> !isOut(point.apply(subject), trials)).toList();
   }
 
-  /** Returns as many subjects of a later block as will go on, without knowing which. */
+  /** Returns as many subjects of a later block as will advance, before it is known which. */
   public <T> List<T> expected(List<T> block, Function<T, Point> point) {
     Map<List<?>, Integer> seen = new HashMap<>();
     return block.stream()
@@ -58,7 +58,7 @@ public record Finalists(int count, Set<String> foreign) {
     return faster >= count;
   }
 
-  /** Returns what logs have in common that compete with each other. */
+  /** Returns a key that is equal for logs that compete with each other. */
   private static List<?> field(Point point) {
     return List.of(
         point.benchmark(),

@@ -22,12 +22,12 @@ import org.ackmark.results.table.Paragraphs;
 import org.ackmark.results.table.TableStyle;
 
 /**
- * The fastest log of other projects under each load, beside each variant of Ackmark that promises
- * as much. A variant that broke its promise, or whose figures are not sound, is left out; another
- * log is not, which would flatter Ackmark. Immutable.
+ * Compares the fastest third-party log under each load with each Ackmark variant that promises at
+ * least as much. A variant is left out if it broke its promise or its results are not valid. A
+ * third-party log is never left out for that, since it would flatter Ackmark. Immutable.
  */
 public final class Rivals {
-  /** The knobs of an observation of another log: what its provider says of it. */
+  /** The names of the knobs in which a third-party log's provider describes it. */
   public static final String VERSION = "version";
 
   public static final String RIVAL = "rival";
@@ -46,14 +46,14 @@ public final class Rivals {
   }
 
   /**
-   * The highest rate of another log under any load.
+   * The highest rate of a third-party log under any load.
    *
-   * @param logs the logs that were compared under that load, Ackmark's too, and the other logs that
-   *     were fastest under any
+   * @param logs the logs compared under that load, including Ackmark's, and the third-party logs
+   *     that were fastest under any load
    */
   public record Peak(double perSecond, int recordBytes, Set<String> logs) {}
 
-  /** The other log is the fastest of the rivals. */
+  /** An Ackmark variant and the fastest of its rivals. */
   private record Pair(Contender other, Contender own, List<Contender> rivals) {
     String times() {
       boolean repeated = !own.once() && !other.once() && other.sound();
@@ -68,8 +68,8 @@ public final class Rivals {
   }
 
   /**
-   * Finds them in a run. Leaves out the logs that dropped out of a race, whose one block must not
-   * be compared with a median.
+   * Finds the pairs in a run. Leaves out the logs that were not finalists, whose single block must
+   * not be compared with a median.
    */
   public static Rivals of(Run run, List<Observation> observations, Losses losses) {
     Set<String> others =
@@ -82,9 +82,9 @@ public final class Rivals {
   }
 
   /**
-   * Finds them among the observations of a run.
+   * Finds the pairs among the observations of a run.
    *
-   * @param others the names of the logs of other projects; none of them if it is empty
+   * @param others the names of the third-party logs
    */
   static Rivals of(List<Observation> observations, Set<String> others, Losses losses) {
     List<Pair> pairs = new ArrayList<>();
@@ -111,7 +111,7 @@ public final class Rivals {
     return new Rivals(pairs);
   }
 
-  /** Returns the highest rate of another log; empty if none was compared. */
+  /** Returns the highest rate of a third-party log; empty if none was compared. */
   public Optional<Peak> peak() {
     return pairs.stream()
         .max(Comparator.comparingDouble(pair -> pair.other.perSecond()))
@@ -142,7 +142,7 @@ public final class Rivals {
         .number("times", Pair::times);
   }
 
-  /** Returns what explains the mark in the table; empty if it has none. */
+  /** Returns the explanation of the table's mark; empty if no row is marked. */
   public Optional<String> legend() {
     return pairs.stream().anyMatch(pair -> pair.times().startsWith(UNCLEAR))
         ? Optional.of(
@@ -151,7 +151,7 @@ public final class Rivals {
         : Optional.empty();
   }
 
-  /** Returns a table for a terminal; nothing if the run has no such pair. */
+  /** Returns a table for a terminal; empty if the run has no such pair. */
   public String render(TableStyle style) {
     if (isEmpty()) {
       return "";

@@ -1,6 +1,5 @@
 /**
- * What a run answers: for each promise that its logs make, which to take, what that costs, and what
- * is known of its losses. Computed once, from the data; terminal and page show the same words.
- * Depends on the records, the summary, the crashes, and the words of the tables.
+ * The recommendations of a run: for each promise, which log to use, its cost and its known losses.
+ * They are computed once, so terminal and report show the same words.
  */
 package org.ackmark.results.answer;

@@ -7,20 +7,20 @@ import java.util.List;
 import org.ackmark.results.files.StoredRun;
 
 /**
- * The runs of one machine, profile and name. Immutable.
+ * A named set of reference runs of one machine and profile. Immutable.
  *
- * @param name of the set, such as {@code main} or a release
- * @param profileHash of what was run
+ * @param name name of the set, such as {@code main} or a release
+ * @param profileHash hash of the runs' profile
  * @param runs oldest first
  */
 public record Baseline(String name, String fingerprint, String profileHash, List<StoredRun> runs) {
-  /** Runs from which on the spread between sessions can be told. */
+  /** The minimum number of runs for estimating the spread between sessions. */
   public static final int LEAST_RUNS = 3;
 
-  /** Days over which they must be spread: neighbours and thermal states change by the day. */
+  /** The minimum number of distinct days, since neighbours and thermal states change by the day. */
   public static final int LEAST_DAYS = 2;
 
-  /** Machines are patched, moved and worn: after that a set says little about today. */
+  /** The lifetime of a baseline after its last run, since machines are patched, moved and worn. */
   public static final Duration EXPIRY = Duration.ofDays(90);
 
   public Baseline {
@@ -28,11 +28,11 @@ public record Baseline(String name, String fingerprint, String profileHash, List
   }
 
   public enum State {
-    /** Too few runs, or all of one day. */
+    /** It has too few runs, or all are from one day. */
     FORMING,
-    /** Fit to be used. */
+    /** It can be used. */
     VALID,
-    /** Its last run is too long ago. */
+    /** Its last run is too old. */
     EXPIRED
   }
 
@@ -55,7 +55,7 @@ public record Baseline(String name, String fingerprint, String profileHash, List
     };
   }
 
-  /** On how many days runs were made, in UTC. */
+  /** Returns the number of distinct UTC days on which the runs started. */
   public static long days(List<StoredRun> runs) {
     return runs.stream()
         .map(run -> run.run().startedAt().atZone(ZoneOffset.UTC).toLocalDate())

@@ -15,9 +15,9 @@ import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.files.StoredRun;
 
 /**
- * Baselines in a folder: {@code <fingerprint>_<profile hash>/<name>/<run>/}, so that machines of
- * several types share one. Copies hold what a comparison needs and no histograms. Every problem is
- * a {@link ResultsException}. Not safe for two programs that promote at once.
+ * Stores baselines in a folder: {@code <fingerprint>_<profile hash>/<name>/<run>/}, so that
+ * machines of several types can share it. It copies only the files that a comparison needs. Every
+ * problem is a {@link ResultsException}. Not safe for two programs that promote at once.
  */
 public final class BaselineStore {
   private static final List<String> COPIED =
@@ -27,12 +27,12 @@ public final class BaselineStore {
 
   private final Path root;
 
-  /** The baselines in that folder, which need not be there yet. */
+  /** Uses the given folder, which need not exist yet. */
   public BaselineStore(Path root) {
     this.root = root;
   }
 
-  /** Copies a run into a set; refuses one that is not complete, failed, or is there already. */
+  /** Copies a run into a baseline; rejects one that is incomplete, failed or already there. */
   public Path promote(StoredRun run, String name) {
     requireName(name);
     requireSound(run);
@@ -56,13 +56,13 @@ public final class BaselineStore {
     return copy;
   }
 
-  /** The set of that name that fits a run's machine and profile; empty if there is none. */
+  /** Returns the baseline of that name for a run's machine and profile; empty if there is none. */
   public Optional<Baseline> of(StoredRun run, String name) {
     requireName(name);
     return read(run.environment().fingerprint(), run.profileHash(), name);
   }
 
-  /** All sets, in the order of their folders. */
+  /** Returns all baselines, in the order of their folders. */
   public List<Baseline> all() {
     List<Baseline> all = new ArrayList<>();
     for (Path machine : folders(root)) {

@@ -1,6 +1,6 @@
 /**
- * Baselines: sets of runs that later runs are held against. One set for each machine, profile and
- * name; a set is fit to be used from three runs of two days on, and for 90 days after its last.
- * Depends on the records and their files.
+ * Baselines: sets of runs that later runs are compared with. There is one set for each machine,
+ * profile and name. A set is valid once it has three runs from two days, and until 90 days after
+ * its last run.
  */
 package org.ackmark.results.baseline;

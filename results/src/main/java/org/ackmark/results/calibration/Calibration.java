@@ -12,10 +12,10 @@ import org.ackmark.results.compare.Rules;
 import org.ackmark.results.stats.Power;
 
 /**
- * What a run of a build against itself told about a machine: the content of a calibration file.
- * Immutable.
+ * The noise of a machine, measured by running a build against itself: the content of a calibration
+ * file. Immutable.
  *
- * @param profileHash hash of what it asked for
+ * @param profileHash hash of the run's profile
  * @param takenAt when the run began
  * @param blocks how many blocks a comparison on this machine should have
  * @param entries one for each point
@@ -37,19 +37,20 @@ public record Calibration(
   }
 
   /**
-   * One point's noise, and what follows from it.
+   * The noise of one point, and the margin and power that follow from it.
    *
-   * @param metric by what it is judged
-   * @param pairs blocks that the noise was learnt from
+   * @param metric its primary metric
+   * @param pairs the number of blocks that the noise was estimated from
    * @param noisePercent standard deviation of the ratio in one block
-   * @param noiseBoundPercent what the noise is not above with 95 % confidence, with half of it
-   *     added for other hours, as far as it reaches the estimate, which a few blocks that stand far
-   *     out do not; what follows is from this
-   * @param biasPercent by how much the second arm seemed to differ
-   * @param marginPercent change that does not matter: it is wide enough for an unchanged build to
-   *     be found the same in 8 of 10 comparisons
-   * @param powerOf20Percent chance to find a change by a fifth, with those blocks and that margin
-   * @param powerOf10Percent chance to find a change by a tenth
+   * @param noiseBoundPercent the 95 % upper confidence bound on the noise, plus 50 % for other
+   *     times of day. It is derived from the estimate's interval, so a few outliers do not inflate
+   *     it. Margin and power are computed from it
+   * @param biasPercent the apparent difference of the second arm
+   * @param marginPercent the largest irrelevant change, wide enough that an unchanged build is
+   *     found the same in 8 of 10 comparisons
+   * @param powerOf20Percent probability of detecting a 20 % change with these blocks and this
+   *     margin
+   * @param powerOf10Percent probability of detecting a 10 % change
    */
   public record Entry(
       @JsonUnwrapped Point point,
@@ -61,10 +62,12 @@ public record Calibration(
       double marginPercent,
       double powerOf20Percent,
       double powerOf10Percent) {
-    /** Such a calibration misses a change by a fifth more often than it finds it. */
+    /** Below this power, a 20 % change is missed more often than it is detected. */
     private static final double LEAST_POWER = 0.5;
 
-    /** Whether what a gate is for can be found with it: a build that is a fifth slower. */
+    /**
+     * Returns whether it can detect a build that is 20 % slower, which is the purpose of a gate.
+     */
     public boolean usable() {
       return powerOf20Percent >= LEAST_POWER;
     }
@@ -74,7 +77,10 @@ public record Calibration(
     return entries.stream().anyMatch(Entry::usable);
   }
 
-  /** Its margins, else the default. By one that is not usable nothing is found to be the same. */
+  /**
+   * Returns the calibrated margins, with the default for other points. The margin of an unusable
+   * entry never yields the verdict "same".
+   */
   public Margins margins() {
     String source = "calibrated on " + takenAt.atZone(ZoneOffset.UTC).toLocalDate();
     return (point, metric) ->
@@ -85,7 +91,9 @@ public record Calibration(
             .orElse(Margin.DEFAULT);
   }
 
-  /** The least change that so many blocks would find with the standard power, in percent. */
+  /**
+   * Returns the smallest change, in percent, that this many blocks detect at the standard power.
+   */
   public double detectablePercent(Entry entry, int blockCount) {
     double sd = Math.log1p(entry.noiseBoundPercent / 100);
     double beyondMargin =

@@ -14,18 +14,18 @@ import org.ackmark.results.json.JsonReader;
 import org.ackmark.results.json.JsonText;
 
 /**
- * Calibrations on disk: one file for each machine and profile in a folder, named by both hashes.
- * Files are replaced as a whole and synced. Every problem is a {@link ResultsException}.
+ * Stores calibrations in a folder: one file for each machine and profile, named by both hashes.
+ * Files are replaced atomically and synced. Every problem is a {@link ResultsException}.
  */
 public final class CalibrationFile {
   private final Path folder;
 
-  /** Those in a folder, which need not be there yet. */
+  /** Uses the given folder, which need not exist yet. */
   public CalibrationFile(Path folder) {
     this.folder = folder;
   }
 
-  /** Keeps a calibration, in the place of an older one of the same machine and profile. */
+  /** Stores a calibration, replacing an older one of the same machine and profile. */
   public Path write(Calibration calibration) {
     Path file = file(calibration.fingerprint(), calibration.profileHash());
     String text = JsonText.pretty(calibration);
@@ -38,23 +38,22 @@ public final class CalibrationFile {
     return file;
   }
 
-  /** Returns that of a run's machine, profile and method version; empty if there is none. */
+  /** Returns the calibration for a run's machine, profile and method version, if there is one. */
   public Optional<Calibration> of(StoredRun run) {
     return of(run.environment().fingerprint(), run.run());
   }
 
-  /** The same for a run that has only begun on a machine of that fingerprint. */
+  /** Like {@link #of(StoredRun)}, for a run that has just started on the given machine. */
   public Optional<Calibration> of(String fingerprint, Run run) {
     Path file = file(fingerprint, ProfileHash.of(run.profile()));
     return Optional.of(file)
         .filter(Files::exists)
         .map(CalibrationFile::read)
-        .filter(
-            found -> found.methodVersion() == run.methodVersion()) // else from before an upgrade
+        .filter(found -> found.methodVersion() == run.methodVersion()) // else predates an upgrade
         .map(found -> checked(found, file, fingerprint, run));
   }
 
-  /** Reads one; refuses that of another machine, profile or method with a ResultsException. */
+  /** Reads a calibration; throws a ResultsException if machine, profile or method do not match. */
   public static Calibration read(Path file, StoredRun run) {
     return checked(read(file), file, run.environment().fingerprint(), run.run());
   }

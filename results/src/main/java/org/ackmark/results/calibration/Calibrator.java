@@ -15,33 +15,33 @@ import org.apache.commons.statistics.distribution.ChiSquaredDistribution;
 import org.apache.commons.statistics.distribution.TDistribution;
 
 /**
- * Learns a machine's noise from a run of a build against itself, and chooses blocks and margin.
+ * Estimates a machine's noise from a run of a build against itself, and chooses blocks and margin.
  *
- * <p>With n blocks the margin must be (t₁ + t₂) · sd ÷ √n for an unchanged build to be found the
- * same in 8 of 10 comparisons, where t₁ is the interval's quantile and t₂ that of the power; it is
- * never below the floor that the user wants. More blocks make it smaller, until a change by a fifth
- * is found in 95 of 100; that, from 12 to 24, is how many the machine needs. Pure.
+ * <p>With n blocks, the margin must be (t₁ + t₂) · sd ÷ √n for an unchanged build to be found the
+ * same in 8 of 10 comparisons, where t₁ is the quantile of the interval and t₂ that of the power.
+ * It is never below the user's floor. More blocks shrink the margin; the machine gets the smallest
+ * number from 12 to 24 that detects a 20 % change in 95 of 100 comparisons. Pure.
  */
 public final class Calibrator {
-  /** That a deviation is not above its bound: a few values show too little of it. */
+  /** The confidence of the upper bound on the deviation, which a few values tend to understate. */
   private static final double BOUND_CONFIDENCE = 0.95;
 
   /**
-   * A shared machine's noise is not one number. The first hour that was recorded was 1.4 times as
-   * noisy as what the minutes before it were bound to by chance alone.
+   * The allowance for noise that varies over time on a shared machine. One recorded hour was 1.4
+   * times as noisy as the statistical bound from the minutes before it.
    */
   private static final double OTHER_HOURS = 1.5;
 
-  /** Margins below this are not asked for. */
+  /** The default lower limit of a margin. */
   public static final double FLOOR_PERCENT = 3;
 
   static final int LEAST_BLOCKS = 12;
   static final int MOST_BLOCKS = 24;
 
-  /** With that chance a change by a fifth should be found. */
+  /** The target probability of detecting a 20 % change. */
   public static final double ENOUGH = 0.95;
 
-  /** Of finding the same to be the same: 0.9 on each side. */
+  /** The power on each side for finding an unchanged build the same. */
   private static final double ONE_SIDE = 0.9;
 
   private static final double FIFTH = Math.log(1 / 0.8);
@@ -53,7 +53,7 @@ public final class Calibrator {
     this.floor = new Margin(floorPercent, "floor").log();
   }
 
-  /** Throws IllegalArgumentException if the run lacks a control arm, or enough blocks. */
+  /** Calibrates; throws IllegalArgumentException without a control arm or enough blocks. */
   public Calibration calibrate(StoredRun stored) {
     List<Arm> controls = stored.run().arms(Arm.Role.CONTROL);
     if (controls.isEmpty()) {
@@ -110,7 +110,7 @@ public final class Calibrator {
     return Power.power(sd, blocks, Rules.STANDARD.confidence(), effect, margin);
   }
 
-  /** What the deviation is not likely to be above, at any hour, as a difference of logarithms. */
+  /** Returns an upper bound on the deviation at any hour, as a difference of logarithms. */
   private double bound(Effect effect) {
     int values = effect.samples();
     double chiSquared =
@@ -119,9 +119,8 @@ public final class Calibrator {
   }
 
   /**
-   * The deviation that would give the estimate such an interval if the noise were normal. That of
-   * the values themselves says too much where a few blocks stand far out: the estimate does not
-   * follow them.
+   * Returns the deviation that would give the estimate its interval under normal noise. The sample
+   * deviation would be too large if a few blocks are outliers, which the estimate ignores.
    */
   private double deviation(Effect effect) {
     if (effect.lowPercent() == null || effect.highPercent() == null) {

@@ -20,27 +20,27 @@ import org.ackmark.results.compare.Verdict;
 import org.ackmark.results.files.StoredRun;
 
 /**
- * How often the instrument is right. A long run, whose arms differ by known amounts or not at all,
- * is made into many runs of the usual length, and each is judged as a user's would be, disturbed
- * blocks and the veto of the control included: once by cutting it into pieces that share no block,
- * and once by drawing blocks from all of it. The margin must come from elsewhere, or the check
- * would judge itself. Pure, and for any thread.
+ * Measures how often comparisons are right. A long run whose arms differ by known amounts, or not
+ * at all, is turned into many runs of the usual length: once by cutting it into disjoint pieces,
+ * and once by resampling its blocks. Each is judged as a user's run would be, including disturbed
+ * blocks and the control arm's veto. The margin must come from another run, or the check would be
+ * circular. Pure and thread-safe.
  */
 public final class InstrumentCheck {
   private final StoredRun stored;
-  private final Run ended; // each piece is a run of its own, which came to its end
+  private final Run ended; // each piece counts as a complete run of its own
   private final List<List<Observation>> blocks;
   private final int length;
   private final Margins margins;
 
   /**
-   * What became of an arm.
+   * The result for one arm.
    *
    * @param lowPercent lower end of its interval; absent if it has none
    * @param highPercent upper end of its interval; absent if it has none
    * @param blocks blocks of one comparison
-   * @param disjoint of the pieces
-   * @param drawn of the runs drawn from all blocks
+   * @param disjoint the verdicts of the disjoint pieces
+   * @param drawn the verdicts of the resampled runs
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record Checked(
@@ -53,19 +53,19 @@ public final class InstrumentCheck {
       Tally disjoint,
       Tally drawn) {}
 
-  /** How often each verdict was given in many comparisons, and how often none could be. */
+  /** The number of comparisons with each verdict, and of those without one. */
   public record Tally(int comparisons, Map<Verdict, Integer> verdicts, int noVerdict) {
     public Tally {
       verdicts = Map.copyOf(verdicts);
     }
 
-    /** Share of comparisons with that verdict, from 0 to 1. */
+    /** Returns the share of comparisons with that verdict, from 0 to 1. */
     public double share(Verdict verdict) {
       return (double) verdicts.getOrDefault(verdict, 0) / comparisons;
     }
   }
 
-  /** Throws IllegalArgumentException if the run lacks the blocks for two comparisons. */
+  /** Creates a check; throws IllegalArgumentException without blocks for two comparisons. */
   public InstrumentCheck(StoredRun stored, int blocksEach, Margins margins) {
     this.stored = stored;
     this.ended = stored.run().ended(RunStatus.COMPLETE, null, stored.run().startedAt());

@@ -5,16 +5,16 @@ import java.util.Locale;
 import org.ackmark.results.compare.Outcome;
 
 /**
- * Workflow commands by which GitHub Actions shows annotations: one for the verdict, and one for
- * each of the five worst points that failed or regressed, and of the five worst open ones. GitHub
- * shows no more than ten of a kind for each step, and not which.
+ * Writes the workflow commands for GitHub Actions annotations: one for the verdict, and one for
+ * each of the five worst failed or regressed points and the five worst inconclusive ones. GitHub
+ * silently drops all but ten annotations of a kind per step.
  */
 public final class Annotations {
   private static final int MOST_OF_A_KIND = 5;
 
   private Annotations() {}
 
-  /** The commands, each on a line of its own; either output stream of a step takes them. */
+  /** Returns the commands, one per line. A step may write them to either output stream. */
   public static String render(GateResult result) {
     StringBuilder lines = new StringBuilder();
     String name = result.outcome().toString().toLowerCase(Locale.ROOT);
@@ -40,12 +40,12 @@ public final class Annotations {
     return "::" + kind + " title=" + property(title) + "::" + data(message) + "\n";
   }
 
-  /** As {@code escapeData} of actions/toolkit. */
+  /** Escapes like {@code escapeData} of actions/toolkit. */
   static String data(String text) {
     return text.replace("%", "%25").replace("\r", "%0D").replace("\n", "%0A");
   }
 
-  /** As {@code escapeProperty} of actions/toolkit. */
+  /** Escapes like {@code escapeProperty} of actions/toolkit. */
   static String property(String text) {
     return data(text).replace(":", "%3A").replace(",", "%2C");
   }

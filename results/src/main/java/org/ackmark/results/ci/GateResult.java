@@ -13,13 +13,13 @@ import org.ackmark.results.compare.Outcome;
 import org.ackmark.results.environment.Environment;
 
 /**
- * What a gate came to, for those who show it. Immutable.
+ * The result of a gate, as input for its reports. Immutable.
  *
- * @param environment of that run; absent if it could not be read
+ * @param environment the machine of the judged run; absent if it could not be read
  * @param comparisons one for each candidate; empty if none could be made
  * @param problem why none could be made; absent otherwise
- * @param failed whether the run could not be read, or holds a benchmark that failed: then a problem
- *     is more than an open question
+ * @param failed whether the run could not be read or has a failed benchmark, which makes the
+ *     problem a failure rather than inconclusive
  */
 public record GateResult(
     String profileName,
@@ -40,12 +40,12 @@ public record GateResult(
     return new GateResult(profileName, environment, comparisons, null, false);
   }
 
-  /** A gate that could not judge: never good news. */
+  /** Returns the result of a gate that could not judge. It never passes. */
   public static GateResult unable(String profileName, Environment environment, String problem) {
     return new GateResult(profileName, environment, List.of(), problem, false);
   }
 
-  /** The same for a run that could not be read, or in which a benchmark failed. */
+  /** Returns the result for a run that could not be read, or in which a benchmark failed. */
   public static GateResult failed(String profileName, Environment environment, String problem) {
     return new GateResult(profileName, environment, List.of(), problem, true);
   }
@@ -57,7 +57,7 @@ public record GateResult(
     return Outcome.worst(comparisons);
   }
 
-  /** How many points came to what, and why no verdict could be given. */
+  /** Returns the number of points with each outcome, and any reasons for a missing verdict. */
   String sentence() {
     if (problem != null) {
       return problem;

@@ -15,14 +15,14 @@ import org.ackmark.results.environment.MachineLines;
 import org.ackmark.results.export.PointName;
 
 /**
- * JUnit XML, as Jenkins, GitLab and others read it: a suite for the profile, a case for each point,
- * and one for the verdict of all. A regression is a failure; a benchmark that failed or is missing
- * is an error; what is inconclusive is skipped; where all comes to one of the last two the last
- * case is an error as well, because a suite of skipped cases would be green. Properties tell of the
- * machine.
+ * Writes JUnit XML for Jenkins, GitLab and others: a suite for the profile, a case for each point,
+ * and one for the overall verdict. A regression is a failure, a failed or missing benchmark is an
+ * error, and an inconclusive point is skipped. If the overall outcome is failed or inconclusive,
+ * the last case is an error too, because a suite of skipped cases would be green. Properties
+ * describe the machine.
  *
- * <p>The order of elements and the attributes are those that both the schema of Surefire and that
- * of Jenkins' xUnit plugin allow. {@code time} is required there; a comparison takes none.
+ * <p>The elements and attributes satisfy the schemas of both Surefire and Jenkins' xUnit plugin.
+ * These require {@code time}, which is always 0.
  */
 public final class JUnitReport {
   private static final String VERDICT = "verdict of all";
@@ -112,7 +112,7 @@ public final class JUnitReport {
     }
   }
 
-  /** The same in every run, so that a server can follow it; the arm only if there are several. */
+  /** Returns a case name that is stable across runs. It names the arm only if there are several. */
   private String name(JudgedEffect judged) {
     String point = PointName.of(judged.effect().point());
     return result.comparisons().size() == 1
@@ -153,7 +153,7 @@ public final class JUnitReport {
     return writable.toString();
   }
 
-  /** XML 1.0 (production Char) has no way to write the others, not even as a reference. */
+  /** Returns whether XML 1.0 allows the character (production Char), even as a reference. */
   private static boolean inXml(int c) {
     return c == '\t'
         || c == '\n'

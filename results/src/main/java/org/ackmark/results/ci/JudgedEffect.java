@@ -15,8 +15,8 @@ import org.ackmark.results.compare.Verdict;
 import org.ackmark.results.table.EffectCells;
 
 /**
- * The primary metric of a point, and what a build makes of it. A regression that its comparison
- * does not stand by, because the base was found to differ from itself, is inconclusive here.
+ * The primary metric of a point and its outcome for a build. A regression counts as inconclusive if
+ * the control arm also differed from the base.
  */
 record JudgedEffect(Comparison comparison, Effect effect) {
   private static final Comparator<JudgedEffect> WORST_FIRST =
@@ -36,7 +36,7 @@ record JudgedEffect(Comparison comparison, Effect effect) {
     return open && effect.failure() == null ? Outcome.INCONCLUSIVE : effect.outcome();
   }
 
-  /** Why nothing can be said, or what to know beside the figures; empty if nothing. */
+  /** Returns why there is no verdict, and any caveats; empty if there are none. */
   String remark() {
     Integer more = effect.moreSamples();
     return Stream.of(
@@ -61,7 +61,7 @@ record JudgedEffect(Comparison comparison, Effect effect) {
     return Stream.concat(named, others).collect(Collectors.joining(", "));
   }
 
-  /** Effect, interval, margin and remark in one line. */
+  /** Returns effect, interval, margin and remark in one line. */
   String sentence() {
     if (effect.effectPercent() == null) {
       return effect.metric() + ": " + (remark().isEmpty() ? "not measured" : remark());
@@ -83,7 +83,7 @@ record JudgedEffect(Comparison comparison, Effect effect) {
     return effect.verdict() == Verdict.REGRESSED && comparison.verdict() != Verdict.REGRESSED;
   }
 
-  /** By how much it is worse; less than zero if it is better, nothing if it is not known. */
+  /** Returns the change for the worse; negative for an improvement, 0 if it is unknown. */
   private double harmPercent() {
     double change = Objects.requireNonNullElse(effect.effectPercent(), 0.0);
     return effect.higherIsBetter() ? -change : change;

@@ -10,11 +10,11 @@ import org.ackmark.results.export.Markdown;
 import org.ackmark.results.table.EffectCells;
 
 /**
- * The Markdown of a GitHub Actions step summary: the verdict, the worst points in a table, the rest
- * folded away. GitHub drops a summary that is too large as a whole, so it is cut before.
+ * Writes the Markdown of a GitHub Actions step summary: the verdict, the worst points in a table,
+ * and the rest collapsed. GitHub drops an oversized summary entirely, so it is truncated here.
  */
 public final class StepSummary {
-  /** What one step may add; 1,024 KiB is GitHub's limit. */
+  /** The size limit of one step's summary; GitHub allows 1,024 KiB. */
   public static final int MOST_BYTES = 1_000_000;
 
   private static final int MOST_ROWS_SHOWN = 20;
@@ -30,7 +30,9 @@ public final class StepSummary {
 
   private StepSummary() {}
 
-  /** The summary in at most that many bytes of UTF-8; empty if not even the verdict fits. */
+  /**
+   * Returns the summary in at most {@code maxBytes} of UTF-8; empty if not even the verdict fits.
+   */
   public static String render(GateResult result, int mostBytes) {
     List<String> parts = parts(result);
     String whole = String.join("", parts);

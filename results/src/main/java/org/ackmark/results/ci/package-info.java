@@ -1,6 +1,5 @@
 /**
- * A comparison for build servers: JUnit XML, the step summary and the annotations of GitHub
- * Actions. Pure: what is shown where is decided here, what is written where is not. Depends on the
- * packages of comparisons, of their tables, of the environment, and on the names of exports.
+ * Renders a comparison for build servers: JUnit XML, and the step summary and annotations of GitHub
+ * Actions. It produces only text; the caller writes the files.
  */
 package org.ackmark.results.ci;

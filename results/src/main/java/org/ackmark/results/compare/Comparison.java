@@ -4,18 +4,18 @@ import java.util.List;
 import org.ackmark.results.SchemaVersion;
 
 /**
- * A candidate held against a base: the content of {@code compare.json}. Immutable.
+ * The comparison of a candidate with a base: the content of {@code compare.json}. Immutable.
  *
- * @param base what it is held against
- * @param candidate what is judged
- * @param blocks blocks, or sessions of the candidate, that count
- * @param dropped blocks that count for nobody
+ * @param base the reference side
+ * @param candidate the side under test
+ * @param blocks the number of blocks, or of the candidate's sessions, that were used
+ * @param dropped blocks that were excluded for all arms
  * @param effects one for each point and metric
- * @param controls the same of the base against itself; empty without such an arm
- * @param environment what differs between the two environments, in words
- * @param verdict of all; absent where nothing can be concluded
- * @param noVerdict why not; absent if there is a verdict
- * @param notes what a reader must know
+ * @param controls the effects of the base against itself; empty without a control arm
+ * @param environment the differences between the two environments, in words
+ * @param verdict the overall verdict; absent if nothing can be concluded
+ * @param noVerdict why there is no verdict; absent if there is one
+ * @param notes caveats for the reader
  */
 public record Comparison(
     SchemaVersion schemaVersion,
@@ -46,7 +46,9 @@ public record Comparison(
     }
   }
 
-  /** What it means for a build: a benchmark that the candidate lacks outweighs any verdict. */
+  /**
+   * Returns the outcome for a build. A benchmark that the candidate lacks overrides any verdict.
+   */
   public Outcome outcome() {
     boolean failed = judged().stream().anyMatch(effect -> effect.failure() != null);
     return failed ? Outcome.FAILED : Outcome.of(verdict);

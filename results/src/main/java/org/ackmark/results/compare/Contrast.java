@@ -10,16 +10,16 @@ import org.ackmark.results.Point;
 import org.ackmark.results.Run;
 
 /**
- * The points of two sides. What neither side can run here says nothing about their difference.
+ * The points of two sides. A point that neither side can run on this machine is ignored.
  *
- * @param run its profile declares the primary metrics
+ * @param run the run whose profile declares the primary metrics
  */
 record Contrast(Run run, Coverage one, Coverage other) {
   interface Estimator {
     LogEffect effect(Point point, Metric metric);
   }
 
-  /** Returns the points of both sides but for what neither can run. */
+  /** Returns the points of both sides, except those that neither can run. */
   Set<Point> points() {
     Set<Point> points = new LinkedHashSet<>(one.points());
     points.addAll(other.points());
@@ -38,7 +38,7 @@ record Contrast(Run run, Coverage one, Coverage other) {
         .toList();
   }
 
-  /** Estimates the primary metrics, or those of the others that both sides have. */
+  /** Estimates the primary metrics, or else the secondary metrics that both sides have. */
   List<LogEffect> effects(boolean primaries, Estimator estimator) {
     List<LogEffect> effects = new ArrayList<>();
     for (Point point : points()) {

@@ -13,8 +13,8 @@ import org.ackmark.results.Point;
 import org.ackmark.results.Status;
 
 /**
- * Which points one side observed, how that ended, and in which blocks it should have but did not.
- * Every block of a run holds every point once.
+ * The points that one side observed, their statuses, and the blocks in which they are missing.
+ * Every block of a run should hold every point once.
  */
 final class Coverage {
   private static final List<Status> LACKING = List.of(Status.FAILED, Status.MISSED, Status.SKIPPED);
@@ -24,7 +24,10 @@ final class Coverage {
   private final Map<Point, Integer> present = new HashMap<>();
   private final int whole;
 
-  /** {@code whole} blocks went to their end undisturbed: only there is a point missing. */
+  /**
+   * Creates the coverage. A point counts as missing only in the {@code whole} blocks, which ran to
+   * their end undisturbed.
+   */
   Coverage(
       String side,
       Collection<List<Observation>> blocks,
@@ -48,13 +51,13 @@ final class Coverage {
     return observed.keySet();
   }
 
-  /** Whether it never ran because the machine can't. */
+  /** Returns whether the point was always skipped because the machine does not support it. */
   boolean unsupported(Point point) {
     List<Observation> all = of(point);
     return !all.isEmpty() && count(all, Status.SKIPPED) == all.size();
   }
 
-  /** What failed or is missing, each reason once; null if nothing is. */
+  /** Describes the failed and missing observations of a point; null if there are none. */
   String lacking(Point point) {
     List<Observation> all = of(point);
     if (all.isEmpty()) {
@@ -73,7 +76,7 @@ final class Coverage {
     return parts.isEmpty() ? null : side + " " + String.join(", ", parts);
   }
 
-  /** That most of it was disturbed; null if at least half ran as intended. */
+  /** Describes the disturbance if more than half of the observations were disturbed; else null. */
   String disturbed(Point point) {
     List<Observation> all = of(point);
     return 2 * count(all, Status.DISTURBED) > all.size()

@@ -1,13 +1,13 @@
 package org.ackmark.results.compare;
 
-/** How the two sides were measured, which says what can be concluded. */
+/** How the two sides were measured, which determines what can be concluded. */
 public enum Design {
-  /** Arms of one run, interleaved: pairs of the same block. */
+  /** Interleaved arms of one run, paired by block. */
   PAIRED_BLOCKS,
   /** Runs against a stored set of runs: one value for each run. */
   SESSIONS,
-  /** One run against another: blocks of two sessions, whose own difference is not known. */
+  /** One run against another. The noise between the two sessions is unknown. */
   TWO_RUNS,
-  /** Runs on different machines or settings of one: what the change of environment costs. */
+  /** Runs on different machines or machine settings, which shows the effect of the environment. */
   ENVIRONMENTS
 }

@@ -1,7 +1,7 @@
 package org.ackmark.results.compare;
 
 /**
- * A block that counts for no arm.
+ * A block that is excluded for all arms.
  *
  * @param block counted from 0
  */

@@ -4,26 +4,26 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import org.ackmark.results.Point;
 
 /**
- * What the candidate does to one metric of one point. Percentages are of the base: -20 is a fifth
- * less. What could not be told is absent, and {@code note} says why.
+ * The candidate's effect on one metric of one point. Percentages are relative to the base: -20 is a
+ * fifth less. Values that could not be computed are absent, and {@code note} says why.
  *
- * @param primary whether it is the point's declared metric; only such get a verdict
+ * @param primary whether it is the point's declared metric; only those get a verdict
  * @param base median of the base
  * @param candidate median of the candidate
- * @param samples pairs of blocks; or the fewer of the two sides' values
+ * @param samples pairs of blocks, or the smaller of the two sample sizes
  * @param effectPercent Hodges–Lehmann estimate of the change
  * @param lowPercent lower end of its interval; absent where that is unbounded
  * @param highPercent upper end; absent where unbounded
- * @param p chance of such an effect if there were none
+ * @param p probability of such an estimate if there were no effect
  * @param pAdjusted p after Holm's correction over the family of primary metrics
- * @param marginPercent the change that does not matter
- * @param marginSource where the margin is from
+ * @param marginPercent the largest change that counts as irrelevant
+ * @param marginSource where the margin comes from
  * @param noisePercent standard deviation of one pair, or of one session
- * @param detectablePercent the least change that would be found beside this noise
+ * @param detectablePercent the smallest change that could be detected at this noise
  * @param verdict absent for metrics that are not primary, and where nothing can be concluded
- * @param moreSamples about how many more blocks or sessions would decide; absent if none would or
- *     none are needed
- * @param note what a reader must know, such as why nothing can be concluded; absent if nothing
+ * @param moreSamples about how many more blocks or sessions would give a verdict; absent if no
+ *     number would, or none are needed
+ * @param note a caveat, such as why nothing can be concluded; absent if there is none
  * @param failure what the candidate lacks: a benchmark that failed, missed its rate, was skipped or
  *     never ran; absent if nothing
  */
@@ -53,7 +53,7 @@ public record Effect(
     return failure != null ? Outcome.FAILED : Outcome.of(verdict);
   }
 
-  /** Whether a change in that direction is bad news. */
+  /** Returns whether the metric changed for the worse. */
   public boolean worse() {
     return effectPercent != null && effectPercent != 0 && (effectPercent > 0) != higherIsBetter;
   }

@@ -14,13 +14,13 @@ import org.ackmark.results.environment.Environment;
 import org.ackmark.results.environment.Fingerprint;
 
 /**
- * What differs between the machines of two runs, as far as it may tell why their figures do: first
- * the stable facts, which make another fingerprint, then the others.
+ * A difference between the machines of two runs that may explain a difference in their results.
+ * Stable facts change the fingerprint; the others do not.
  *
- * <p>Names, paths and serial numbers are never shown; that they are others is. What is hidden on
- * one side counts as equal: nothing can be said of it. Immutable and safe to share.
+ * <p>Names, paths and serial numbers are never shown, only that they differ. A value that is
+ * redacted on one side counts as equal. Immutable.
  *
- * @param fact its name, as in the file of the environment
+ * @param fact its name in the environment file
  * @param base its value for the base; {@code absent} if there is none
  * @param stable whether it stays the same unless somebody changes the machine
  */
@@ -28,7 +28,9 @@ public record EnvironmentDifference(String fact, String base, String candidate, 
   private static final String ABSENT = "absent";
   private static final Pattern PLACEHOLDER = Pattern.compile("<[a-z]+>");
 
-  /** What differs from the base to the candidate, stable facts first, each part by name. */
+  /**
+   * Returns the differences from base to candidate: stable facts first, each group sorted by name.
+   */
   public static List<EnvironmentDifference> between(Environment base, Environment candidate) {
     List<EnvironmentDifference> all = new ArrayList<>();
     add(all, Fingerprint.facts(base), Fingerprint.facts(candidate), true);
@@ -75,12 +77,12 @@ public record EnvironmentDifference(String fact, String base, String candidate, 
     return Quantities.plain(quantity.doubleValue());
   }
 
-  /** Whether the texts are equal, or could be before something in them was hidden. */
+  /** Returns whether the texts are equal, or could have been equal before redaction. */
   private static boolean mayBeEqual(String one, String other) {
     return one.equals(other) || couldBe(one, other) || couldBe(other, one);
   }
 
-  /** Whether a text may have been that one before parts of it became {@code <home>} or the like. */
+  /** Returns whether {@code text} matches {@code redacted} with its placeholders as wildcards. */
   private static boolean couldBe(String redacted, String text) {
     String shape =
         Stream.of(PLACEHOLDER.split(redacted, -1))

@@ -49,12 +49,12 @@ final class Family {
     return effect(e, true, pAdjusted, verdict, more, why);
   }
 
-  /** Shows effects without a verdict; {@code primary} says which kind they are. */
+  /** Returns the effects without verdicts, marked as primary or not. */
   List<Effect> shown(List<LogEffect> effects, boolean primary) {
     return effects.stream().map(e -> effect(e, primary, null, null, null, e.note())).toList();
   }
 
-  /** The least blocks with which a change could be found in so many metrics. */
+  /** Returns the minimum number of blocks that can detect a change among this many metrics. */
   int leastBlocks(int family) {
     int blocks = 1;
     while (Holm.largestFamily(SignFlip.smallestPValue(blocks), Rules.STANDARD.alpha()) < family) {
@@ -102,7 +102,9 @@ final class Family {
     return percent(e.margin().log() + log);
   }
 
-  /** Of the difference of two samples: in a pair it was measured, else both sides vary. */
+  /**
+   * Returns the deviation of a difference: as measured for pairs, else √2 times that of one side.
+   */
   private double spread(LogEffect e) {
     return paired ? e.sd() : Math.sqrt(2) * e.sd();
   }
@@ -135,13 +137,13 @@ final class Family {
         .formatted(Margin.range(e.margin().percent()));
   }
 
-  /** What is missing until the interval no longer reaches the margin that it reaches now. */
+  /** Returns the number of further samples needed for the interval to clear the margin. */
   private Integer more(LogEffect e) {
     double distance = Math.abs(Math.abs(e.center()) - e.margin().log());
     return more(e, distance, Rules.STANDARD.confidence(), 1);
   }
 
-  /** What is missing until an effect of that size is not put down to chance. */
+  /** Returns the number of further samples needed for an effect of this size to be significant. */
   private Integer moreAgainstChance(LogEffect e, int family) {
     int least = paired ? leastBlocks(family) : 1;
     return more(e, Math.abs(e.center()), 1 - Rules.STANDARD.alpha() / family, least);
@@ -156,7 +158,7 @@ final class Family {
     return enough >= MOST_SAMPLES ? null : Math.max(1, Math.max(least, enough) - e.samples());
   }
 
-  /** Null where it is unbounded. */
+  /** Converts a log ratio to a percentage; null if it is unbounded. */
   private static Double percent(double log) {
     double percent = 100 * Math.expm1(log);
     return Double.isFinite(percent) && log != Double.NEGATIVE_INFINITY ? percent : null;

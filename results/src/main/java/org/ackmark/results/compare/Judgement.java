@@ -2,15 +2,15 @@ package org.ackmark.results.compare;
 
 import org.ackmark.results.stats.Interval;
 
-/** From an effect and its interval to a verdict. Pure. */
+/** Derives a verdict from an effect's interval. Pure. */
 final class Judgement {
   private Judgement() {}
 
   /**
-   * The verdict, in natural logarithms of the ratio of candidate to base.
+   * Returns the verdict. Interval and margin are natural logarithms of candidate over base.
    *
-   * @param margin the change that does not matter
-   * @param alpha greatest p that rules out chance
+   * @param margin the largest change that counts as irrelevant
+   * @param alpha the significance level
    */
   static Verdict of(
       Interval interval, double pAdjusted, double margin, double alpha, boolean higherIsBetter) {

@@ -5,13 +5,12 @@ import org.ackmark.results.Point;
 import org.ackmark.results.stats.Interval;
 
 /**
- * An effect as it is computed: in natural logarithms of the ratio of candidate to base, before the
- * family is corrected and a verdict is found.
+ * An effect in natural logarithms of candidate over base, before Holm's correction and the verdict.
  *
  * @param base median of the base; null if there is none
  * @param candidate median of the candidate; null if there is none
- * @param samples how many pairs or values there are; with 0 the rest is not defined
- * @param p chance of it without an effect
+ * @param samples the number of pairs or values; if 0, the estimates are undefined
+ * @param p probability of such an estimate if there were no effect
  * @param sd standard deviation of one sample
  * @param note why there are no samples; null if there are
  */
@@ -29,7 +28,7 @@ record LogEffect(
     String note,
     Gaps gaps) {
 
-  /** One that can't be told; the median of a side that has values is still shown. */
+  /** Returns an effect that can't be estimated. A side that has values still shows its median. */
   static LogEffect none(
       Point point,
       Metric metric,

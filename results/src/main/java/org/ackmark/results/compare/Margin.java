@@ -4,16 +4,16 @@ import java.util.Locale;
 import org.ackmark.results.Checks;
 
 /**
- * The change that does not matter, fixed before the comparison.
+ * The largest change that counts as irrelevant, fixed before the comparison.
  *
  * @param percent such as 10: rises by up to 10 % and the falls that undo them, by up to 9.1 %, are
  *     within it
- * @param source where it is from, in a few words
- * @param blind whether it was learnt from noise in which a change by a fifth is lost: nothing can
- *     be shown to be the same by it
+ * @param source where it comes from, in a few words
+ * @param blind whether it was calibrated from noise that would hide a 20 % change; such a margin
+ *     never yields the verdict "same"
  */
 public record Margin(double percent, String source, boolean blind) {
-  /** Without calibration, and unless asked otherwise. */
+  /** The margin used if there is no calibration and the user sets none. */
   public static final Margin DEFAULT = new Margin(10, "default; not calibrated on this machine");
 
   public Margin {
@@ -27,12 +27,12 @@ public record Margin(double percent, String source, boolean blind) {
     this(percent, source, false);
   }
 
-  /** As a difference of natural logarithms. */
+  /** Returns the margin as a difference of natural logarithms. */
   public double log() {
     return Math.log1p(percent / 100);
   }
 
-  /** Both bounds of a margin of that size, such as {@code -9.1 to +10.0 %}. */
+  /** Returns both bounds of a margin of that size, such as {@code -9.1 to +10.0 %}. */
   public static String range(double percent) {
     return String.format(
         Locale.ROOT, "%+.1f to %+.1f %%", -100 * percent / (100 + percent), percent);

@@ -3,7 +3,7 @@ package org.ackmark.results.compare;
 import org.ackmark.results.Metric;
 import org.ackmark.results.Point;
 
-/** The margin for each point and metric: of a calibration, of the user, or the default. */
+/** Supplies the margin for each point and metric: calibrated, set by the user, or the default. */
 @FunctionalInterface
 public interface Margins {
   Margin of(Point point, Metric metric);

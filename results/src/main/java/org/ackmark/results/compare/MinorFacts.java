@@ -10,18 +10,18 @@ import org.ackmark.results.environment.Environment;
 import org.ackmark.results.environment.NetworkInterface;
 
 /**
- * The facts about a machine that are no part of its fingerprint and yet may change a figure. Left
- * out is what differs between any two runs and explains nothing: the time, the uptime, bogomips.
+ * The facts about a machine that are not in its fingerprint but may still affect results. Facts
+ * that always differ and explain nothing are omitted: the time, the uptime, bogomips.
  */
 final class MinorFacts {
-  /** Below that, nobody would look for the reason of a changed figure there. */
+  /** A smaller relative change is unlikely to explain a changed result. */
   private static final double LEAST_SHARE = 0.1;
 
   private static final double LEAST_LOAD = 0.5;
 
   private MinorFacts() {}
 
-  /** Facts of which any change counts. */
+  /** Returns the facts for which any change is reported. */
   static SortedMap<String, String> exact(Environment environment) {
     SortedMap<String, String> facts = new TreeMap<>();
     put(facts, "cpu.microcode", environment.cpu().microcode());
@@ -34,7 +34,7 @@ final class MinorFacts {
     return facts;
   }
 
-  /** Facts that name something: shown as another one, not by name. */
+  /** Returns the identifying facts, which are reported as different but never shown. */
   static SortedMap<String, String> names(Environment environment) {
     SortedMap<String, String> names = new TreeMap<>();
     put(names, "hostName", environment.hostName());
@@ -47,7 +47,7 @@ final class MinorFacts {
     return names;
   }
 
-  /** Quantities that always move, of which only {@link #far} counts. */
+  /** Returns the quantities that always vary, which are reported only if {@link #far} apart. */
   static SortedMap<String, Number> quantities(Environment environment) {
     SortedMap<String, Number> quantities = new TreeMap<>();
     quantities.put("kernel.loadAverage", environment.kernel().loadAverage());

@@ -2,23 +2,25 @@ package org.ackmark.results.compare;
 
 import java.util.List;
 
-/** What a comparison means for a build, the worst first: exit code and reports follow from it. */
+/**
+ * The outcome of a comparison for a build, worst first. It decides the exit code and the reports.
+ */
 public enum Outcome {
-  /** A benchmark failed, missed its rate, or has no figure in the candidate. */
+  /** A benchmark failed, missed its rate, or has no result in the candidate. */
   FAILED,
   REGRESSED,
-  /** Nothing can be said: neither good news nor bad. */
+  /** The measurements support no verdict. */
   INCONCLUSIVE,
   IMPROVED,
   /** Shown not to have changed by more than the margin. */
   SAME;
 
-  /** That of a verdict; without one nothing can be said. */
+  /** Returns the outcome of a verdict; inconclusive for null. */
   public static Outcome of(Verdict verdict) {
     return verdict == null ? INCONCLUSIVE : valueOf(verdict.name());
   }
 
-  /** The worst of all; inconclusive if there is none. */
+  /** Returns the worst outcome; inconclusive if there are no comparisons. */
   public static Outcome worst(List<Comparison> comparisons) {
     return comparisons.stream()
         .map(Comparison::outcome)

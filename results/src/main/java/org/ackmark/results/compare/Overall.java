@@ -4,11 +4,11 @@ import java.util.List;
 import org.ackmark.results.RunStatus;
 
 /**
- * The verdict over all primary metrics: the worst news there is. If the base was found to differ
- * from itself, the run cannot be trusted to find differences, and a change that it found is not
- * confirmed. A run that was cut short, or whose control failed, is no good news.
+ * The overall verdict: the worst over all primary metrics. If the control arm differs from the
+ * base, a detected change is not confirmed. A run that was interrupted, or whose control failed,
+ * cannot pass.
  *
- * @param advice why it is weaker than the single verdicts; null if it is not
+ * @param advice why it is weaker than the individual verdicts; null if it is not
  */
 record Overall(Verdict verdict, String advice) {
   private static final List<Verdict> WORST_FIRST =

@@ -21,10 +21,10 @@ import org.ackmark.results.stats.SignFlip;
 import org.ackmark.results.stats.SignedRank;
 
 /**
- * Two arms of one run, block by block. Of each block and metric d = ln(candidate ÷ base); the
- * estimate is the Hodges–Lehmann median of d, its interval that of the signed ranks, p that of
- * flipping signs. With n blocks no p is below 2/2ⁿ, so a family that is too large for its blocks is
- * refused: no change could ever be found in it. Pure.
+ * Compares two arms of one run, block by block. For each block and metric, d = ln(candidate ÷
+ * base). The estimate is the Hodges–Lehmann median of d, the interval comes from the signed ranks,
+ * and p from the sign-flip test. With n blocks no p is below 2/2ⁿ, so a family that is too large
+ * for its blocks gets no verdict: no change could ever be significant in it. Pure.
  */
 public final class PairedComparison {
   private final StoredRun stored;
@@ -42,17 +42,16 @@ public final class PairedComparison {
     this.family = new Family(Design.PAIRED_BLOCKS);
   }
 
-  /** Holds one arm against the base, as {@link #of(StoredRun, List, Margins)} does several. */
+  /** Compares one arm with the base; see {@link #of(StoredRun, List, Margins)}. */
   public static Comparison of(StoredRun stored, Arm candidate, Margins margins) {
     return of(stored, List.of(candidate), margins).getFirst();
   }
 
   /**
-   * Holds several arms against their base, for one verdict: the metrics of all of them are one
-   * family, as the worst of them decides.
+   * Compares several arms with their base. The metrics of all arms form one family, because the
+   * worst of them decides the verdict.
    *
-   * @throws IllegalArgumentException if the run has no base, or one of {@code candidates} is none
-   *     of its arms
+   * @throws IllegalArgumentException if the run has no base, or a candidate is not one of its arms
    */
   public static List<Comparison> of(StoredRun stored, List<Arm> candidates, Margins margins) {
     for (Arm candidate : candidates) {
@@ -182,7 +181,7 @@ public final class PairedComparison {
         gaps);
   }
 
-  /** Why no verdict can be reached; null if one can. */
+  /** Returns why no verdict is possible; null if one is. */
   private String obstacle(List<LogEffect> primaries) {
     if (blocks.count() == 0) {
       return "no block counts: " + blocks.dropped().size() + " were disturbed";
@@ -220,8 +219,8 @@ public final class PairedComparison {
   }
 
   /**
-   * The blocks of a run with arms: which of them count, and the pairs that they hold. A block in
-   * which the device moved counts for no arm, even if only one was seen to suffer.
+   * The blocks of a run with arms, and the pairs in them. A disturbed block is excluded for all
+   * arms, even if the disturbance was seen in only one.
    */
   private static final class Blocks {
     private final List<DroppedBlock> dropped = new ArrayList<>();
@@ -263,14 +262,14 @@ public final class PairedComparison {
       return kept.size();
     }
 
-    /** What became of an arm; the last block of an interrupted run may have been cut off. */
+    /** Returns the coverage of an arm. The last block of an interrupted run may be incomplete. */
     Coverage coverage(String arm, boolean interrupted) {
       Collection<List<Observation>> whole =
           interrupted && !all.isEmpty() ? kept.headMap(all.lastKey()).values() : kept.values();
       return new Coverage(arm, all.values(), whole, o -> arm.equals(o.arm()));
     }
 
-    /** The pairs of blocks in which both arms ran as intended. */
+    /** Returns a pair for each block in which both arms have a valid observation. */
     List<Pair> pairs(Point point, String base, String candidate) {
       Map<Integer, Observation> others = sound(point, candidate);
       List<Pair> pairs = new ArrayList<>();
@@ -283,7 +282,7 @@ public final class PairedComparison {
       return pairs;
     }
 
-    /** What ran as intended, by block. */
+    /** Returns the valid observations by block. */
     private Map<Integer, Observation> sound(Point point, String arm) {
       return sound.getOrDefault(new Measured(point, arm), new TreeMap<>());
     }

@@ -3,11 +3,11 @@ package org.ackmark.results.compare;
 import org.ackmark.results.Checks;
 
 /**
- * How sure a verdict must be.
+ * The statistical thresholds for a verdict.
  *
- * @param confidence of an interval, such as 0.95
- * @param alpha greatest chance of one or more false alarms in a family of verdicts
- * @param power chance with which a detectable effect is found
+ * @param confidence confidence level of an interval, such as 0.95
+ * @param alpha the largest probability of any false alarm in a family of verdicts
+ * @param power the probability with which a detectable effect is detected
  */
 public record Rules(double confidence, double alpha, double power) {
   /** 95 % intervals, 5 % false alarms over the family before the margin, 80 % power. */

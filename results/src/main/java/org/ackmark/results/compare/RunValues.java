@@ -16,8 +16,8 @@ import org.ackmark.results.Status;
 import org.ackmark.results.files.StoredRun;
 
 /**
- * The values of one side's runs, as natural logarithms. Only observations that ran as intended
- * count, of the arm without a name or of the base: a candidate arm is another program.
+ * The values of one side's runs, as natural logarithms. It uses only valid observations of the base
+ * arm or of a run without arms, since a candidate arm is a different program.
  */
 final class RunValues {
   private final List<Map<Point, List<Observation>>> runs;
@@ -46,7 +46,7 @@ final class RunValues {
     return coverage;
   }
 
-  /** One value for each run that has any: the median over its blocks. */
+  /** Returns the median over the blocks of each run that has values. */
   double[] sessions(Point point, Metric metric) {
     return runs.stream()
         .map(run -> values(run, point, metric))
@@ -55,7 +55,7 @@ final class RunValues {
         .toArray();
   }
 
-  /** One value for each block of all runs. */
+  /** Returns one value for each block of all runs. */
   double[] blocks(Point point, Metric metric) {
     return runs.stream()
         .flatMapToDouble(run -> Arrays.stream(values(run, point, metric)))

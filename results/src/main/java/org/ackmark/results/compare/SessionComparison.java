@@ -21,11 +21,11 @@ import org.ackmark.results.stats.RankSum;
 import org.ackmark.results.stats.SessionSpread;
 
 /**
- * Runs held against runs that were made at other times. The unit is the session: one value for each
- * run, the median over its blocks, and the spread between the base's sessions is the noise
- * (Student's t). Where that spread is not known the blocks of both sides are shown instead, with
- * the rank-sum interval, and without a verdict: the same build was seen to differ between sessions
- * by far more than within one. Pure.
+ * Compares runs that were made at different times. The unit is the session: each run gives one
+ * value, the median over its blocks, and the spread between the base's sessions is the noise
+ * (Student's t). If that spread is unknown, the blocks of both sides are shown instead, with the
+ * rank-sum interval and without a verdict, because one build differs far more between sessions than
+ * within one. Pure.
  */
 public final class SessionComparison {
   private final List<StoredRun> base;
@@ -57,7 +57,7 @@ public final class SessionComparison {
     return new SessionComparison(base, candidate, margins).compared();
   }
 
-  /** Shows what the change from one environment to another does, never as a verdict. */
+  /** Shows the effect of a change of environment, without a verdict. */
   public static Comparison across(
       List<StoredRun> base, List<StoredRun> candidate, List<String> differences, Margins margins) {
     SessionComparison comparison = new SessionComparison(base, candidate, margins);
@@ -83,7 +83,7 @@ public final class SessionComparison {
         : comparison(Design.TWO_RUNS, List.of(), String.join("; ", reasons));
   }
 
-  /** Gives a verdict by sessions, unless {@code noVerdict} says why blocks are only shown. */
+  /** Gives a verdict by sessions. If {@code noVerdict} gives a reason, it only shows the blocks. */
   private Comparison comparison(Design design, List<String> differences, String noVerdict) {
     boolean judging = noVerdict == null;
     Contrast.Estimator estimator = judging ? this::bySession : this::byBlock;
@@ -163,7 +163,7 @@ public final class SessionComparison {
         .orElse(null);
   }
 
-  /** An effect in logarithms, its interval, and the chance of it without an effect. */
+  /** An effect in logarithms, with its interval and p value. */
   private record Estimate(double center, Interval interval, double p) {}
 
   private LogEffect bySession(Point point, Metric metric) {
@@ -191,7 +191,7 @@ public final class SessionComparison {
         RankSum.pValue(before, after));
   }
 
-  /** Why there is nothing to compare, though the candidate ran. */
+  /** Returns why there is nothing to compare although the candidate ran. */
   private String missing(Point point, Metric metric, double[] before, double[] after) {
     if (after.length == 0) {
       return "the candidate has no " + metric.label();
@@ -233,7 +233,7 @@ public final class SessionComparison {
         gaps);
   }
 
-  /** What makes any comparison void: other methods, other profiles. */
+  /** Returns the reasons that rule out any comparison, such as different methods or profiles. */
   private static List<String> methodAndProfile(List<StoredRun> base, List<StoredRun> candidate) {
     List<String> reasons = new ArrayList<>();
     difference(base, candidate, "method version", r -> String.valueOf(r.run().methodVersion()))
@@ -251,7 +251,7 @@ public final class SessionComparison {
     return reasons;
   }
 
-  /** What makes a verdict void besides: other machines, too few sessions to know their spread. */
+  /** Returns further reasons that rule out a verdict: different machines, or too few sessions. */
   private static List<String> sessions(List<StoredRun> base, List<StoredRun> candidate) {
     List<String> reasons = new ArrayList<>();
     difference(base, candidate, "fingerprint of the machine", r -> r.environment().fingerprint())

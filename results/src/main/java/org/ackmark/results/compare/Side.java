@@ -3,11 +3,11 @@ package org.ackmark.results.compare;
 import java.util.List;
 
 /**
- * One of the two that are compared.
+ * The base or the candidate of a comparison.
  *
- * @param name of the arm, or what the user called it
- * @param runs names of the runs it is from
- * @param commits the commits that were measured, each once; empty where it is not known
+ * @param name the name of the arm, or the name that the user gave it
+ * @param runs the names of its runs
+ * @param commits the distinct commits that were measured; empty if unknown
  */
 public record Side(String name, List<String> runs, List<String> commits) {
   public Side {

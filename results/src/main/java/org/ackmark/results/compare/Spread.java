@@ -5,7 +5,7 @@ import java.util.Arrays;
 final class Spread {
   private Spread() {}
 
-  /** The middle value, or the mean of the two in the middle; of at least one. */
+  /** Returns the median of at least one value. */
   static double median(double[] values) {
     double[] sorted = values.clone();
     Arrays.sort(sorted);
@@ -13,7 +13,7 @@ final class Spread {
     return sorted.length % 2 == 1 ? sorted[middle] : (sorted[middle - 1] + sorted[middle]) / 2;
   }
 
-  /** Of a sample; 0 of a single value. */
+  /** Returns the sample standard deviation; 0 for a single value. */
   static double standardDeviation(double[] values) {
     double mean = Arrays.stream(values).average().orElse(0);
     double squares = Arrays.stream(values).map(v -> (v - mean) * (v - mean)).sum();

@@ -12,10 +12,10 @@ import org.ackmark.results.ResultsException;
 import org.ackmark.results.files.RunDirectory;
 
 /**
- * The crash results in some folders of runs, to be shown beside costs. Immutable.
+ * The crash results found in some folders of runs, for display beside costs. Immutable.
  *
- * @param results the newest first
- * @param leftOut what could not be read, one sentence each
+ * @param results the results, newest first
+ * @param leftOut one sentence for each result that could not be read
  */
 public record CrashArchive(List<CrashResult> results, List<String> leftOut) {
   public CrashArchive {
@@ -24,7 +24,7 @@ public record CrashArchive(List<CrashResult> results, List<String> leftOut) {
     leftOut = List.copyOf(leftOut);
   }
 
-  /** Reads what is there; a folder need not be. */
+  /** Reads the crash results in the folders, which need not exist. */
   public static CrashArchive under(List<Path> folders) {
     List<CrashResult> results = new ArrayList<>();
     List<String> leftOut = new ArrayList<>();
@@ -41,14 +41,14 @@ public record CrashArchive(List<CrashResult> results, List<String> leftOut) {
     return new CrashArchive(results, leftOut);
   }
 
-  /** Returns a copy with more results, which come first among those of the same age. */
+  /** Returns a copy with more results. They take precedence over results of the same age. */
   public CrashArchive with(List<CrashResult> more) {
     return new CrashArchive(Stream.concat(more.stream(), results.stream()).toList(), leftOut);
   }
 
   /**
-   * What is known of those logs: of each kind of crash the newest row that tells it, under the name
-   * that the log has in the run.
+   * Returns the newest conclusive row for each log and kind of crash, renamed to the label that the
+   * log has in the run.
    */
   public List<CrashResult> of(List<LogInRun> logs) {
     Set<Told> told = new HashSet<>();

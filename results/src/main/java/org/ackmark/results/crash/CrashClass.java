@@ -3,15 +3,15 @@ package org.ackmark.results.crash;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.Labelled;
 
-/** What died, and with it which volatile layers. */
+/** The kind of crash, which decides the volatile layers that are lost. */
 public enum CrashClass implements Labelled {
-  /** The process was killed; the kernel went on. */
+  /** The process was killed; the kernel kept running. */
   KILL(Guarantee.PROCESS_CRASH, "process killed"),
-  /** The kernel's memory was gone; the device kept what it had been given. */
+  /** The kernel's memory was lost; the device kept all writes that it had received. */
   KERNEL(Guarantee.OS_CRASH, "kernel died"),
-  /** The device's volatile cache was gone too: any of it was kept, dropped or torn. */
+  /** The device's volatile cache was lost too: each write in it was kept, dropped or torn. */
   POWER(Guarantee.POWER_LOSS, "power lost"),
-  /** The same on a simulated disk, in far more states and with less order than real ones keep. */
+  /** A power loss on a simulated disk, with far more states and weaker ordering than a real one. */
   SIMULATED(Guarantee.POWER_LOSS, "power lost, simulated");
 
   private final Guarantee survives;
@@ -22,7 +22,7 @@ public enum CrashClass implements Labelled {
     this.happened = happened;
   }
 
-  /** Whether a log of that guarantee may lose nothing in such a crash. */
+  /** Returns whether the guarantee forbids any loss in this kind of crash. */
   public boolean coveredBy(Guarantee guarantee) {
     return guarantee.compareTo(survives) >= 0;
   }

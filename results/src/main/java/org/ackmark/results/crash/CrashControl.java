@@ -3,12 +3,12 @@ package org.ackmark.results.crash;
 import org.ackmark.results.Checks;
 
 /**
- * A crash whose result is known beforehand: if it is another, the same crashes prove nothing about
- * a log. Immutable.
+ * A control experiment: a crash whose result is known in advance. If the result differs, crashes of
+ * this kind prove nothing about a log. Immutable.
  *
  * @param name such as {@code lying flush}
- * @param crashClass the crashes that it vouches for
- * @param intended what was to be seen, such as {@code sync loses records or does not start}
+ * @param crashClass the kind of crash that it validates
+ * @param intended the expected result, such as {@code sync loses records or does not start}
  */
 public record CrashControl(
     String name,
@@ -25,7 +25,7 @@ public record CrashControl(
     Checks.text("seen", seen);
   }
 
-  /** Whether it says if a row can be believed. */
+  /** Returns whether this control applies to the row's kind of crash and file system. */
   public boolean vouchesFor(CrashRow row) {
     return crashClass == row.crashClass() && fileSystem.equals(row.fileSystem());
   }

@@ -4,30 +4,31 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
 import org.ackmark.results.Checks;
 
 /**
- * What was found after all crashes of one kind. Spreads are over the distinct states; one that lost
- * nothing counts as 0. Immutable.
+ * The aggregated result of all crashes of one kind. Spreads are taken over the distinct states; a
+ * state that lost nothing counts as 0. Immutable.
  *
- * @param independentRuns recorded runs that the states come from: states of one run are alike
+ * @param independentRuns recorded runs that the states come from; states of one run are correlated
  * @param statesTried crash states that a log was recovered from
  * @param statesDistinct how many of them differed
- * @param acknowledgedRecords acknowledged before the crash
+ * @param acknowledgedRecords records acknowledged before the crash
  * @param statesLosing states in which an acknowledged record was lost
  * @param lostRecords acknowledged records that were lost
- * @param lostBytes their bytes
- * @param lossWindowNs from the oldest lost acknowledgement to the newest; absent where time means
- *     nothing
- * @param lossAgeNs from the oldest lost acknowledgement to the crash; absent where time means
- *     nothing
- * @param holes states with a record missing before one that was there
- * @param phantoms states with a record that had never been written, or had been cut off before
- * @param wrongBytes states with a record of other bytes than were written
- * @param refusedStarts states that recovery refused
- * @param lateStarts those of the refused states whose recovery did not end in time; 0 if absent
- * @param tornTails those of the states with wrong bytes in which all acknowledged records were
- *     right; 0 if absent
- * @param recoveryNs time until the log served again
- * @param runsLostWhole runs of which a state lost about all, so that the amount tells only how long
- *     the run was; absent in older results, and where the test itself decided when the log synced
+ * @param lostBytes bytes of the lost records
+ * @param lossWindowNs time from the oldest lost acknowledgement to the newest; absent where time is
+ *     not meaningful
+ * @param lossAgeNs time from the oldest lost acknowledgement to the crash; absent where time is not
+ *     meaningful
+ * @param holes states in which a record is missing before a recovered one
+ * @param phantoms states with a record that was never written, or was truncated before the crash
+ * @param wrongBytes states with a record whose bytes differ from those written
+ * @param refusedStarts states in which recovery failed
+ * @param lateStarts refused states in which recovery timed out; 0 if absent
+ * @param tornTails states with wrong bytes in which all acknowledged records were intact; 0 if
+ *     absent
+ * @param recoveryNs time until the log was available again
+ * @param runsLostWhole runs in which a state lost nearly everything, so that the amount only
+ *     reflects the length of the run; absent in older results, and where the test itself decided
+ *     when the log synced
  */
 public record CrashOutcome(
     int independentRuns,
@@ -50,13 +51,13 @@ public record CrashOutcome(
   /** With no event in n independent trials its probability is below 3/n, with 95 % confidence. */
   private static final double RULE_OF_THREE = 3;
 
-  /** A loss is called none only after so many runs. */
+  /** The minimum number of runs for reporting a loss of "none". */
   public static final int MIN_RUNS = 2;
 
-  /** A loss is called none only after so many distinct states. */
+  /** The minimum number of distinct states for reporting a loss of "none". */
   public static final int MIN_STATES = 30;
 
-  /** From so many runs on that bound says something: fewer than 1 in 10. */
+  /** From this many runs on, the bound is useful: fewer than 1 run in 10. */
   private static final int RUNS_FOR_A_BOUND = 30;
 
   public CrashOutcome {
@@ -89,12 +90,14 @@ public record CrashOutcome(
     return statesLosing == 0;
   }
 
-  /** Whether the largest loss is only the length of a run. */
+  /** Returns whether the largest loss only reflects the length of a run. */
   public boolean lostAWholeRun() {
     return runsLostWhole != null && runsLostWhole > 0;
   }
 
-  /** Whether no loss in so many runs and distinct states says anything about a log. */
+  /**
+   * Returns whether this many runs and distinct states are enough to report that nothing is lost.
+   */
   public static boolean isTelling(int runs, long states) {
     return runs >= MIN_RUNS && states >= MIN_STATES;
   }
@@ -104,19 +107,21 @@ public record CrashOutcome(
     return isTelling(independentRuns, statesDistinct);
   }
 
-  /** Whether it rests on enough runs for {@link #lossProbabilityBound} to be worth a word. */
+  /**
+   * Returns whether there are enough runs for {@link #lossProbabilityBound} to be worth showing.
+   */
   @JsonIgnore
   public boolean isBounding() {
     return lostNothing() && independentRuns >= RUNS_FOR_A_BOUND;
   }
 
-  /** States in which recovery went wrong, which no guarantee allows. */
+  /** Returns the number of states in which recovery went wrong. No guarantee allows these. */
   public long damaged() {
     return holes + phantoms + wrongBytes + refusedStarts;
   }
 
   /**
-   * What the probability of a run whose crash loses something is below, with 95 % confidence.
+   * Returns the 95 % upper confidence bound on the probability that a run's crash loses data.
    *
    * @throws IllegalStateException if something was lost
    */

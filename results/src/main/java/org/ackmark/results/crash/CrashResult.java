@@ -10,22 +10,22 @@ import org.ackmark.results.Run;
 import org.ackmark.results.files.RunDirectory;
 
 /**
- * What one run of the crash lab found: an element of {@code crash.json}. It says itself where it
- * comes from, because its rows are copied into the runs that show them. Immutable.
+ * The result of one crash test run: an element of {@code crash.json}. It records its own origin,
+ * because its rows are copied into the runs that show them. Immutable.
  *
- * @param id name of the crash run, that of its directory
- * @param toolVersion of the program
+ * @param id name of the crash run, which is also the name of its directory
+ * @param toolVersion version of Ackmark
  * @param git the commit it was built from; absent outside a checkout
  * @param kernel name and release of the kernel whose file systems were used
- * @param seed of every random choice
+ * @param seed seed of every random choice
  * @param command the command line, word by word
  * @param startedAt when it began
  * @param endedAt when it ended
- * @param workload what the logs did when they crashed, the same for all
+ * @param workload the workload that all logs were running when they crashed
  * @param rows the loss table
  * @param controls crashes with a known result
- * @param failures the states that broke a promise, or the first of them
- * @param costs what the commits of drivers cost on the real disk; none if that was not measured
+ * @param failures the states that broke a promise, or the first few of them
+ * @param costs the cost of the drivers' commits on the real disk; empty if it was not measured
  */
 public record CrashResult(
     String id,
@@ -41,7 +41,10 @@ public record CrashResult(
     List<CrashControl> controls,
     List<FailingState> failures,
     List<Observation> costs) {
-  /** The file of a run: one result of a crash run, or those of the logs whose costs it measured. */
+  /**
+   * The file in a run's directory. A crash run stores its one result there; a benchmark run stores
+   * the results for the logs that it measured.
+   */
   public static final String FILE = "crash.json";
 
   public CrashResult {
@@ -59,8 +62,8 @@ public record CrashResult(
   }
 
   /**
-   * What a run found. Rows whose controls did not come out as intended, or that had none where a
-   * device must be proved to lose what it was not told to flush, are not judged.
+   * Creates the result of a run. A row gets no verdict if one of its controls failed, or if it is a
+   * power loss and no control shows that the device drops unflushed writes.
    */
   public static CrashResult of(
       Run run,
@@ -87,17 +90,17 @@ public record CrashResult(
         costs);
   }
 
-  /** Writes {@link #FILE}: replaced as a whole, redacted, synced. */
+  /** Replaces {@link #FILE} atomically, redacted and synced. */
   public static void write(RunDirectory directory, List<CrashResult> results) {
     directory.write(FILE, results);
   }
 
-  /** Reads {@link #FILE}; empty if the run has none. */
+  /** Reads {@link #FILE}; returns an empty list if the run has none. */
   public static List<CrashResult> read(RunDirectory directory) {
     return directory.exists(FILE) ? directory.list(FILE, CrashResult.class) : List.of();
   }
 
-  /** A row under the name that its log has elsewhere. */
+  /** A row and the label that its log has in another run. */
   record Shown(CrashRow row, String label) {}
 
   CrashResult only(List<Shown> shown) {

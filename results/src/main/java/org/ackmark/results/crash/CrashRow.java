@@ -8,17 +8,17 @@ import org.ackmark.results.Checks;
 import org.ackmark.results.Quantities;
 
 /**
- * A log, a kind of crash, a file system: one row of the loss table. The verdict follows from the
- * figures, and a row that claims another is refused. Immutable.
+ * One row of the loss table: a log, a kind of crash and a file system. The verdict follows from the
+ * outcome; the constructor rejects any other. Immutable.
  *
- * @param log which log, and what it promises
- * @param crashClass what died
- * @param fileSystem such as {@code ext4}; on a simulated disk how much order it keeps
+ * @param log the log and its promise
+ * @param crashClass the kind of crash
+ * @param fileSystem such as {@code ext4}; for a simulated disk, its ordering model
  * @param verdict whether it lost more than it promises
- * @param reason why the promise is broken, or there is no verdict; absent otherwise
- * @param lossProbabilityBound what the probability of a run whose crash loses something is below,
- *     with 95 % confidence; absent if something was lost
- * @param outcome what was found; absent if it was skipped
+ * @param reason why the promise is broken or why there is no verdict; absent otherwise
+ * @param lossProbabilityBound the 95 % upper confidence bound on the probability that a run's crash
+ *     loses data; absent if data was lost
+ * @param outcome the measured losses; absent if the row was skipped
  */
 public record CrashRow(
     @JsonUnwrapped CrashedLog log,
@@ -28,7 +28,7 @@ public record CrashRow(
     String reason,
     Double lossProbabilityBound,
     CrashOutcome outcome) {
-  /** Checks that the verdict is that of the figures. */
+  /** Checks that the verdict matches the outcome. */
   public CrashRow {
     Checks.present("log", log);
     Checks.present("crashClass", crashClass);
@@ -54,7 +54,7 @@ public record CrashRow(
     }
   }
 
-  /** What was found, judged by what the log promises. */
+  /** Returns a row whose verdict compares the outcome with the log's promise. */
   public static CrashRow of(
       CrashedLog log, CrashClass crashClass, String fileSystem, CrashOutcome outcome) {
     List<String> broken = broken(log, crashClass, outcome);
@@ -73,7 +73,7 @@ public record CrashRow(
     return new CrashRow(log, crashClass, fileSystem, CrashVerdict.SKIPPED, reason, null, null);
   }
 
-  /** This without a verdict. One that was skipped has none anyway. */
+  /** Returns a copy without a verdict. A skipped row is returned unchanged. */
   public CrashRow notJudged(String why) {
     return outcome == null
         ? this
@@ -99,7 +99,7 @@ public record CrashRow(
         && fileSystem.equals(row.fileSystem);
   }
 
-  /** Whether it says what is lost: it was tried, and its controls were as intended. */
+  /** Returns whether the row has a verdict: it was not skipped, and its controls passed. */
   public boolean told() {
     return verdict != CrashVerdict.NOT_JUDGED && verdict != CrashVerdict.SKIPPED;
   }
@@ -115,7 +115,7 @@ public record CrashRow(
     return promises(log, crashClass) ? CrashVerdict.KEPT : CrashVerdict.NO_PROMISE;
   }
 
-  /** How each promise was broken; empty if none was. */
+  /** Returns a description of each broken promise. */
   private static List<String> broken(CrashedLog log, CrashClass crash, CrashOutcome outcome) {
     List<String> broken = new ArrayList<>();
     if (!outcome.lostNothing() && crash.coveredBy(log.guarantee())) {
@@ -136,7 +136,7 @@ public record CrashRow(
     return broken;
   }
 
-  /** Whether there is anything that such a crash could break. */
+  /** Returns whether the log promises anything for this kind of crash. */
   private static boolean promises(CrashedLog log, CrashClass crash) {
     return crash.coveredBy(log.guarantee()) || log.statesWindow();
   }

@@ -4,11 +4,13 @@ package org.ackmark.results.crash;
 public enum CrashVerdict {
   /** It lost no more than it promises, in any state. */
   KEPT,
-  /** Some state lost more than it promises, or recovery went wrong: its figures mean nothing. */
+  /**
+   * A state lost more than promised, or recovery went wrong. The log's benchmark results are void.
+   */
   BROKEN,
-  /** It promises nothing in such a crash: what it lost is what it may lose. */
+  /** The log promises nothing for this kind of crash, so any loss is allowed. */
   NO_PROMISE,
-  /** It was tried, but not under conditions that would have shown a loss. */
+  /** It was tested, but under conditions that might not have revealed a loss. */
   NOT_JUDGED,
   SKIPPED;
 

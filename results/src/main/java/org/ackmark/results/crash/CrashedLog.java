@@ -7,14 +7,14 @@ import org.ackmark.results.Parameters;
 /**
  * The log that crashed and what it promises. Immutable.
  *
- * @param variant name of the variant, or of the foreign log
+ * @param variant name of the variant or of the third-party log
  * @param guarantee what an acknowledged write survives
- * @param knobs the settings that say when it syncs, with the names that they have in observations;
- *     not those that say where bytes lie, such as the size of a segment
- * @param codeVersion changes exactly when the code that keeps the log does
- * @param statedWindowNs where acknowledged writes may be lost: the longest time, from the oldest
- *     such write to the newest; absent if it states none
- * @param statedWindowBytes the same in bytes; absent if it states none
+ * @param knobs the settings that decide when it syncs, named as in observations; layout settings
+ *     such as the segment size are excluded
+ * @param codeVersion a hash that changes exactly when the log's code changes
+ * @param statedWindowNs the stated limit on lost acknowledged writes, as the time from the oldest
+ *     to the newest; absent if none is stated
+ * @param statedWindowBytes the stated limit in bytes; absent if none is stated
  */
 public record CrashedLog(
     String variant,
@@ -32,7 +32,7 @@ public record CrashedLog(
     knobs = knobs == null ? Parameters.none() : knobs;
   }
 
-  /** Whether it says how much it may lose where it may lose something. */
+  /** Returns whether the log states a limit on its losses, in time or in bytes. */
   public boolean statesWindow() {
     return statedWindowNs != null || statedWindowBytes != null;
   }

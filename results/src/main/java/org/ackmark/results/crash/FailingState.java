@@ -3,16 +3,16 @@ package org.ackmark.results.crash;
 import org.ackmark.results.Checks;
 
 /**
- * A crash state that a log did not survive as promised, shrunk to the least that still fails, with
- * all that is needed to see it again. Immutable.
+ * A crash state in which a log broke its promise, shrunk to a minimal failing case, with everything
+ * needed to reproduce it. Immutable.
  *
- * @param crashClass what died
- * @param found what is wrong, in one sentence
+ * @param crashClass the kind of crash
+ * @param found the failure, in one sentence
  * @param lsn the first record that is missing or wrong; absent if none is known
- * @param position where in the record of the crash, such as {@code epoch 12, write 340}
- * @param kept what the device kept of what had not been flushed; absent where nothing tells
- * @param dropped what it dropped or tore; absent where nothing tells
- * @param replay the command that makes the same state again
+ * @param position the crash point in the recording, such as {@code epoch 12, write 340}
+ * @param kept the unflushed writes that the device kept; absent if unknown
+ * @param dropped the unflushed writes that the device dropped or tore; absent if unknown
+ * @param replay the command that reproduces the state
  */
 public record FailingState(
     String variant,

@@ -3,12 +3,12 @@ package org.ackmark.results.crash;
 import org.ackmark.results.Checks;
 
 /**
- * A log whose costs a run has measured, and the rule by which crashes tell what it loses: the same
- * variant with the same settings, promises and code, on the same file system. A simulated disk
- * keeps no more order than any file system does, so it speaks for all. Immutable.
+ * A log that a benchmark run measured. A crash row applies to it if variant, settings, promises,
+ * code and file system are all equal. A simulated disk orders writes no more than any file system
+ * does, so its rows apply to all file systems. Immutable.
  *
- * @param label its name in that run, which a profile may have given it
- * @param fileSystem where it lay
+ * @param label its name in that run, which the profile may have chosen
+ * @param fileSystem the file system that it ran on
  */
 public record LogInRun(String label, CrashedLog log, String fileSystem) {
   public LogInRun {

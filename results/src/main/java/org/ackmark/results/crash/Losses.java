@@ -6,9 +6,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What is known of the losses of the logs in one run, by the names that they have there. Immutable.
+ * The known losses of the logs in one run, by their labels in that run. Immutable.
  *
- * @param results where it is known from
+ * @param results the crash results that they come from
  */
 public record Losses(List<CrashResult> results) {
   private static final Losses UNKNOWN = new Losses(List.of());
@@ -22,8 +22,8 @@ public record Losses(List<CrashResult> results) {
   }
 
   /**
-   * What tells best what that log loses: a promise that it broke, else what a loss of power took. A
-   * simulated one speaks only where there is no other, and the worst of several speaks for all.
+   * Returns the most relevant row for a log: a broken promise if there is one, otherwise the worst
+   * power loss. A simulated power loss is used only if there is no real one.
    */
   public Optional<CrashRow> of(String variant) {
     return broken(variant)
@@ -36,7 +36,7 @@ public record Losses(List<CrashResult> results) {
                         .thenComparingLong(row -> -row.outcome().lostBytes().max())));
   }
 
-  /** The first promise that it was seen to break, in a crash of any kind; empty if none was. */
+  /** Returns the first row in which the log broke a promise, in any kind of crash. */
   public Optional<CrashRow> broken(String variant) {
     return rows(variant).filter(CrashRow::broken).findFirst();
   }

@@ -4,14 +4,15 @@ import java.util.Arrays;
 import org.ackmark.results.Checks;
 
 /**
- * How a figure spreads over crash states; its unit is in the name of its field. Immutable.
+ * The distribution of a value over crash states. The unit is in the name of the field that holds
+ * it. Immutable.
  *
- * @param p50 half of the states had no more
- * @param p99 99 in 100 states had no more
- * @param max the most of any state
+ * @param p50 the median
+ * @param p99 the 99th percentile
+ * @param max the maximum
  */
 public record Spread(long p50, long p99, long max) {
-  /** Nothing in any state. */
+  /** The spread of a value that is 0 in every state. */
   public static final Spread ZERO = new Spread(0, 0, 0);
 
   private static final int PERCENT = 100;
@@ -22,7 +23,9 @@ public record Spread(long p50, long p99, long max) {
     Checks.atLeast(p99, "max", max);
   }
 
-  /** Of one value a state, by nearest rank; {@link #ZERO} if there is none. */
+  /**
+   * Returns the nearest-rank percentiles of one value per state; {@link #ZERO} if there are none.
+   */
   public static Spread of(long[] values) {
     if (values.length == 0) {
       return ZERO;

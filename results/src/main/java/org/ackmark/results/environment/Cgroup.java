@@ -3,11 +3,11 @@ package org.ackmark.results.environment;
 import java.util.List;
 
 /**
- * The limits of the control group that the process runs in.
+ * The limits of the process's control group.
  *
- * @param cpus processors' worth of time that it may use; absent if unlimited
+ * @param cpus its CPU quota, in processors; absent if unlimited
  * @param memoryMaxBytes memory that it may use; absent if unlimited
- * @param ioMax limits on devices, each as the kernel words it; empty if there are none
+ * @param ioMax its device limits, in the kernel's notation; empty if there are none
  */
 public record Cgroup(Double cpus, Long memoryMaxBytes, List<String> ioMax) {
   public Cgroup {

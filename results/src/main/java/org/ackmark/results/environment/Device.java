@@ -3,7 +3,7 @@ package org.ackmark.results.environment;
 import org.ackmark.results.Checks;
 
 /**
- * One block device of the chain from a file system to a disk.
+ * One block device in the stack between a file system and a disk.
  *
  * @param name the kernel's name, such as {@code nvme0n1}; may change from boot to boot
  * @param kind such as {@code disk}, {@code partition}, {@code dm}, {@code md} or {@code loop}
@@ -13,8 +13,8 @@ import org.ackmark.results.Checks;
  * @param sizeBytes capacity; absent if unknown
  * @param writeCache {@code write back} or {@code write through}; absent if unknown
  * @param fua whether a write can ask to bypass the cache; absent if unknown
- * @param scheduler the I/O scheduler in force; absent if unknown
- * @param rotational whether it says that it has moving parts; absent if unknown
+ * @param scheduler the active I/O scheduler; absent if unknown
+ * @param rotational whether it reports itself as rotational; absent if unknown
  * @param logicalBlockBytes the smallest unit that it addresses; absent if unknown
  * @param physicalBlockBytes the smallest unit that it writes; absent if unknown
  * @param flushCounter whether the kernel counts its flushes; absent if unknown

@@ -6,7 +6,7 @@ import org.ackmark.results.Checks;
 import org.ackmark.results.Parameters;
 
 /**
- * The machine, as a run found it: the content of {@code environment.json}. Immutable.
+ * The machine at the time of a run: the content of {@code environment.json}. Immutable.
  *
  * @param fingerprint hash over the stable facts, see {@link Fingerprint}; null to compute it
  * @param takenAt when the facts were read
@@ -18,7 +18,7 @@ import org.ackmark.results.Parameters;
  * @param cgroup the limits that the process runs under; absent outside a control group
  * @param targets the directories that were measured
  * @param networkInterfaces the network interfaces; empty if no network was used
- * @param facts whatever else was read; never part of the fingerprint
+ * @param facts all other facts that were read; never part of the fingerprint
  */
 public record Environment(
     String fingerprint,

@@ -10,9 +10,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The hash by which two runs are known to come from the same machine, set up the same way.
+ * A hash that is equal for two runs on the same machine with the same setup.
  *
- * <p>Only facts count that stay the same as long as nobody changes the machine:
+ * <p>It covers only facts that stay the same until somebody changes the machine:
  *
  * <ul>
  *   <li>{@code cpu}: model, architecture, sockets, cores, threads, governor
@@ -25,12 +25,12 @@ import java.util.TreeMap;
  *   <li>each physical one of {@code networkInterfaces}: driver, model
  * </ul>
  *
- * <p>All else is recorded but does not count: names, serial numbers and paths, which identify
- * without telling anything about speed; times, loads and free space; and what wavers from boot to
- * boot, such as bogomips, microcode, the total of the memory or a negotiated network speed.
+ * <p>Everything else is recorded but not hashed: names, serial numbers and paths, which say nothing
+ * about speed; times, loads and free space; and values that vary from boot to boot, such as
+ * bogomips, microcode, total memory or a negotiated network speed.
  *
- * <p>The hash begins with the version of this list: hashes of different versions say nothing about
- * each other.
+ * <p>The hash starts with the version of this list. Hashes of different versions are not
+ * comparable.
  */
 public final class Fingerprint {
   private static final String VERSION = "1";
@@ -38,12 +38,12 @@ public final class Fingerprint {
 
   private Fingerprint() {}
 
-  /** The fingerprint of those facts: version, dash and 16 hexadecimal digits. */
+  /** Returns the fingerprint of the facts: version, dash and 16 hexadecimal digits. */
   static String of(SortedMap<String, String> facts) {
     return VERSION + "-" + hash(facts.toString());
   }
 
-  /** The facts that count, by name: what to show when two fingerprints differ. */
+  /** Returns the hashed facts by name, to show why two fingerprints differ. */
   public static SortedMap<String, String> facts(Environment e) {
     return facts(e.cpu(), e.kernel(), e.jdk(), e.cgroup(), e.targets(), e.networkInterfaces());
   }
@@ -108,7 +108,9 @@ public final class Fingerprint {
     facts.add(prefix + "physicalBlockBytes", device.physicalBlockBytes());
   }
 
-  /** A mount option with a path, as overlay has, tells of the user, not of the file system. */
+  /**
+   * Drops mount options with a path, as overlay has: they describe the user, not the file system.
+   */
   private static List<String> withoutPaths(List<String> options) {
     return options.stream().filter(option -> option.indexOf('/') < 0).sorted().toList();
   }
@@ -137,7 +139,7 @@ public final class Fingerprint {
     }
   }
 
-  /** Collects facts; what is unknown counts as unknown, not as left out. */
+  /** Collects facts. A missing value is recorded as "unknown" rather than omitted. */
   private static final class Facts {
     private final SortedMap<String, String> values = new TreeMap<>();
 

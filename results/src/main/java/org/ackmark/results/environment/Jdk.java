@@ -6,11 +6,11 @@ import org.ackmark.results.Checks;
 /**
  * The Java runtime.
  *
- * @param vendor who built it
+ * @param vendor the vendor of the build
  * @param version such as {@code 25.0.1+8}
  * @param vmName name of the virtual machine
  * @param home where it is installed; redacted when written, unless asked for
- * @param arguments what the virtual machine was started with
+ * @param arguments the arguments of the virtual machine
  * @param assertionsEnabled whether assertions are checked, which costs time
  */
 public record Jdk(

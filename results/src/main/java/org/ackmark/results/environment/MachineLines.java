@@ -9,13 +9,13 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * The machine as {@code key: value} lines, without anything that names it: no host, no path, no
- * serial number, no device name, which may change from boot to boot. What is unknown is empty.
+ * Describes the machine as anonymous {@code key: value} lines: no host, path or serial number, and
+ * no device name, which may change from boot to boot. Unknown values are empty.
  */
 public final class MachineLines {
   private MachineLines() {}
 
-  /** The lines, in a fixed order. */
+  /** Returns the lines, in a fixed order. */
   public static Map<String, String> of(Environment environment) {
     Map<String, String> lines = new LinkedHashMap<>();
     lines.put("cpu", cpu(environment.cpu()));
@@ -31,7 +31,7 @@ public final class MachineLines {
     return lines;
   }
 
-  /** The text without line ends and other control characters. */
+  /** Returns the text without line ends and other control characters. */
   public static String onOneLine(String text) {
     return text.replaceAll("[\\s\\p{Cntrl}]+", " ").strip();
   }

@@ -6,12 +6,12 @@ import org.ackmark.results.Checks;
  * One network interface.
  *
  * @param name the kernel's name
- * @param physical whether hardware, or a hypervisor's device, stands behind it
+ * @param physical whether it is backed by hardware or by a hypervisor's device
  * @param driver name of the driver; absent if unknown
  * @param model name of the model; absent if unknown
  * @param speedMbps negotiated speed; absent if unknown
  * @param mtuBytes largest packet; absent if unknown
- * @param link its state; absent in runs recorded before it was read
+ * @param link its state; absent in older runs
  */
 public record NetworkInterface(
     String name,

@@ -1,9 +1,9 @@
 package org.ackmark.results.environment;
 
 /**
- * The state of a network interface when it was looked at.
+ * A snapshot of the state of a network interface.
  *
- * @param state the kernel's word, such as up or down; absent if unknown
+ * @param state the kernel's term, such as up or down; absent if unknown
  * @param duplex half or full; absent if unknown
  * @param receiveQueues absent if unknown
  * @param sendQueues absent if unknown

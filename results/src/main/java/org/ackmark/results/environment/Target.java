@@ -4,13 +4,13 @@ import java.util.List;
 import org.ackmark.results.Checks;
 
 /**
- * One directory that was measured, and what lies below it.
+ * A measured directory, with its file system and devices.
  *
  * @param path the directory; redacted when written, unless asked for
  * @param fileSystem such as {@code ext4}
  * @param mountOptions each option of the mount
- * @param freeBytes what is left on the file system; absent if unknown
- * @param devices from the one that is mounted down to the disk; empty if none is known
+ * @param freeBytes free space on the file system; absent if unknown
+ * @param devices from the mounted device down to the disk; empty if none is known
  */
 public record Target(
     String path,

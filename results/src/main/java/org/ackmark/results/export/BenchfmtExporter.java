@@ -12,10 +12,9 @@ import org.ackmark.results.environment.MachineLines;
  * (https://go.googlesource.com/proposal/+/master/design/14313-benchmark-format.md; units as in
  * golang.org/x/perf/benchfmt).
  *
- * <p>What differs between two builds by design, the commit and the time, stands in comments only:
- * benchstat shows what was made under different configurations in different tables. {@code B/op} is
- * heap, as it is in Go; what goes to the log is {@code log-B/op}, and to the device {@code
- * device-B/op}.
+ * <p>The commit and the time, which differ between two builds by design, appear only in comments,
+ * because benchstat puts different configurations in different tables. {@code B/op} is heap, as in
+ * Go; bytes written to the log are {@code log-B/op}, and to the device {@code device-B/op}.
  */
 final class BenchfmtExporter {
   private static final Map<String, String> OWN_UNITS =
@@ -36,7 +35,9 @@ final class BenchfmtExporter {
     return List.of(new Document("benchfmt.txt", text.toString()));
   }
 
-  /** Declared once, before the figures: benchstat refuses a contradiction. */
+  /**
+   * Returns the units. Each is declared once, before the values, as benchstat rejects conflicts.
+   */
   private static Map<String, String> units(List<ExportedRun> runs) {
     Map<String, String> units = new TreeMap<>();
     for (ExportedRun run : runs) {
@@ -59,14 +60,14 @@ final class BenchfmtExporter {
     }
   }
 
-  /** What begins with a hash is no line of the format, and skipped by its readers. */
+  /** Returns a comment line, which readers of the format skip. */
   private static String comment(ExportedRun run) {
     String arm = run.arm() == null ? "" : ", arm " + run.arm();
     String text = "run " + run.run().id() + ", commit " + run.commit() + arm;
     return "# " + MachineLines.onOneLine(text) + "\n";
   }
 
-  /** An empty value takes back what a run before has said. */
+  /** Appends a configuration line. An empty value clears the value of an earlier run. */
   private static void append(StringBuilder text, String key, String value) {
     text.append(key).append(':').append(value.isEmpty() ? "" : " ").append(value).append('\n');
   }

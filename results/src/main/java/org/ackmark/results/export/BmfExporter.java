@@ -11,8 +11,9 @@ import org.ackmark.results.json.JsonText;
  *
  * <p>Bencher's own measures are used where they mean the same: {@code throughput} is commits or
  * operations per second, {@code latency} the median service time in nanoseconds, or the time of
- * work that is done once. The others are named as in the results, in its spelling. Its adapter for
- * JMH knows no parameters, so every point of that file would have the same name: use this one.
+ * work that is done once. The others keep their names from the results, in Bencher's spelling. Use
+ * this format rather than Bencher's JMH adapter, which ignores parameters and so gives every point
+ * the same name.
  */
 final class BmfExporter {
   private BmfExporter() {}

@@ -3,9 +3,9 @@ package org.ackmark.results.export;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Comma-separated values, quoted as RFC 4180 wants it. */
+/** Writes comma-separated values, quoted according to RFC 4180. */
 final class Csv {
-  /** What makes spreadsheets take the text after it for a formula. */
+  /** The leading characters that make a spreadsheet treat a cell as a formula. */
   private static final String FORMULA = "=+-@\t\r";
 
   private Csv() {}
@@ -14,7 +14,7 @@ final class Csv {
     return cells.stream().map(Csv::quoted).collect(Collectors.joining(",")) + "\n";
   }
 
-  /** The text so that a spreadsheet shows it and does not compute it. */
+  /** Escapes text so that a spreadsheet does not evaluate it as a formula. */
   static String text(String text) {
     return !text.isEmpty() && FORMULA.indexOf(text.charAt(0)) >= 0 ? "'" + text : text;
   }

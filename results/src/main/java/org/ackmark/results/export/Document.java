@@ -3,9 +3,10 @@ package org.ackmark.results.export;
 /**
  * One file of an export.
  *
- * @param name the name that its reader expects, or that says what it is
- * @param text the content, with a line end; empty where there is none that its reader would take
- * @param lacking why there is none; empty where there is
+ * @param name the file name that its reader expects, or a descriptive one
+ * @param text the content, with a final line end; empty if there is nothing that its reader would
+ *     accept
+ * @param lacking why the content is empty; otherwise empty
  */
 public record Document(String name, String text, String lacking) {
   public Document(String name, String text) {

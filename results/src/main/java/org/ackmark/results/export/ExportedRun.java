@@ -6,9 +6,9 @@ import org.ackmark.results.Run;
 import org.ackmark.results.environment.Environment;
 
 /**
- * A run, as far as it is exported. Immutable.
+ * The exported part of a run. Immutable.
  *
- * @param arm the arm that the observations are of; absent in a run without arms
+ * @param arm the arm of the observations; absent in a run without arms
  * @param observations those that were {@linkplain Selection selected}, at least one
  */
 public record ExportedRun(
@@ -20,12 +20,12 @@ public record ExportedRun(
     }
   }
 
-  /** The points, each with its observations, in the order of their first observation. */
+  /** Returns the points, each with its observations, in the order of their first observation. */
   List<PointSeries> points() {
     return PointSeries.of(observations);
   }
 
-  /** The commit as {@code git describe} marks it; {@code unknown} outside a checkout. */
+  /** Returns the commit as {@code git describe} marks it; {@code unknown} outside a checkout. */
   String commit() {
     if (run.git() == null) {
       return "unknown";

@@ -12,12 +12,12 @@ import org.ackmark.results.Latency;
 import org.ackmark.results.Observation;
 
 /**
- * A figure that another tool can follow: it has a unit, and one direction is better. The greatest
- * of all times is none: it grows with the length of a run.
+ * A metric that another tool can track: it has a unit and a better direction. The maximum latency
+ * is not one, since it grows with the length of a run.
  *
  * @param field its name in the results
  * @param counted what is counted, in lower case with dashes, such as {@code syncs}, {@code p99-ns}
- * @param per the unit below the line: {@code s}, {@code op}, {@code sync}; empty for a ratio
+ * @param per the denominator of the unit: {@code s}, {@code op} or {@code sync}; empty for a ratio
  */
 record Figure(String field, String counted, String per) {
   private static final String PER_SECOND = "PerSecond";
@@ -48,14 +48,14 @@ record Figure(String field, String counted, String per) {
     COSTS.put(named("cpuNsPerCommit"), Cost::cpuNsPerCommit);
   }
 
-  /** A further figure of an observation: a rate or a time; empty if its name tells neither. */
+  /** Returns a further metric of an observation; empty unless its name marks a rate or a time. */
   static Optional<Figure> ofMetric(String name) {
     return name.endsWith(PER_SECOND) || name.endsWith(NS)
         ? Optional.of(named(name))
         : Optional.empty();
   }
 
-  /** All that an observation has, in a fixed order. */
+  /** Returns all metrics of an observation, in a fixed order. */
   static Map<Figure, Double> of(Observation observation) {
     Map<Figure, Double> figures = new LinkedHashMap<>();
     COSTS.forEach((figure, cost) -> put(figures, figure, cost.apply(observation.cost())));
@@ -66,7 +66,7 @@ record Figure(String field, String counted, String per) {
     return figures;
   }
 
-  /** Those that every one of the observations has: the rest would not be a fair sample. */
+  /** Returns the metrics that every observation has; the others would be a biased sample. */
   static List<Figure> common(List<Observation> observations) {
     List<Figure> common = new ArrayList<>(of(observations.getFirst()).keySet());
     observations.forEach(observation -> common.retainAll(of(observation).keySet()));
@@ -85,7 +85,7 @@ record Figure(String field, String counted, String per) {
     return rate() || equals(EFFICIENCY);
   }
 
-  /** Its name in lower case with dashes, such as {@code syncs-per-commit}. */
+  /** Returns its name in lower case with dashes, such as {@code syncs-per-commit}. */
   String dashed() {
     return dashed(field);
   }

@@ -5,7 +5,7 @@ import java.util.function.Function;
 import org.ackmark.results.Labelled;
 
 public enum Format implements Labelled {
-  /** What JMH writes, for viewers and plugins made for it. */
+  /** JMH's JSON format, for its viewers and plugins. */
   JMH(false, JmhExporter::export),
   /** The Go benchmark format, for benchstat. */
   BENCHFMT(true, BenchfmtExporter::export),
@@ -18,7 +18,7 @@ public enum Format implements Labelled {
 
   private final boolean joinsRuns;
 
-  @SuppressWarnings("ImmutableEnumChecker") // functions without state
+  @SuppressWarnings("ImmutableEnumChecker") // stateless functions
   private final Function<List<ExportedRun>, List<Document>> writer;
 
   Format(boolean joinsRuns, Function<List<ExportedRun>, List<Document>> writer) {

@@ -11,9 +11,9 @@ import org.ackmark.results.json.JsonText;
 /**
  * The files of the two custom tools of github-action-benchmark: rates in one, times in the other.
  *
- * <p>Not its tool for JMH: that takes every score for a time, so a log that became slower would
- * never alert (seen in {@code biggerIsBetter} of its write.ts, version 1.22). The action compares
- * with one earlier figure only; {@code range} and {@code extra} are shown and not used.
+ * <p>The action's JMH tool is not used: it treats every score as a time, so a log that became
+ * slower would never raise an alert (see {@code biggerIsBetter} in its write.ts, version 1.22). The
+ * action compares with only one earlier value; {@code range} and {@code extra} are only displayed.
  */
 final class GhaExporter {
   private static final MathContext SIX_DIGITS = new MathContext(6);
@@ -38,7 +38,7 @@ final class GhaExporter {
         document("customSmallerIsBetter.json", smaller, "time"));
   }
 
-  /** The action refuses an empty list. */
+  /** Returns a document, which has no content without entries: the action rejects an empty list. */
   private static Document document(String name, List<Map<String, Object>> entries, String kind) {
     return entries.isEmpty()
         ? new Document(name, "", "the run has no " + kind)

@@ -5,13 +5,13 @@ import java.util.Optional;
 import org.ackmark.results.Observation;
 
 /**
- * The figure that an observation was made for: its commits per second; for work that commits
- * nothing the time it took, or else its rate.
+ * The main metric of an observation: its commits per second or, for work without commits, its time
+ * or else its rate.
  */
 record Headline(Figure figure, double value) {
   private static final double NS_PER_SECOND = 1e9;
 
-  /** Empty if there is neither a rate nor a time. */
+  /** Returns the main metric; empty if there is neither a rate nor a time. */
   static Optional<Headline> of(Observation observation) {
     if (observation.cost().commitsPerSecond() != null) {
       return Optional.of(
@@ -30,12 +30,12 @@ record Headline(Figure figure, double value) {
     return Optional.empty();
   }
 
-  /** How many operations there were in that time: one, if the figure is the time that it took. */
+  /** Returns the number of operations in the duration; 1 if the metric is a time. */
   long operations(long durationNs) {
     return figure.rate() ? Math.max(1, Math.round(value * durationNs / NS_PER_SECOND)) : 1;
   }
 
-  /** Time divided by operations; with many writers this is not what one of them waits. */
+  /** Returns time divided by operations. With many writers, this is not the latency of one. */
   double nsPerOperation() {
     return figure.rate() ? NS_PER_SECOND / value : value;
   }

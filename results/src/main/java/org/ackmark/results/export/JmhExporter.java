@@ -13,13 +13,13 @@ import org.ackmark.results.jmh.JmhScore;
 import org.ackmark.results.json.JsonText;
 
 /**
- * The array that JMH's JSONResultFormat writes: its fields in its order, each observation a fork of
- * one iteration. Work that is done over and over is throughput in {@code ops/s}, and work that is
- * done once is a single shot in {@code us/op}: units that every reader knows. With fewer than three
- * observations the error is the text {@code "NaN"}, which is what JMH itself writes then.
+ * Writes the array of JMH's JSONResultFormat, with its fields in its order. Each observation is a
+ * fork of one iteration. Repeated work is throughput in {@code ops/s}, and one-time work is a
+ * single shot in {@code us/op}: units that every reader knows. With fewer than three observations
+ * the error is the text {@code "NaN"}, as in JMH.
  *
- * <p>{@code jvm} and {@code jvmArgs} say nothing of the machine: each fork had arguments of its
- * own, and they hold paths.
+ * <p>{@code jvm} and {@code jvmArgs} are placeholders, because each fork had its own arguments,
+ * which contain paths.
  */
 final class JmhExporter {
   private static final String NAME_PREFIX = "org.ackmark.";
@@ -52,8 +52,8 @@ final class JmhExporter {
   }
 
   /**
-   * As if each benchmark were the method of a class of its own: jmh-visualizer makes a chart for
-   * each class, and what is compared in it are the parameters.
+   * Names each benchmark as a method of its own class, because jmh-visualizer draws one chart per
+   * class and compares the parameters in it.
    */
   private static String name(Point point) {
     return NAME_PREFIX + PointName.className(point) + "." + point.benchmark();
@@ -115,7 +115,9 @@ final class JmhExporter {
     return secondary;
   }
 
-  /** As in the results that JMH writes itself: {@code ns}, {@code syncs/op}, {@code bytes/op}. */
+  /**
+   * Returns the unit as JMH's own results have it: {@code ns}, {@code syncs/op}, {@code bytes/op}.
+   */
   private static String unit(Figure figure) {
     if (figure.time() || figure.per().isEmpty()) {
       return figure.time() ? "ns" : "ratio";

@@ -12,11 +12,11 @@ import org.ackmark.results.machines.RankedDisk;
 import org.ackmark.results.table.DiskColumn;
 import org.ackmark.results.table.DiskWords;
 
-/** A table of disks in files: whole figures for programs, rounded ones in Markdown. Pure. */
+/** Exports a table of disks: exact values for programs, rounded ones in Markdown. Pure. */
 public final class MachinesExport {
   private MachinesExport() {}
 
-  /** A list with an object for each disk; what is not known is absent. */
+  /** Returns a JSON list with an object for each disk; unknown values are absent. */
   public static String json(Machines machines) {
     List<Map<String, Object>> disks = new ArrayList<>();
     for (RankedDisk disk : machines.disks()) {
@@ -32,7 +32,7 @@ public final class MachinesExport {
     return JsonText.pretty(disks);
   }
 
-  /** A line with the fields, then one for each disk; what is not known is empty. */
+  /** Returns CSV with a header and a line for each disk; unknown values are empty. */
   public static String csv(Machines machines) {
     List<DiskColumn> columns = DiskColumn.recorded();
     return Csv.line(columns.stream().map(DiskColumn::field).toList())
@@ -49,7 +49,7 @@ public final class MachinesExport {
     };
   }
 
-  /** A table for each way of measuring, as GitHub shows it. */
+  /** Returns a GitHub Markdown table for each method. */
   public static String markdown(Machines machines) {
     List<String> lines = new ArrayList<>();
     for (Machines.Group group : machines.groups()) {

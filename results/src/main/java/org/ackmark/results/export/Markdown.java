@@ -1,15 +1,15 @@
 package org.ackmark.results.export;
 
-/** Text that Markdown of GitHub shows as it is, also in a cell of a table. */
+/** Escapes text for GitHub Markdown, also for use in a table cell. */
 public final class Markdown {
-  /** A cell that is longer helps nobody. */
+  /** Longer text is unreadable in a cell. */
   private static final int MOST_LETTERS = 500;
 
   private static final String MEANINGFUL = "\\`*_[]|~$#@!";
 
   private Markdown() {}
 
-  /** The text with what Markdown would read as its own escaped; too long a text is cut. */
+  /** Escapes Markdown syntax and truncates overlong text. */
   public static String escaped(String text) {
     StringBuilder escaped = new StringBuilder();
     text.codePoints().limit(MOST_LETTERS).forEach(c -> append(escaped, c));

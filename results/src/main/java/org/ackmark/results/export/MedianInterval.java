@@ -6,7 +6,8 @@ import org.apache.commons.statistics.distribution.BinomialDistribution;
 /**
  * The median of some values, and the interval between two of them that covers the true median with
  * at least 95 %, whatever the distribution (Conover, Practical Nonparametric Statistics, 3.2; also
- * benchstat's). Fewer than six values can't be that sure: the interval spans all of them.
+ * benchstat's). Fewer than six values cannot reach that confidence, so the interval spans all of
+ * them.
  *
  * @param median the middle value, or the mean of the two in the middle
  */
@@ -22,7 +23,7 @@ record MedianInterval(double median, double low, double high, int values) {
     return new MedianInterval(median, sorted[cut], sorted[count - 1 - cut], count);
   }
 
-  /** How many values lie outside on each side. */
+  /** Returns the number of values outside the interval on each side. */
   private static int cut(int count) {
     BinomialDistribution below = BinomialDistribution.of(count, 0.5);
     int cut = 0;
@@ -32,7 +33,7 @@ record MedianInterval(double median, double low, double high, int values) {
     return cut;
   }
 
-  /** One value has no spread. */
+  /** Returns whether there is more than one value. */
   boolean hasSpread() {
     return values > 1;
   }

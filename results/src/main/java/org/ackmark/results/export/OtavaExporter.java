@@ -9,13 +9,13 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * CSV for Apache Otava, oldest run first: a row for each run, a column for each point and figure,
- * the median of its blocks. Quoted as RFC 4180 and Otava's default options want it.
+ * Writes CSV for Apache Otava: a row for each run, oldest first, and a column for each point and
+ * metric, with the median of its blocks. Quoting follows RFC 4180 and Otava's default options.
  *
  * <p>{@code time} is its time column; {@code commit}, {@code run}, {@code profile}, {@code version}
- * and {@code fingerprint} are attributes. There is no {@code branch}: a run does not know its own.
- * A point that a run did not measure is an empty cell, which Otava refuses in a column that it is
- * told to use; a zero would be a change point.
+ * and {@code fingerprint} are attributes. There is no {@code branch}: a run does not record it. A
+ * point that a run did not measure is an empty cell, which Otava rejects in a column that it
+ * analyzes; a zero would be a change point.
  */
 final class OtavaExporter {
   private static final List<String> ATTRIBUTES =

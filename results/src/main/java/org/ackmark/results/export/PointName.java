@@ -5,10 +5,10 @@ import java.util.Locale;
 import org.ackmark.results.Point;
 
 /**
- * Names that hold all that sets a point apart, as in {@code
- * commit/variant=group/guarantee=power-loss/writers=64/threads=callbacks/bytes=1024}. What could
- * not stand in a name is percent-encoded, so different points have different names. The size comes
- * last: the Go format takes a dash with digits at the end of a name for a number of processors.
+ * Builds unique names for points, such as {@code
+ * commit/variant=group/guarantee=power-loss/writers=64/threads=callbacks/bytes=1024}. Characters
+ * that are not allowed in a name are percent-encoded, so different points have different names. The
+ * size comes last, because the Go format reads a final dash with digits as a number of processors.
  */
 public final class PointName {
   private static final String NOT_IN_NAMES = "/%,\"";
@@ -19,12 +19,12 @@ public final class PointName {
     return encoded(point.benchmark()) + parts(point);
   }
 
-  /** The same, beginning as Go's benchmarks do: {@code BenchmarkStorePut/…}. */
+  /** Returns the name in the style of Go's benchmarks: {@code BenchmarkStorePut/…}. */
   static String benchfmt(Point point) {
     return "Benchmark" + encoded(className(point)) + parts(point);
   }
 
-  /** The benchmark as a class would be named: {@code StorePut}. */
+  /** Returns the benchmark's name in the style of a class: {@code StorePut}. */
   static String className(Point point) {
     StringBuilder name = new StringBuilder();
     for (String word : point.benchmark().split("[\\s_-]+", -1)) {

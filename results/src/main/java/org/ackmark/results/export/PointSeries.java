@@ -5,9 +5,9 @@ import org.ackmark.results.Observation;
 import org.ackmark.results.Point;
 import org.ackmark.results.summary.Groups;
 
-/** One point over its blocks. */
+/** The observations of one point. */
 record PointSeries(Point point, List<Observation> observations) {
-  /** One for each point, in the order of their first observation. */
+  /** Returns one series for each point, in the order of their first observation. */
   static List<PointSeries> of(List<Observation> observations) {
     return Groups.by(observations, Observation::point).entrySet().stream()
         .map(group -> new PointSeries(group.getKey(), group.getValue()))

@@ -10,10 +10,10 @@ import org.ackmark.results.Observation;
 import org.ackmark.results.Status;
 
 /**
- * The observations that are fit for other tools, which know no marks: those of one arm that ran as
- * intended and have a figure. Immutable.
+ * The observations to export: those of one arm that are valid and have a metric. Other tools cannot
+ * mark unreliable ones. Immutable.
  *
- * @param leftOut how many of the arm are not, by what they are
+ * @param leftOut the number of the arm's other observations, by reason
  */
 public record Selection(List<Observation> observations, Map<String, Integer> leftOut) {
   private static final String WITHOUT_FIGURE = "without a figure";
@@ -23,7 +23,10 @@ public record Selection(List<Observation> observations, Map<String, Integer> lef
     leftOut = Map.copyOf(leftOut);
   }
 
-  /** The names of the arms, in the order of their first observation; empty if there are none. */
+  /**
+   * Returns the names of the arms, in the order of their first observation; empty if there are
+   * none.
+   */
   public static List<String> arms(List<Observation> all) {
     return all.stream().map(Observation::arm).filter(Objects::nonNull).distinct().toList();
   }
@@ -31,8 +34,8 @@ public record Selection(List<Observation> observations, Map<String, Integer> lef
   /**
    * Selects from a run.
    *
-   * @param arm which arm; null for a run that has none
-   * @param includeDoubtful whether what was disturbed or missed its rate is fit too
+   * @param arm the arm; null for a run without arms
+   * @param includeDoubtful whether to include observations that were disturbed or missed their rate
    */
   public static Selection of(List<Observation> all, String arm, boolean includeDoubtful) {
     List<Observation> fit = new ArrayList<>();
@@ -50,7 +53,7 @@ public record Selection(List<Observation> observations, Map<String, Integer> lef
     return new Selection(fit, leftOut);
   }
 
-  /** Such as {@code 2 disturbed, 1 failed}; empty if nothing was left out. */
+  /** Returns text such as {@code 2 disturbed, 1 failed}; empty if nothing was left out. */
   public String leftOutText() {
     StringJoiner text = new StringJoiner(", ");
     new TreeMap<>(leftOut).forEach((flaw, count) -> text.add(count + " " + flaw));

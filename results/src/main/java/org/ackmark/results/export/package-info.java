@@ -1,5 +1,5 @@
 /**
- * Runs in the formats that other tools read: one class for each.
+ * Exports runs in the formats of other tools, with one class for each format.
  *
  * <pre>
  *   jmh       the array of JMH, for its viewers and plugins
@@ -9,14 +9,10 @@
  *   otava     CSV for Apache Otava: a row for each run
  * </pre>
  *
- * <p>All of them are made from the observations, so that what failed or was disturbed can be left
- * out, an arm can be chosen, and every point is told apart by everything that sets it apart. The
- * {@code jmh.json} of a run is none of these: it is what JMH itself wrote, all forks of all arms,
- * whatever became of them, and it stays as it is.
+ * <p>All are built from the observations, so failed or disturbed ones can be left out, an arm can
+ * be chosen, and every point has a unique name. A run's {@code jmh.json} is different: it is JMH's
+ * own output for all forks of all arms, whatever their status, and is never changed.
  *
- * <p>The table of many machines is written here too, for spreadsheets, programs and GitHub.
- *
- * <p>Depends on the packages of the records, of the environment, of JSON, of JMH's results, of
- * machines and of tables.
+ * <p>The table of ranked disks is exported here too, as CSV, JSON and Markdown.
  */
 package org.ackmark.results.export;

@@ -14,18 +14,18 @@ import java.nio.file.attribute.PosixFilePermissions;
 import org.ackmark.results.ResultsException;
 
 /**
- * The one place that writes a file whose path a user may have named. A regular file is there as a
- * whole, synced, or not at all. A device, a pipe or a socket stays what it is and is given the
- * bytes. Safe for threads with different files.
+ * Writes every file whose path a user may have chosen. A regular file is replaced atomically and
+ * synced. A device, a pipe or a socket is written to and never replaced. Thread-safe for different
+ * files.
  */
 public final class DurableFile {
   private DurableFile() {}
 
   /**
-   * Puts those bytes in place of what the file held, even if the caller is interrupted. A symbolic
-   * link stays, and its target is written. A file that was there keeps its owner, group and mode;
-   * where the system lets nobody but root do so, it is overwritten where it is, and a crash may
-   * then leave a part. Writing to a pipe blocks until somebody reads.
+   * Replaces the content of a file, even if the caller is interrupted. A symbolic link is followed.
+   * An existing file keeps its owner, group and mode; if only root could preserve them, it is
+   * overwritten in place, and a crash may then leave it incomplete. Writing to a pipe blocks until
+   * it has a reader.
    *
    * @throws ResultsException if it can't be written
    */
@@ -49,7 +49,7 @@ public final class DurableFile {
       if (!Files.isWritable(file)) {
         throw e;
       }
-      writeSynced(file, bytes); // the owner can't be kept, or the folder takes no other file
+      writeSynced(file, bytes); // can't keep the owner, or can't create a file there
     }
   }
 
@@ -66,12 +66,14 @@ public final class DurableFile {
     syncDirectory(file.toAbsolutePath().getParent());
   }
 
-  /** Hidden, and not the name of a file that a user keeps beside it. */
+  /** Returns a hidden name that does not collide with the user's files. */
   private static String temporaryName(Path file) {
     return ".ackmark-" + ProcessHandle.current().pid() + "-" + file.getFileName() + ".tmp";
   }
 
-  /** Nobody else can read it before it has the owner and mode of the file that it replaces. */
+  /**
+   * Creates the file so that nobody else can read it until it has the old file's owner and mode.
+   */
   private static void create(Path fresh, Path replaced) throws IOException {
     if (!Files.exists(replaced)) {
       Files.createFile(fresh);
@@ -90,7 +92,7 @@ public final class DurableFile {
     given.setPermissions(kept.permissions());
   }
 
-  /** A stream, not a channel: an interrupt of the caller must not close it half-way. */
+  /** Uses a stream, because an interrupt would close a channel in the middle of the write. */
   private static void writeSynced(Path file, byte[] bytes) throws IOException {
     try (FileOutputStream out = new FileOutputStream(file.toFile())) {
       out.write(bytes);
@@ -98,7 +100,9 @@ public final class DurableFile {
     }
   }
 
-  /** There is only a channel for a directory, so an interrupt waits until it is done. */
+  /**
+   * Syncs a directory. That needs a channel, so a pending interrupt is deferred until afterwards.
+   */
   static void syncDirectory(Path directory) throws IOException {
     boolean interrupted = Thread.interrupted();
     try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {

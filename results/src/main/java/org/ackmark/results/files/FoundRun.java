@@ -7,18 +7,18 @@ import java.util.stream.Stream;
 import org.ackmark.results.ResultsException;
 
 /**
- * The folder of a run below a folder that a user named.
+ * The folder of a run, found below a folder that the user named.
  *
- * @param name the name of the run's folder, also where its files have been unpacked elsewhere
- * @param folder where its files are
+ * @param name the original name of the run's folder, even if its files were unpacked elsewhere
+ * @param folder the location of its files
  */
 public record FoundRun(String name, Path folder) {
-  /** Copied from a server, runs may lie in results/runs below the folder that is named. */
+  /** Runs copied from a server may be in results/runs below the named folder. */
   private static final int MOST_LEVELS = 4;
 
   /**
-   * Finds the run in that folder, or all runs of costs below it, by name. A run inside a run
-   * belongs to it and is passed over.
+   * Returns the run in a folder, or all benchmark runs below it, sorted by name. A run nested in
+   * another run is skipped.
    *
    * @throws ResultsException if there is none
    */
@@ -42,7 +42,7 @@ public record FoundRun(String name, Path folder) {
     return new FoundRun(name == null ? folder.toString() : name.toString(), folder);
   }
 
-  /** Whether that is the folder of a run, maybe of one that lacks a file. */
+  /** Returns whether the folder holds a run, even an incomplete one. */
   static boolean isRun(Path folder) {
     return Files.exists(folder.resolve(RunDirectory.RUN))
         || Files.exists(folder.resolve(RunDirectory.OBSERVATIONS));
@@ -59,7 +59,7 @@ public record FoundRun(String name, Path folder) {
       return RunDirectory.entries(folder, Files::isDirectory).stream()
           .flatMap(inner -> below(inner, levels - 1));
     } catch (ResultsException _) {
-      return Stream.of(folder); // may be a run: whoever reads it says what is wrong
+      return Stream.of(folder); // may be a run; reading it will report the error
     }
   }
 }

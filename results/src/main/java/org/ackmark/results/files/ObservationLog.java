@@ -12,13 +12,13 @@ import org.ackmark.results.json.Redactor;
 
 /**
  * Appends observations as they end. Each is synced when {@link #append} returns, so a crash loses
- * at most the one that was being written. After a failure nothing more is appended: what follows
- * half a line could not be read. Safe for many threads; an interrupt does not close it.
+ * at most the one being written. After a failure nothing more is appended, because lines after a
+ * torn one would be unreadable. Thread-safe; an interrupt does not close it.
  */
 public final class ObservationLog implements AutoCloseable {
   private final Path file;
   private final Redactor redactor;
-  private boolean closed; // guarded by this; also after a failure
+  private boolean closed; // guarded by this; also set after a failure
 
   ObservationLog(Path file, Redactor redactor) {
     this.file = file;
@@ -40,7 +40,7 @@ public final class ObservationLog implements AutoCloseable {
     }
   }
 
-  /** Puts those in the place of all so far, at once; they are synced when this returns. */
+  /** Replaces all observations atomically; they are synced when this returns. */
   public synchronized void replace(List<Observation> observations) {
     StringBuilder text = new StringBuilder();
     observations.forEach(observation -> text.append(JsonText.line(observation, redactor)));

@@ -8,10 +8,9 @@ import java.util.TreeMap;
 import org.ackmark.results.environment.Fingerprint;
 
 /**
- * What a resolved profile asks for, as 16 hexadecimal digits: runs of equal hashes measured the
- * same. Its name and description, whether its figures are claimed, the order's seed, the number of
- * blocks and the time for power cuts do not count: they change how much is known, not what is
- * measured. Pure.
+ * Hashes a resolved profile to 16 hexadecimal digits: runs with equal hashes measured the same
+ * work. The hash ignores name, description, the key {@code figures}, the seed, the number of blocks
+ * and the time for power cuts, since they do not change what is measured. Pure.
  */
 public final class ProfileHash {
   private static final List<String> NOT_COUNTED =
@@ -27,7 +26,7 @@ public final class ProfileHash {
     return Fingerprint.hash(canonical(counted));
   }
 
-  /** Fields in the order of their names, without white space. */
+  /** Returns the JSON text with fields sorted by name and without white space. */
   private static String canonical(JsonNode node) {
     if (node.isObject()) {
       TreeMap<String, String> sorted = new TreeMap<>();

@@ -21,9 +21,9 @@ import java.util.zip.ZipInputStream;
 import org.ackmark.results.ResultsException;
 
 /**
- * The runs in a tar or zip archive, as they come back from a server. Their files are unpacked into
- * a temporary folder until {@link #close}: only those that tables need, under names of our own, so
- * that no name in an archive becomes a path. For one thread.
+ * The runs in a tar or zip archive, such as one copied from a server. The files that tables need
+ * are unpacked into a temporary folder until {@link #close}. They get generated names, so no name
+ * from the archive becomes a path. Not thread-safe.
  */
 public final class RunArchive implements AutoCloseable {
   private static final Set<String> WANTED =
@@ -34,14 +34,14 @@ public final class RunArchive implements AutoCloseable {
           RunDirectory.PROBE,
           RunDirectory.OBSERVATIONS);
 
-  /** Runs have some MiB; an archive that unpacks to this is none of runs. */
+  /** A run takes a few MiB, so an archive that unpacks to this size holds something else. */
   private static final long MOST_BYTES = 1L << 30;
 
   private static final int MAGIC_BYTES = 6;
 
   private final Path archive;
   private final Path unpacked;
-  private final Map<String, Path> folders = new TreeMap<>(); // by their names in the archive
+  private final Map<String, Path> folders = new TreeMap<>(); // keyed by name in the archive
   private long bytes;
 
   /** Unpacks an archive; throws a ResultsException if it can't be read. */
@@ -67,7 +67,7 @@ public final class RunArchive implements AutoCloseable {
     }
   }
 
-  /** The runs that measured costs, by name; throws a ResultsException if there is none. */
+  /** Returns the benchmark runs, sorted by name; throws a ResultsException if there is none. */
   public List<FoundRun> runs() {
     List<FoundRun> runs = new ArrayList<>();
     String outer = null;
@@ -86,7 +86,7 @@ public final class RunArchive implements AutoCloseable {
     return runs;
   }
 
-  /** The problem of an unpacked file, as one of the archive. */
+  /** Rewrites an error in an unpacked file so that it names the archive. */
   public ResultsException named(ResultsException problem) {
     Path file = problem.file();
     if (!file.startsWith(unpacked)) {
@@ -168,7 +168,7 @@ public final class RunArchive implements AutoCloseable {
     }
   }
 
-  /** The last name in that of a folder, which ends in a slash; that of the archive if empty. */
+  /** Returns the last element of a folder name that ends in a slash, or else the archive's name. */
   private String name(String folder) {
     String[] names = folder.split("/");
     String last = names.length == 0 ? "" : names[names.length - 1];

@@ -31,11 +31,11 @@ import org.ackmark.results.latency.LatencyInterval;
 import org.ackmark.results.latency.Timing;
 
 /**
- * The files of one run. Made by {@link #create} or {@link #createAt} for a run that begins, by
- * {@link #open} for one that was made before.
+ * The files of one run. Use {@link #create} or {@link #createAt} for a new run, and {@link #open}
+ * for a stored one.
  *
- * <p>What is written is redacted, replaced as a whole and synced when a call returns. Every problem
- * is a {@link ResultsException}. Safe for many threads that write different files.
+ * <p>Every file is redacted, replaced atomically and synced before a call returns. Every problem is
+ * a {@link ResultsException}. Thread-safe for different files.
  */
 public final class RunDirectory {
   public static final String PROBE = "probe.json";
@@ -47,7 +47,7 @@ public final class RunDirectory {
   private static final String DOCTOR = "doctor.json";
   private static final String JMH = "jmh.json";
 
-  /** Runs that begin in the same second. */
+  /** The maximum number of runs that start in the same second. */
   private static final int MOST_ATTEMPTS = 100;
 
   private static final DateTimeFormatter TIME =
@@ -63,20 +63,20 @@ public final class RunDirectory {
     this.reader = new JsonReader(version);
   }
 
-  /** The observations that were completed, and whether a crash cut off one more. */
+  /** The complete observations, and whether a crash tore one more. */
   public record Observations(List<Observation> all, boolean torn) {
     public Observations {
       all = List.copyOf(all);
     }
   }
 
-  /** Names sort by time and tell the profile; a number follows from the second try on. */
+  /** Returns a name that sorts by time and shows the profile. Later attempts get a number. */
   private static String name(Instant startedAt, String profileName, int attempt) {
     String profile = profileName.replaceAll("[^A-Za-z0-9._-]+", "-");
     return TIME.format(startedAt) + "-" + profile + (attempt == 1 ? "" : "-" + attempt);
   }
 
-  /** Makes the directory of a run under that folder, named by time and profile. */
+  /** Creates the directory of a run in {@code runs}, named by time and profile. */
   public static RunDirectory create(
       Path runs, Instant startedAt, String profileName, Redactor redactor) {
     try {
@@ -86,7 +86,7 @@ public final class RunDirectory {
         try {
           return new RunDirectory(Files.createDirectory(path), redactor, SchemaVersion.CURRENT);
         } catch (FileAlreadyExistsException _) {
-          // another run began in this second: it has the name
+          // another run that started in this second has taken the name
         }
       }
     } catch (IOException e) {
@@ -95,7 +95,7 @@ public final class RunDirectory {
     throw new ResultsException(runs, MOST_ATTEMPTS + " runs began in the same second");
   }
 
-  /** Makes the directory at that place; refuses one that holds something. */
+  /** Creates the directory at the given path; rejects one that is not empty. */
   public static RunDirectory createAt(Path path, Redactor redactor) {
     try {
       Files.createDirectories(path);
@@ -112,7 +112,7 @@ public final class RunDirectory {
     }
   }
 
-  /** Refuses a place at or below which no files can be made; leaves nothing. */
+  /** Throws if no file can be created at or below the path. Leaves no file behind. */
   public static void requireWritable(Path path) {
     Path there = path.toAbsolutePath().normalize();
     while (!Files.exists(there) && there.getParent() != null) {
@@ -128,7 +128,7 @@ public final class RunDirectory {
     }
   }
 
-  /** Opens the directory of a run; refuses a schema version that cannot be read. */
+  /** Opens the directory of a run; rejects a schema version that cannot be read. */
   public static RunDirectory open(Path path) {
     if (!Files.isDirectory(path)) {
       throw new ResultsException(
@@ -147,7 +147,7 @@ public final class RunDirectory {
     return new RunDirectory(path, Redactor.none(), version(path.resolve(RUN)));
   }
 
-  /** Opens the directory of a run that goes on; refuses a schema version that is not written. */
+  /** Opens the directory of a run to resume it; rejects any schema version but the current one. */
   public static RunDirectory reopen(Path path, Redactor redactor) {
     RunDirectory there = open(path);
     String version = there.run().schemaVersion().toString();
@@ -180,7 +180,7 @@ public final class RunDirectory {
     write(RUN, run);
   }
 
-  /** Writes {@code environment.json}; what it holds of the machine's identity is hidden in it. */
+  /** Writes {@code environment.json}, with the machine's identity redacted. */
   public void write(Environment environment) {
     replace(ENVIRONMENT, JsonText.pretty(environment, redactor.hiding(environment)));
   }
@@ -194,19 +194,22 @@ public final class RunDirectory {
     write(PROBE, points);
   }
 
-  /** Goes on with {@code observations.jsonl}; that of a resumed run is to be replaced first. */
+  /**
+   * Returns a log that appends to {@code observations.jsonl}. A resumed run must first replace its
+   * content.
+   */
   public ObservationLog observationLog() {
     return new ObservationLog(file(OBSERVATIONS), redactor);
   }
 
-  /** Writes {@code jmh.json} from the files that the single JMH runs wrote. */
+  /** Writes {@code jmh.json} from the files that the individual JMH runs wrote. */
   public void writeJmh(List<Path> parts) {
     write(JMH, JmhResults.merged(parts));
   }
 
   /**
-   * Writes the times of one observation: all intervals to {@code <name>.hlog}, and the distribution
-   * of each kind to {@code <name>-service.hgrm} and {@code <name>-response.hgrm}.
+   * Writes the latencies of one observation: all intervals to {@code <name>.hlog}, and the
+   * distribution of each kind to {@code <name>-service.hgrm} and {@code <name>-response.hgrm}.
    */
   public void writeHistograms(String name, List<LatencyInterval> intervals) {
     HistogramFiles.writeLog(file(name + ".hlog"), intervals);
@@ -246,7 +249,7 @@ public final class RunDirectory {
     return reader.list(file(name), type);
   }
 
-  /** Reads {@code observations.jsonl}; refuses one without a complete observation. */
+  /** Reads {@code observations.jsonl}; rejects one without a complete observation. */
   public Observations observations() {
     JsonReader.Lines<Observation> lines = reader.lines(file(OBSERVATIONS), Observation.class);
     if (lines.values().isEmpty()) {
@@ -255,12 +258,14 @@ public final class RunDirectory {
     return new Observations(lines.values(), lines.torn());
   }
 
-  /** Reads {@code observations.jsonl}, which may hold nothing yet, or one that was cut off. */
+  /** Reads {@code observations.jsonl}, which may be empty or end in a torn line. */
   public List<Observation> completeObservations() {
     return reader.lines(file(OBSERVATIONS), Observation.class).values();
   }
 
-  /** The entries of a folder that are wanted, by name; none if there is no such folder. */
+  /**
+   * Returns the matching entries of a folder, sorted by name; none if the folder does not exist.
+   */
   public static List<Path> entries(Path folder, Predicate<Path> wanted) {
     if (!Files.isDirectory(folder)) {
       return List.of();

@@ -13,21 +13,21 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * What a path may lead to beside a regular file: a device, a pipe, a socket, or a file that this
- * process holds open ({@code /dev/stdout}). Bytes are written into it; it is never replaced.
+ * A target that is not a regular file: a device, a pipe, a socket, or a file that this process
+ * holds open ({@code /dev/stdout}). It is written to and never replaced.
  */
 final class SpecialFile {
   private static final int MOST_LINKS = 40; // as many as Linux follows
   private static final Path PROCESSES = Path.of("/proc");
   private static final Path OWN = Path.of("/proc/self/fd");
-  private static final int TYPE = 0170000; // these bits of a mode: inode(7)
+  private static final int TYPE = 0170000; // the file type bits of a mode: inode(7)
   private static final int SOCKET = 0140000;
   private static final int DISK = 0060000;
   private static final int FOLDER = 0040000;
 
   private SpecialFile() {}
 
-  /** The end of a chain of symbolic links, which need not exist; the path itself if it is none. */
+  /** Follows symbolic links and returns the final path, which need not exist. */
   static Path targetOf(Path file) throws IOException {
     Path target = file;
     for (int links = 0; Files.isSymbolicLink(target) && !isOpenFile(target); links++) {
@@ -39,18 +39,18 @@ final class SpecialFile {
     return target;
   }
 
-  /** Whether something is there that must not be replaced by a regular file. */
+  /** Returns whether the target exists and must not be replaced by a regular file. */
   static boolean is(Path target) throws IOException {
     return Files.exists(target) && (!Files.isRegularFile(target) || isOpenFile(target));
   }
 
-  /** Links in this folder lead to open files, also where their text names none. */
+  /** Returns whether the file is in /proc, whose links lead to open files that may have no path. */
   private static boolean isOpenFile(Path file) throws IOException {
     Path folder = file.toAbsolutePath().getParent();
     return folder != null && folder.toRealPath().startsWith(PROCESSES);
   }
 
-  /** Writes the bytes after those that were written before. */
+  /** Appends the bytes. */
   static void write(Path target, byte[] bytes) throws IOException {
     FileDescriptor own = ownOutput(target);
     if (own != null) {
@@ -62,7 +62,10 @@ final class SpecialFile {
     }
   }
 
-  /** Its own descriptor knows how far the program has written; one opened anew would not. */
+  /**
+   * Returns this process's own descriptor for the target, or null. Opening it again would lose the
+   * current file offset.
+   */
   private static FileDescriptor ownOutput(Path target) throws IOException {
     if (!isOpenFile(target) || !Files.isSameFile(target.getParent(), OWN)) {
       return null;

@@ -12,12 +12,12 @@ import org.ackmark.results.Status;
 import org.ackmark.results.environment.Environment;
 
 /**
- * A run that was made before, with what comparing it needs. Immutable.
+ * A stored run, with everything needed to compare it. Immutable.
  *
- * @param run what was asked for and how it went
- * @param environment where
- * @param observations the completed ones
- * @param torn whether a crash cut off one more
+ * @param run its request and status
+ * @param environment the machine that it ran on
+ * @param observations the complete observations
+ * @param torn whether a crash tore one more observation
  */
 public record StoredRun(
     Path path, Run run, Environment environment, List<Observation> observations, boolean torn) {
@@ -27,7 +27,7 @@ public record StoredRun(
     observations = List.copyOf(observations);
   }
 
-  /** Throws a ResultsException if there is no run in that directory, or a file can't be read. */
+  /** Reads a run; throws a ResultsException if there is none or a file can't be read. */
   public static StoredRun read(Path directory) {
     RunDirectory files = RunDirectory.open(directory);
     RunDirectory.Observations observations = files.observations();
@@ -35,15 +35,15 @@ public record StoredRun(
         directory, files.run(), files.environment(), observations.all(), observations.torn());
   }
 
-  /** Whether a run measured nothing but what is lost in crashes, so that it has no costs. */
+  /** Returns whether a run holds only crash results and no observations. */
   public static boolean ofCrashesOnly(Path directory) {
     return Files.exists(directory.resolve(CRASHES))
         && !Files.exists(directory.resolve(RunDirectory.OBSERVATIONS));
   }
 
   /**
-   * The run in that directory, or those in its sub-directories, oldest first. What is there beside
-   * runs of costs is passed over; one that cannot be read is not.
+   * Returns the run in a directory, or the runs in its subdirectories, oldest first. Entries that
+   * are not benchmark runs are skipped; an unreadable run is an error.
    *
    * @throws ResultsException if there is no run at all, or one cannot be read
    */
@@ -64,7 +64,7 @@ public record StoredRun(
         .toList();
   }
 
-  /** What failed in it, in a sentence; empty if nothing did. */
+  /** Returns a sentence on what failed in the run; empty if nothing did. */
   public Optional<String> failure() {
     List<Observation> failed =
         observations.stream()
@@ -81,7 +81,7 @@ public record StoredRun(
             .formatted(failed.size(), observations.size(), first.point().variant(), first.why()));
   }
 
-  /** Why it failed as a whole, with every observation in order; null if it did not. */
+  /** Returns why the run failed although none of its observations did; null otherwise. */
   public String failedAsAWhole() {
     boolean told = observations.stream().anyMatch(o -> o.status() == Status.FAILED);
     return run.status() == RunStatus.FAILED && !told ? "the run failed: " + run.reason() : null;

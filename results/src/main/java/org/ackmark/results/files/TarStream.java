@@ -7,9 +7,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * The regular files in a tar archive, one after another: {@link #next} goes to a file, and reading
- * ends where that file does. Understands long names as GNU tar and POSIX pax write them. For one
- * thread.
+ * Reads the regular files of a tar archive in order: {@link #next} advances to a file, and reading
+ * stops at its end. Supports the long names of GNU tar and POSIX pax. Not thread-safe.
  */
 final class TarStream extends InputStream {
   private static final int BLOCK = 512;
@@ -20,7 +19,7 @@ final class TarStream extends InputStream {
   private static final int PREFIX = 345;
   private static final int NAME_BYTES = 100;
   private static final int PREFIX_BYTES = 155;
-  private static final int MOST_NAME_BYTES = 1 << 20; // a damaged length must not fill the memory
+  private static final int MOST_NAME_BYTES = 1 << 20; // a corrupt length must not exhaust the heap
 
   private final InputStream in;
   private long left;
@@ -31,9 +30,9 @@ final class TarStream extends InputStream {
   }
 
   /**
-   * Goes to the next regular file and returns its name; null at the end of the archive.
+   * Advances to the next regular file and returns its name; null at the end of the archive.
    *
-   * @throws IOException if what follows is no header of a tar archive
+   * @throws IOException if the next block is not a tar header
    */
   String next() throws IOException {
     String longName = null;
@@ -89,7 +88,9 @@ final class TarStream extends InputStream {
     return readAllBytes();
   }
 
-  /** The sum of all bytes of a header, where those of the sum itself count as spaces. */
+  /**
+   * Verifies the checksum: the sum of all header bytes, with the checksum field taken as spaces.
+   */
   private static void requireSound(byte[] header) throws IOException {
     if (header.length < BLOCK) {
       throw notTar();
@@ -123,7 +124,9 @@ final class TarStream extends InputStream {
     return prefix.isEmpty() ? name : prefix + "/" + name;
   }
 
-  /** The name in a pax header, whose lines are {@code <length> <key>=<value>}; null if none. */
+  /**
+   * Returns the name in a pax header, whose lines are {@code <length> <key>=<value>}; null if none.
+   */
   private static String path(byte[] records) {
     return text(records, 0, records.length)
         .lines()
@@ -134,7 +137,7 @@ final class TarStream extends InputStream {
         .orElse(null);
   }
 
-  /** The text up to the first zero byte. */
+  /** Returns the text up to the first zero byte. */
   private static String text(byte[] bytes, int offset, int length) {
     int end = offset;
     while (end < Math.min(bytes.length, offset + length) && bytes[end] != 0) {

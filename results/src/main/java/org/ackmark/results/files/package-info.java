@@ -1,8 +1,7 @@
 /**
- * The directory of a run: made once, written while the run goes on, read afterwards.
+ * The directory of a run: created once, written during the run, read afterwards.
  *
- * <p>What is written here survives a crash of the machine when the call returns: observations line
- * by line, other files as a whole or not at all. Depends on the packages of the records, of JSON,
- * of JMH's results and of histograms.
+ * <p>Everything written here survives a crash of the machine once the call returns: observations
+ * line by line, other files atomically.
  */
 package org.ackmark.results.files;

@@ -12,10 +12,10 @@ import org.ackmark.results.SchemaVersion;
 import org.ackmark.results.json.JsonReader;
 
 /**
- * What somebody noted about the machine or the program: an element of the list in {@code
+ * A user's note about the machine or the program: an element of the list in {@code
  * annotations.json}. Immutable.
  *
- * @param date a day, which counts from its beginning in UTC, or a time
+ * @param date a time, or a day, which stands for its start in UTC
  * @param text what happened
  * @param variant the only variant that it concerns; absent if it concerns all
  */
@@ -31,7 +31,7 @@ public record Annotation(String date, String text, String variant) {
     instant(date);
   }
 
-  /** Reads such a file, oldest first; a ResultsException names the line of a mistake. */
+  /** Reads the annotations, oldest first; a ResultsException names the line of any mistake. */
   public static List<Annotation> read(Path file) {
     return new JsonReader(SchemaVersion.CURRENT)
         .list(file, Annotation.class).stream()

@@ -1,12 +1,12 @@
 package org.ackmark.results.history;
 
 /**
- * A place where a series changed its level. Immutable.
+ * A change point of a series. Immutable.
  *
  * @param percent the change of the mean from the level before to the level after
- * @param meanBefore mean over the runs since the change before
- * @param meanAfter mean over the runs up to the next
- * @param p chance of two such levels if there were no change, by Student's t
+ * @param meanBefore mean over the runs since the previous change
+ * @param meanAfter mean over the runs up to the next change
+ * @param p p value of Student's t test between the two levels
  */
 public record Change(
     String runBefore,

@@ -7,11 +7,11 @@ import org.ackmark.results.Metric;
 import org.ackmark.results.ResultsException;
 
 /**
- * The runs of a folder as series. Immutable.
+ * The runs of a folder as time series. Immutable.
  *
  * @param series one for each machine, method, profile and point, in the order in which they first
  *     appear
- * @param leftOut what is in none of them
+ * @param leftOut the runs and points that are in no series
  */
 public record History(List<Series> series, List<LeftOut> leftOut) {
   public History {
@@ -20,17 +20,17 @@ public record History(List<Series> series, List<LeftOut> leftOut) {
   }
 
   /**
-   * Reads a folder of runs. What cannot be used is left out with a reason: a run that was
-   * interrupted or cannot be read, arms of a comparison, a point without the figure.
+   * Reads a folder of runs. Unusable data is left out with a reason: a run that was interrupted or
+   * cannot be read, the arms of a comparison, a point without the metric.
    *
-   * @param metric the figure; null for the one that the profile declares for the variant
+   * @param metric the metric; null for the one that the profile declares for each variant
    * @throws ResultsException if there is no such folder, or no run in it
    */
   public static History read(Path folder, Metric metric) {
     return HistoryReader.read(folder, metric);
   }
 
-  /** With the changes in it of more than that share: 0.05 is 5 %, 0 is any. */
+  /** Returns a copy with the change points above a relative size: 0.05 is 5 %, 0 is any. */
   public History searched(double minMagnitude) {
     return with(series.stream().map(one -> one.searched(minMagnitude)).toList());
   }

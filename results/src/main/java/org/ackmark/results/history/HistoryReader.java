@@ -19,9 +19,8 @@ import org.ackmark.results.files.StoredRun;
 import org.ackmark.results.summary.Summary;
 
 /**
- * Reads a folder of runs and sorts what they say into series. Each directory in it is a run or is
- * left out with a reason; files, runs of the crash lab, and directories whose name begins with a
- * dot, are passed over. For one thread.
+ * Reads a folder of runs into series. Each subdirectory is either used as a run or left out with a
+ * reason. Files, crash test runs and hidden directories are ignored. Not thread-safe.
  */
 final class HistoryReader {
   private final Metric asked;
@@ -33,11 +32,11 @@ final class HistoryReader {
     this.asked = asked;
   }
 
-  /** What two sessions must share to stand in one series. */
+  /** The properties that all sessions of one series share. */
   private record Key(
       String fingerprint, int methodVersion, String profileHash, Point point, Metric metric) {}
 
-  /** Reads that figure; null for the one that the profile declares. */
+  /** Reads the history of a metric; null stands for the one that the profile declares. */
   static History read(Path folder, Metric asked) {
     HistoryReader reader = new HistoryReader(asked);
     reader.runs(folder).forEach(reader::add);
@@ -145,7 +144,9 @@ final class HistoryReader {
         List.of());
   }
 
-  /** A failed run still says something about the points that it measured. */
+  /**
+   * Returns the caveat for a session, or null. The points that a failed run did measure are used.
+   */
   private static String note(Run run, Summary summary) {
     if (summary.doubtful()) {
       return String.join("; ", summary.reasons());

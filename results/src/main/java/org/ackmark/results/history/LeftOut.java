@@ -1,9 +1,9 @@
 package org.ackmark.results.history;
 
 /**
- * A run, or a point of it, that is in no series.
+ * A run, or one of its points, that is in no series.
  *
- * @param run its name, or that of its directory where it can't be read
- * @param point which point; absent if it is the whole run
+ * @param run its name, or its directory's name if it can't be read
+ * @param point the point; absent if the whole run is left out
  */
 public record LeftOut(String run, String point, String reason) {}

@@ -8,12 +8,12 @@ import org.ackmark.results.stats.ChangePoint;
 import org.ackmark.results.stats.ChangePoints;
 
 /**
- * One figure of one point over many runs of one machine, method and profile. Immutable.
+ * One metric of one point over many runs of one machine, method and profile. Immutable.
  *
- * @param profileName what the last run called its profile
+ * @param profileName the name of the profile in the latest run
  * @param sessions the runs, oldest first
- * @param changes where the level changes, oldest first; empty where there are too few runs
- * @param annotations what happened since the last run
+ * @param changes the change points, oldest first; empty if there are too few runs
+ * @param annotations the annotations dated after the last run
  */
 public record Series(
     String fingerprint,
@@ -27,8 +27,8 @@ public record Series(
     List<Change> changes,
     List<Annotation> annotations) {
   /**
-   * Runs from which on changes are sought. Of three before and three after, Student's t finds a
-   * change of seven standard deviations; of two and three it takes twelve.
+   * The minimum number of runs for change detection. With three before and three after, Student's t
+   * detects a change of seven standard deviations; with two and three it needs twelve.
    */
   public static final int LEAST_RUNS = 6;
 
@@ -38,7 +38,7 @@ public record Series(
     annotations = List.copyOf(annotations);
   }
 
-  /** The runs in which changes are sought. */
+  /** Returns the valid sessions, which are the ones searched for changes. */
   public List<Session> sound() {
     return sessions.stream().filter(session -> !session.doubtful()).toList();
   }
@@ -47,7 +47,7 @@ public record Series(
     return sound().size() >= LEAST_RUNS;
   }
 
-  /** This series with its changes of more than that share: 0.05 is 5 %. */
+  /** Returns a copy with the change points above a relative size: 0.05 is 5 %. */
   Series searched(double minMagnitude) {
     if (!enough()) {
       return this;
@@ -62,7 +62,7 @@ public record Series(
     return with(sessions, found, annotations);
   }
 
-  /** This series, each annotation at the first run that began at its time or later. */
+  /** Returns a copy with each annotation attached to the first run that started at or after it. */
   Series annotated(List<Annotation> all) {
     List<Annotation> left =
         new ArrayList<>(all.stream().filter(note -> note.concerns(point.variant())).toList());

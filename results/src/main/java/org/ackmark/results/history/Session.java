@@ -4,15 +4,15 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * What one run says about a point. Immutable.
+ * The result of one run for one point. Immutable.
  *
  * @param commit the commit that it was built from; absent where that is not known
  * @param value the median over its blocks
- * @param blocks how many blocks that is from
- * @param doubtful whether all of them were disturbed or missed their rate: such a value is shown,
- *     but no change is sought in it
- * @param note what a reader must know of the run; absent if nothing
- * @param annotations what happened since the session before
+ * @param blocks the number of those blocks
+ * @param doubtful whether all blocks were disturbed or missed their rate; such a value is shown,
+ *     but ignored by change detection
+ * @param note a caveat about the run; absent if there is none
+ * @param annotations the annotations dated since the previous session
  */
 public record Session(
     String run,

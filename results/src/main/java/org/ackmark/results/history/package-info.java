@@ -1,10 +1,9 @@
 /**
- * Many runs of one machine and one profile, in the order of time: a series for each point, the
- * places where its level changes, and what people noted at the time.
+ * The runs of one machine and profile over time: a series for each point, its change points, and
+ * the users' annotations.
  *
- * <p>The unit is the session: one value for each run, the median over its blocks. Runs of different
- * machines, methods or profiles are different series. A change needs several runs after it to be
- * seen: a single new run is judged by a comparison. Depends on the records, their files, the
- * summary, and the statistics.
+ * <p>The unit is the session: each run gives one value, the median over its blocks. Runs of
+ * different machines, methods or profiles form different series. A change shows only after several
+ * runs; a single new run is judged by a comparison.
  */
 package org.ackmark.results.history;

@@ -15,18 +15,20 @@ import org.ackmark.results.json.JsonReader;
 /**
  * JMH's JSON form: a list of results, each of one benchmark with one set of parameters.
  *
- * <p>A run starts JMH once for each observation, so the same benchmark comes back in each block.
- * Viewers tell results apart by benchmark and parameters only, and would show one of them: so they
- * are joined, as if JMH had made all their forks itself.
+ * <p>A run starts JMH once for each observation, so the same benchmark recurs in each block.
+ * Viewers identify a result only by benchmark and parameters, and would show just one of them. So
+ * they are merged, as if JMH had run all their forks itself.
  */
 public final class JmhResults {
-  /** What a tool does not tell results apart by. */
+  /** The fields that viewers ignore when they identify a result. */
   private static final List<String> NOT_IN_KEY =
       List.of("forks", "jvm", "jvmArgs", "primaryMetric", "secondaryMetrics");
 
   private JmhResults() {}
 
-  /** Joins the results in those files; a ResultsException names one that JMH did not write. */
+  /**
+   * Merges the results in the files; throws a ResultsException for a file that JMH did not write.
+   */
   public static ArrayNode merged(List<Path> files) {
     Map<JsonNode, List<ObjectNode>> groups = new LinkedHashMap<>();
     for (Path file : files) {
@@ -40,8 +42,8 @@ public final class JmhResults {
   }
 
   /**
-   * The results of one file. JMH writes {@code "NaN"} as text where it has too few values for an
-   * error; that is kept.
+   * Returns the results of one file. JMH writes {@code "NaN"} as text where it has too few values
+   * for an error; that is kept.
    *
    * @throws ResultsException if it is not what JMH writes
    */
@@ -73,12 +75,14 @@ public final class JmhResults {
     return (score.isNumber() || score.isTextual()) && metric.path("scoreUnit").isTextual();
   }
 
-  /** Equal for results that belong together. */
+  /** Returns a key that is equal for results that belong together. */
   private static JsonNode key(ObjectNode result) {
     return result.deepCopy().remove(NOT_IN_KEY);
   }
 
-  /** One result, or all of them if they were not sampled as single values per iteration. */
+  /**
+   * Returns one merged result, or the group unchanged if it has no raw value for each iteration.
+   */
   private static List<ObjectNode> joined(List<ObjectNode> group) {
     boolean joinable =
         group.size() > 1 && group.stream().allMatch(r -> r.at("/primaryMetric/rawData").isArray());
@@ -96,7 +100,7 @@ public final class JmhResults {
     return joined;
   }
 
-  /** Each run has arguments of its own, such as where to put its files: they are left out. */
+  /** Returns the JVM arguments common to all results, which omits those such as output paths. */
   private static ArrayNode commonArguments(List<ObjectNode> group) {
     ArrayNode common = JsonNodeFactory.instance.arrayNode();
     for (JsonNode argument : group.getFirst().path("jvmArgs")) {

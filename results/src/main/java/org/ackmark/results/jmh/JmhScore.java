@@ -8,8 +8,8 @@ import java.util.Arrays;
 import org.apache.commons.statistics.distribution.TDistribution;
 
 /**
- * What JMH derives from the values of the iterations: mean, half width of the 99.9 % Student
- * interval, percentiles. A number that is not finite is text, as JMH writes it. Immutable.
+ * The statistics that JMH derives from the iterations: mean, half width of the 99.9 % Student
+ * interval, and percentiles. As in JMH, a number that is not finite is written as text. Immutable.
  */
 public final class JmhScore {
   private static final double CONFIDENCE = 0.999;
@@ -23,16 +23,15 @@ public final class JmhScore {
 
   private final double[] sorted;
 
-  /** From the values of all iterations of all forks. */
+  /** Creates a score from the values of all iterations of all forks. */
   public JmhScore(double[] values) {
     sorted = values.clone();
     Arrays.sort(sorted);
   }
 
   /**
-   * Puts the figures into a metric, or replaces those that it has. Its score is the mean of the
-   * joined results' scores: only JMH knows whether a score is a mean, a sum or a maximum of its
-   * iterations.
+   * Sets these statistics in a metric. Its score is the mean of the merged results' scores, because
+   * only JMH knows whether a score is a mean, a sum or a maximum of its iterations.
    */
   public void putInto(ObjectNode metric, double[] scores) {
     double score = mean(scores);
@@ -55,7 +54,7 @@ public final class JmhScore {
             / Math.sqrt(count);
   }
 
-  /** The estimate of commons-math that JMH uses. */
+  /** Returns a percentile by the estimator of commons-math, which JMH uses. */
   double percentile(double percentile) {
     if (sorted.length == 0) {
       return Double.NaN;

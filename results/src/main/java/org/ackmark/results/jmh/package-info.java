@@ -1,5 +1,2 @@
-/**
- * The results that JMH itself writes, brought together so that the tools made for them can read a
- * run. Depends on Jackson's tree, Commons Statistics and the package of JSON.
- */
+/** Merges JMH's own result files, so that tools made for JMH can read a run. */
 package org.ackmark.results.jmh;

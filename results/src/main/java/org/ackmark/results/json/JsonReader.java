@@ -13,19 +13,18 @@ import org.ackmark.results.ResultsException;
 import org.ackmark.results.SchemaVersion;
 
 /**
- * Reads files of one schema version. Unknown fields are refused, unless the version is a newer
- * minor one: then they are what it added, and are skipped. Every problem is a {@link
- * ResultsException} that names file and line; so is a file that is too large for any run. Safe for
- * many threads.
+ * Reads the files of one schema version. Unknown fields are rejected, unless the version is a newer
+ * minor one; then they are skipped. Every problem, including a file that is too large for any run,
+ * is a {@link ResultsException} that names file and line. Thread-safe.
  */
 public final class JsonReader {
   /**
-   * Of a file that is read as one value, or of one line: a hundred times what runs hold. In memory
-   * it may take twenty times as much.
+   * The size limit of a JSON file or of one line: a hundred times the usual size. The parsed value
+   * may take twenty times as much memory.
    */
   static final long MOST_BYTES = 32L << 20;
 
-  /** Of a file of many lines: some 250,000 observations. */
+  /** The size limit of a file with one value per line: about 250,000 observations. */
   static final long MOST_BYTES_OF_LINES = 256L << 20;
 
   private final boolean strict;
@@ -34,7 +33,7 @@ public final class JsonReader {
     strict = !version.newer();
   }
 
-  /** The lines of a file, and whether its last was cut off. */
+  /** The lines of a file, and whether the last one was torn. */
   public record Lines<T>(List<T> values, boolean torn) {
     public Lines {
       values = List.copyOf(values);
@@ -64,8 +63,8 @@ public final class JsonReader {
   }
 
   /**
-   * A file that holds one object on each line. A last line without its end was cut off by a crash:
-   * if it is not whole, it is left out and reported as torn.
+   * Reads a file with one object per line. An incomplete last line without a line end was torn by a
+   * crash; it is skipped and reported.
    */
   public <T> Lines<T> lines(Path file, Class<T> type) {
     byte[] text = bytes(file, MOST_BYTES_OF_LINES);
@@ -125,9 +124,9 @@ public final class JsonReader {
   }
 
   /**
-   * Reads a text file of a run whole.
+   * Reads a whole text file of a run.
    *
-   * @throws ResultsException if it can't be read, or is larger than any run's
+   * @throws ResultsException if it can't be read or exceeds the size limit
    */
   public static byte[] textOf(Path file) {
     return bytes(file, MOST_BYTES_OF_LINES);

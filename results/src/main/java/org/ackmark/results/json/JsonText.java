@@ -8,8 +8,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectWriter;
 
 /**
- * Values as JSON text, redacted, equal for equal values. A number that is not finite is a caller's
- * bug and refused. Safe for many threads.
+ * Writes values as redacted, deterministic JSON text. A number that is not finite is the caller's
+ * bug and is rejected. Thread-safe.
  */
 public final class JsonText {
   private static final Separators SEPARATORS =
@@ -21,17 +21,17 @@ public final class JsonText {
 
   private JsonText() {}
 
-  /** Returns the value with nothing hidden, on several lines. */
+  /** Returns the value as indented JSON, without redaction. */
   public static String pretty(Object value) {
     return pretty(value, Redactor.none());
   }
 
-  /** Indented, on several lines, with a line end. */
+  /** Returns the value as indented JSON that ends with a line end. */
   public static String pretty(Object value, Redactor redactor) {
     return text(PRETTY, value, redactor);
   }
 
-  /** On one line, with its line end. */
+  /** Returns the value as one line of JSON, with its line end. */
   public static String line(Object value, Redactor redactor) {
     return text(Mapping.JSON.writer(), value, redactor);
   }

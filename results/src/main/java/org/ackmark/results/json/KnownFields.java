@@ -13,9 +13,9 @@ import java.util.Map;
 import org.ackmark.results.ResultsException;
 
 /**
- * The fields of a record and of the records in it, to refuse others at the line where they stand.
- * Jackson tells only the line where their object ends, and does not look at all in records whose
- * parts stand flat beside their own fields.
+ * The fields of a record and of its nested records, used to reject an unknown field at its own
+ * line. Jackson reports only the line where the object ends, and does not check records with
+ * unwrapped components at all.
  */
 final class KnownFields {
   private static final KnownFields ANY = new KnownFields();
@@ -34,7 +34,9 @@ final class KnownFields {
     return list ? of(((ParameterizedType) type).getActualTypeArguments()[0]) : ANY;
   }
 
-  /** Checks text that begins at that line, counted from 0: an object or a list of objects. */
+  /**
+   * Checks an object or a list of objects whose text starts at {@code firstLine}, counted from 0.
+   */
   void check(Path file, int firstLine, byte[] text) throws IOException {
     try (JsonParser parser = Mapping.JSON.createParser(text)) {
       parser.nextToken();
@@ -42,7 +44,7 @@ final class KnownFields {
     }
   }
 
-  /** A record that is written as one value has no fields. */
+  /** Returns whether the record is written as a single value, and so has no fields. */
   private static boolean scalar(Class<?> record) {
     return Mapping.JSON
             .getSerializationConfig()

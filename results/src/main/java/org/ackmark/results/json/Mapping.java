@@ -18,9 +18,9 @@ import java.io.IOException;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 
-/** Jackson, set up once: nothing is coerced, nothing is guessed, nothing is skipped. */
+/** The shared, strict Jackson configuration: no coercion, no duplicate keys, no trailing text. */
 final class Mapping {
-  /** Skips unknown fields, which {@link KnownFields} refuses where they must not be. */
+  /** Skips unknown fields; {@link KnownFields} rejects them where necessary. */
   static final JsonMapper JSON = mapper();
 
   private Mapping() {}

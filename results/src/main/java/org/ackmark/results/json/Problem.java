@@ -16,14 +16,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ackmark.results.ResultsException;
 
-/** Jackson's complaints in the words of the file's reader. */
+/** Translates Jackson's exceptions into messages for the user. */
 final class Problem {
   private Problem() {}
 
   /**
-   * The complaint about a file whose text begins at that line, counted from 0. What a record says
-   * of its fields as {@code name=value} is told at the line of that field: Jackson only tells where
-   * the record ends.
+   * Returns the exception for text that starts at {@code firstLine}, counted from 0. If a record
+   * rejects a field as {@code name=value}, the line of that field is reported; Jackson only knows
+   * where the record ends.
    */
   static ResultsException in(Path file, int firstLine, byte[] text, JsonProcessingException cause) {
     JsonLocation location = cause.getLocation();
@@ -49,7 +49,7 @@ final class Problem {
       }
       return otherwise;
     } catch (IOException _) {
-      return otherwise; // what follows the record need not be JSON
+      return otherwise; // the text after the record need not be valid JSON
     }
   }
 
@@ -68,7 +68,7 @@ final class Problem {
     };
   }
 
-  /** The records say what they refuse; Jackson wraps it. */
+  /** Returns the message of the record's constructor, which Jackson wraps. */
   private static String refusal(ValueInstantiationException refused) {
     Throwable cause = refused.getCause();
     return cause == null ? firstLine(refused.getOriginalMessage()) : cause.getMessage();

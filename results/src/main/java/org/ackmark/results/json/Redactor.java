@@ -19,12 +19,12 @@ import org.ackmark.results.environment.Environment;
 import org.ackmark.results.environment.Target;
 
 /**
- * Takes out of results what identifies a person, a machine or a customer before they are written:
- * secrets, serial numbers, host and user names, and the paths of user, JDK and target. Each is
- * replaced by what it was, as in {@code <home>}. Names are left alone in fields with a fixed
- * vocabulary: a machine called {@code sync} does not rename a variant.
+ * Removes from results everything that identifies a person, a machine or a customer: secrets,
+ * serial numbers, host and user names, and the paths of user, JDK and target. Each is replaced by a
+ * placeholder such as {@code <home>}. Names are not replaced in fields with a fixed vocabulary, so
+ * a machine called {@code sync} does not rename a variant.
  *
- * <p>Immutable and safe for many threads.
+ * <p>Immutable and thread-safe.
  */
 public final class Redactor {
   private static final Redactor NONE = new Redactor(false, List.of(), List.of());
@@ -53,12 +53,12 @@ public final class Redactor {
     this.names = List.copyOf(names);
   }
 
-  /** Writes everything as it is: for those who asked for it. */
+  /** Returns a redactor that hides nothing. */
   public static Redactor none() {
     return NONE;
   }
 
-  /** Hides what is known of this process: its user, directories, JDK and machine. */
+  /** Returns a redactor that hides this process's user, directories, JDK and host. */
   public static Redactor standard() {
     Redactor redactor =
         patternsOnly()
@@ -72,7 +72,7 @@ public final class Redactor {
     return redactor;
   }
 
-  /** The names of this machine, in full and by their first part; asks no name server. */
+  /** Returns the full and short host names of this machine, without a DNS lookup. */
   private static Set<String> hostNames() {
     Set<String> names = new LinkedHashSet<>();
     for (String name : List.of(System.getenv().getOrDefault("HOSTNAME", ""), kernelName())) {
@@ -92,12 +92,12 @@ public final class Redactor {
     }
   }
 
-  /** Hides only what can be told by its form. */
+  /** Returns a redactor that hides only text that matches a pattern. */
   static Redactor patternsOnly() {
     return new Redactor(true, List.of(), List.of());
   }
 
-  /** This, hiding a path too, as given, made absolute and with its links resolved. */
+  /** Returns a copy that also hides a path: as given, made absolute and with links resolved. */
   public Redactor hiding(Path path, String label) {
     List<Rule> more = new ArrayList<>(paths);
     more.addAll(Rule.forPath(path, label));
@@ -105,7 +105,7 @@ public final class Redactor {
     return new Redactor(active, more, names);
   }
 
-  /** This, hiding a name too, wherever it stands as a word of its own. */
+  /** Returns a copy that also hides a name wherever it occurs as a whole word. */
   public Redactor hidingName(String name, String label) {
     List<Rule> more = new ArrayList<>(names);
     more.addAll(Rule.forName(name, label));
@@ -113,7 +113,7 @@ public final class Redactor {
     return new Redactor(active, paths, more);
   }
 
-  /** This, hiding the machine's name, its devices' serial numbers and its targets' paths too. */
+  /** Returns a copy that also hides the host name, the serial numbers and the target paths. */
   public Redactor hiding(Environment environment) {
     Redactor redactor = hidingName(environment.hostName(), "host");
     for (Target target : environment.targets()) {
@@ -152,7 +152,7 @@ public final class Redactor {
     return copy;
   }
 
-  /** In a list of words an option and its value stand apart. */
+  /** Redacts an array. In a command line, an option and its value are separate elements. */
   private JsonNode redact(String field, ArrayNode array) {
     ArrayNode copy = JsonNodeFactory.instance.arrayNode(array.size());
     String before = "";

@@ -8,14 +8,14 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * One thing to hide.
+ * One redaction rule.
  *
- * @param pattern where it stands
- * @param replacement what stands there instead, with the groups of the pattern
- * @param length of what is hidden: longer things are hidden first
+ * @param pattern the text to hide
+ * @param replacement its replacement, which may refer to the groups of the pattern
+ * @param length length of the hidden text; longer texts are hidden first
  */
 record Rule(Pattern pattern, String replacement, int length) {
-  /** These names are everybody's, and stand in texts as words. */
+  /** These names identify nobody and also occur as ordinary words. */
   private static final Set<String> COMMON_NAMES =
       Set.of("root user nobody localhost runner ubuntu debian linux java vm".split(" "));
 
@@ -29,7 +29,7 @@ record Rule(Pattern pattern, String replacement, int length) {
   private static final Pattern SECRET_OPTION =
       Pattern.compile("(?i)--?[\\w.-]*" + SECRET + "[\\w.-]*");
 
-  /** Hidden before paths are: a path inside a secret must not break it in two. */
+  /** Applied before the path rules, so that a path inside a secret does not split the secret. */
   static final List<Rule> FIRST =
       List.of(
           of("(?i)([\\w.-]*" + SECRET + "[\\w.-]*\\s*[=:]\\s*)(\"[^\"]*\"|\\S+)", "$1<secret>"),
@@ -48,7 +48,7 @@ record Rule(Pattern pattern, String replacement, int length) {
           of("/[^\\s\"':=,;<>]*/bin/java\\b", "<jdk>/bin/java"),
           of("/usr/lib/jvm/[^/\\s\"':=,;<>]+", "<jdk>"));
 
-  /** Hidden after the known paths: the home directories of other users. */
+  /** Applied after the rules for known paths, to hide the home directories of other users. */
   static final List<Rule> HOMES =
       List.of(
           of("(?:/home|/Users)/[^/\\s\"':=,;<>]+", "<home>"),
@@ -67,7 +67,10 @@ record Rule(Pattern pattern, String replacement, int length) {
     return result;
   }
 
-  /** A relative path of one name is a word like any other: hidden only where it is resolved. */
+  /**
+   * Returns the rules for a path. A single relative name could be any word, so only its resolved
+   * forms are hidden.
+   */
   static List<Rule> forPath(Path path, String label) {
     Set<Path> spellings = new LinkedHashSet<>();
     if (path.getNameCount() > 1 || path.isAbsolute()) {
@@ -102,12 +105,12 @@ record Rule(Pattern pattern, String replacement, int length) {
     }
   }
 
-  /** Whether a field of that name holds a secret. */
+  /** Returns whether a field of that name holds a secret. */
   static boolean secretName(String field) {
     return SECRET_NAME.matcher(field).matches();
   }
 
-  /** What the word after that option is; null if nothing to hide. */
+  /** Returns the placeholder for the value of an option; null if the value need not be hidden. */
   static String labelOfValueAfter(String option) {
     if (option.equals("--dir")) {
       return "target";

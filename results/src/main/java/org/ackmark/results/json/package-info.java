@@ -1,8 +1,8 @@
 /**
  * Results as JSON text: deterministic and redacted when written, strict when read.
  *
- * <p>Written text has the order of the records' components, no absent fields, finite numbers only
- * and {@code \n} as line end. Reading refuses what it does not understand and names file and line.
- * Depends on Jackson and the package of the records.
+ * <p>Output has the fields in the order of the records' components, omits absent ones, holds only
+ * finite numbers and ends lines with {@code \n}. Reading rejects unknown or malformed input and
+ * names file and line.
  */
 package org.ackmark.results.json;

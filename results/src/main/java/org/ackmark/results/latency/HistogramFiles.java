@@ -20,10 +20,9 @@ import org.ackmark.results.ResultsException;
 import org.ackmark.results.json.JsonReader;
 
 /**
- * Distributions as files of HdrHistogram's two text forms, which its tools read. {@code .hlog}
- * holds intervals with their kind as tag; {@code .hgrm} holds one distribution as a table of
- * percentiles in milliseconds, which is what HdrHistogram's plotter takes them for. Each call
- * writes a whole file.
+ * Reads and writes HdrHistogram's two text formats. An {@code .hlog} holds intervals, each tagged
+ * with its {@link Timing}. An {@code .hgrm} holds one distribution as a table of percentiles in
+ * milliseconds, the unit that HdrHistogram's plotter assumes. Each call writes a whole file.
  */
 public final class HistogramFiles {
   private static final double NS_PER_MS = 1e6;
@@ -40,7 +39,7 @@ public final class HistogramFiles {
     write(file, bytes);
   }
 
-  /** Throws a ResultsException if the {@code .hlog} cannot be read to its end. */
+  /** Reads an {@code .hlog}; throws a ResultsException if it cannot be read to its end. */
   public static List<LatencyInterval> readLog(Path file) {
     byte[] bytes = JsonReader.textOf(file);
     List<LatencyInterval> intervals = new ArrayList<>();
@@ -83,7 +82,10 @@ public final class HistogramFiles {
         NS_PER_MS);
   }
 
-  /** The reader takes a line that it cannot read for the end, so the lines are counted here. */
+  /**
+   * Returns the numbers of the data lines. HdrHistogram's reader treats a malformed line as the end
+   * of the file, so the lines are counted here.
+   */
   private static List<Integer> dataLines(byte[] bytes) {
     List<String> lines = new String(bytes, StandardCharsets.UTF_8).lines().toList();
     return IntStream.rangeClosed(1, lines.size())

@@ -11,12 +11,13 @@ import org.HdrHistogram.HistogramIterationValue;
 import org.ackmark.results.Latency;
 
 /**
- * A distribution of times in nanoseconds, to 3 digits, from 1 ns to 1 h. A longer time counts as 1
- * h and is counted as clamped too, so that a stalled device shows instead of ending the run. Takes
- * about 270 kB. For one thread; give each thread its own and {@link #add} them.
+ * A latency histogram in nanoseconds, with 3 significant digits, from 1 ns to 1 h. A longer time is
+ * recorded as 1 h and counted as clamped, so that a stalled device shows in the results instead of
+ * ending the run. Takes about 270 kB. Not thread-safe: give each thread its own and {@link #add}
+ * them.
  */
 public final class LatencyHistogram {
-  /** The longest time that is told apart: one hour. */
+  /** The highest trackable time: one hour. */
   public static final long LONGEST_NS = 3_600_000_000_000L;
 
   static final int DIGITS = 3;
@@ -56,7 +57,7 @@ public final class LatencyHistogram {
     clampedCount = 0;
   }
 
-  /** Adds what was read from a file, which may hold greater values than are told apart here. */
+  /** Adds a histogram from a file, which may hold values above the highest trackable one. */
   void addRead(AbstractHistogram read) {
     for (HistogramIterationValue value : read.recordedValues()) {
       record(value.getValueIteratedTo(), value.getCountAtValueIteratedTo());
@@ -67,34 +68,37 @@ public final class LatencyHistogram {
     return histogram.getTotalCount();
   }
 
-  /** How many of them were longer than that, to 3 digits. */
+  /** Returns the number of values above {@code ns}, to 3 significant digits. */
   public long countAbove(long ns) {
     return count() - histogram.getCountBetweenValues(0, Math.min(ns, LONGEST_NS));
   }
 
-  /** How many of them were longer than one hour. */
+  /** Returns the number of values above one hour. */
   public long clampedCount() {
     return clampedCount;
   }
 
-  /** The longest, to 3 digits; 0 if there is none. */
+  /** Returns the maximum, to 3 significant digits; 0 if the histogram is empty. */
   public long maxNs() {
     return histogram.getMaxValue();
   }
 
-  /** A quantile; empty if fewer than {@link Quantile#LEAST_EXCEEDANCES} values lie beyond it. */
+  /**
+   * Returns a quantile; empty if fewer than {@link Quantile#LEAST_EXCEEDANCES} values lie beyond
+   * it.
+   */
   public OptionalLong quantileNs(Quantile quantile) {
     return count() < quantile.leastCount()
         ? OptionalLong.empty()
         : OptionalLong.of(histogram.getValueAtPercentile(quantile.percentile()));
   }
 
-  /** The time that this share of all, from 0 to 1, does not exceed; 0 if there is none. */
+  /** Returns the value at a quantile from 0 to 1; 0 if the histogram is empty. */
   public long nsOfShare(double share) {
     return histogram.getValueAtPercentile(100 * share);
   }
 
-  /** The quantiles that there are values enough for, the maximum, and what is missing and why. */
+  /** Returns the maximum and the quantiles that have enough samples, with a note on the others. */
   public Latency latency() {
     return count() == 0
         ? Latency.none()

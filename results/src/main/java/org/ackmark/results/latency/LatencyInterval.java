@@ -4,16 +4,16 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * The times of one kind that ended within one interval. The histogram is not copied: do not record
- * into it any more.
+ * The latencies of the operations that ended within one interval. The histogram is not copied, so
+ * do not record into it afterwards.
  *
- * @param timing which of the two times
- * @param startedAt begin of the interval, to the millisecond in files
+ * @param timing service time or response time
+ * @param startedAt start of the interval; files store it to the millisecond
  */
 public record LatencyInterval(
     Timing timing, Instant startedAt, Instant endedAt, LatencyHistogram histogram) {
 
-  /** All times of one kind in those intervals, as one distribution. */
+  /** Merges the intervals of one {@link Timing} into one histogram. */
   public static LatencyHistogram merged(List<LatencyInterval> intervals, Timing timing) {
     return LatencyHistogram.merged(
         intervals.stream()

@@ -5,19 +5,19 @@ import org.HdrHistogram.Histogram;
 import org.HdrHistogram.SingleWriterRecorder;
 
 /**
- * Records times on one thread while another takes what has come together, interval by interval.
+ * Records latencies on one thread while another thread collects them, interval by interval.
  *
- * <p>{@link #record} belongs to one thread and never waits; {@link #take} belongs to one other
- * thread. Takes about 0.8 MB, so a run with hundreds of writers needs heap for them.
+ * <p>Only one thread may call {@link #record}, which never blocks, and only one other thread may
+ * call {@link #take}. Takes about 0.8 MB, so a run with hundreds of writers needs a larger heap.
  */
 public final class LatencyRecorder {
   private final SingleWriterRecorder recorder =
       new SingleWriterRecorder(LatencyHistogram.LONGEST_NS, LatencyHistogram.DIGITS);
 
-  /** Written by the recording thread, taken by the other. */
+  /** Incremented by the recording thread, reset by the collecting thread. */
   private final AtomicLong clamped = new AtomicLong();
 
-  private Histogram recycled; // of the thread that takes
+  private Histogram recycled; // used only by the collecting thread
 
   /** Records one time in nanoseconds; more than one hour counts as one hour, and as clamped. */
   public void record(long ns) {
@@ -27,14 +27,14 @@ public final class LatencyRecorder {
     recorder.recordValue(Math.min(ns, LatencyHistogram.LONGEST_NS));
   }
 
-  /** What was recorded since the last call. */
+  /** Returns the values recorded since the last call. */
   public LatencyHistogram take() {
     LatencyHistogram taken = new LatencyHistogram();
     takeInto(taken);
     return taken;
   }
 
-  /** Adds what was recorded since the last call; allocates nothing after the first. */
+  /** Adds the values recorded since the last call. Only the first call allocates. */
   public void takeInto(LatencyHistogram sum) {
     recycled = recorder.getIntervalHistogram(recycled);
     sum.add(recycled, clamped.getAndSet(0));

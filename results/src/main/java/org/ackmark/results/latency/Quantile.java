@@ -1,14 +1,14 @@
 package org.ackmark.results.latency;
 
-/** The quantiles that are reported, each with the number of values that it needs. */
+/** The reported quantiles, each with the sample size that it needs. */
 public enum Quantile {
   P50("p50", 500),
-  /** One in 100 is greater. */
+  /** The 99th percentile. */
   P99("p99", 990),
-  /** One in 1000 is greater. */
+  /** The 99.9th percentile. */
   P999("p99.9", 999);
 
-  /** With fewer values beyond it, a quantile moves by chance more than by anything else. */
+  /** With fewer values beyond it, a quantile is dominated by chance. */
   public static final int LEAST_EXCEEDANCES = 10;
 
   private final String label;
@@ -23,7 +23,7 @@ public enum Quantile {
     return label;
   }
 
-  /** How many values a distribution needs for this quantile to be told. */
+  /** Returns the minimum sample size for reporting this quantile. */
   public long leastCount() {
     return LEAST_EXCEEDANCES * 1000L / (1000 - perMille);
   }

@@ -4,11 +4,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.ackmark.results.Labelled;
 
-/** Which of two times a distribution is of. */
+/** Service time or response time. */
 public enum Timing implements Labelled {
   /** From submit to acknowledgement. */
   SERVICE,
-  /** From the intended start to acknowledgement: what a late start costs is in it. */
+  /** From the intended start to acknowledgement, so it includes the delay of a late start. */
   RESPONSE;
 
   static Optional<Timing> labelled(String label) {

@@ -1,7 +1,6 @@
 /**
- * Times in nanoseconds: recorded, merged, read at a percentile, stored as HdrHistogram files.
+ * Latency histograms in nanoseconds: recording, merging, percentiles and HdrHistogram's files.
  *
- * <p>Percentiles of parts are never averaged: histograms are added, and the sum is read. Depends on
- * HdrHistogram and the package of the records.
+ * <p>Percentiles are never averaged: histograms are added, and percentiles are read from the sum.
  */
 package org.ackmark.results.latency;

@@ -4,16 +4,16 @@ import org.ackmark.results.answer.Contender;
 import org.ackmark.results.crash.CrashRow;
 
 /**
- * The fastest log that promises to lose nothing when the power fails, under one load. Immutable.
+ * The fastest log that promises to survive a power loss, under one load. Immutable.
  *
- * @param loss what crashes took of it; null if the run has no record of them
+ * @param loss its loss in crash tests; null if the run has no record of any
  */
 public record DurableLog(Contender figures, CrashRow loss) {
   public String variant() {
     return figures.summary().point().variant();
   }
 
-  /** Acknowledged commits per second, as the median over its blocks. */
+  /** Returns the median of the acknowledged commits per second over its blocks. */
   public double commitsPerSecond() {
     return figures.perSecond();
   }

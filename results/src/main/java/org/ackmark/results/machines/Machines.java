@@ -11,20 +11,20 @@ import org.ackmark.results.summary.Groups;
 /**
  * The disks of many runs, ranked among those that were measured in the same way. Immutable.
  *
- * @param groups one for each method, the largest first; those without commits are last
+ * @param groups one for each method, largest first; those without commits come last
  */
 public record Machines(List<Group> groups) {
   /**
    * Disks that can be ranked against each other.
    *
-   * @param disks the fastest first; those that can't keep data are last
+   * @param disks fastest first; those that lose data come last
    */
   public record Group(Method method, List<RankedDisk> disks) {
     public Group {
       disks = List.copyOf(disks);
     }
 
-    /** The disk that is faster than all others by more than its blocks differ; empty if none is. */
+    /** Returns the disk that is clearly faster than all others; empty if there is none. */
     public Optional<RankedDisk> leader() {
       return disks.stream()
           .limit(1)
@@ -99,7 +99,7 @@ public record Machines(List<Group> groups) {
     return !disk.ignoresFlushes() && !(disk.log() == null && disk.losesData());
   }
 
-  /** Held against the first of the disks that were measured in the same way. */
+  /** Returns a disk's standing against the fastest disk of its group. */
   private static String verdict(MeasuredDisk disk, List<MeasuredDisk> alike) {
     if (!keepsData(disk)) {
       return disk.ignoresFlushes() ? "ignores flushes" : "loses data";
@@ -131,7 +131,7 @@ public record Machines(List<Group> groups) {
     return remarks;
   }
 
-  /** Of several that are as frequent, the first. */
+  /** Returns the most frequent text, or the first of several equally frequent ones. */
   private static String mostFrequent(List<String> texts) {
     return Groups.by(texts, text -> text).values().stream()
         .reduce((most, next) -> next.size() > most.size() ? next : most)

@@ -11,22 +11,22 @@ import org.ackmark.results.files.FoundRun;
 import org.ackmark.results.files.RunArchive;
 
 /**
- * Reads the disks of runs from what a user names: the folder of a run, a folder that holds several,
- * or an archive of either. What can't be read is left out with a reason. For one thread.
+ * Reads the disks of runs from a run's folder, a folder of runs, or an archive of either.
+ * Unreadable runs are left out with a reason. Not thread-safe.
  */
 public final class MachinesReader {
   private static final Pattern ENDING = Pattern.compile("(?i)\\.(tar|tgz|zip)(\\.\\w+)?$");
 
-  /** Recorded runs have the date before the name of their machine. */
+  /** The names of recorded runs have a date before the machine's name. */
   private static final Pattern DATE = Pattern.compile("^\\d{4}-\\d{2}-\\d{2}-(?=.)");
 
   private final List<MeasuredDisk> disks = new ArrayList<>();
   private final List<String> leftOut = new ArrayList<>();
 
   /**
-   * Adds the runs at that place. Blocks while it reads them.
+   * Reads and adds the runs at a path.
    *
-   * @param label what the user calls the machine; null if nothing
+   * @param label the user's name for the machine; null if there is none
    */
   public void add(String label, Path place) {
     try {
@@ -61,12 +61,12 @@ public final class MachinesReader {
     return name == null ? place.toString() : name.toString();
   }
 
-  /** The disks that could be read, in the order in which they were added. */
+  /** Returns the disks that could be read, in the order in which they were added. */
   public List<MeasuredDisk> disks() {
     return List.copyOf(disks);
   }
 
-  /** What could not be read, one sentence each, which names the file. */
+  /** Returns one sentence for each file that could not be read. */
   public List<String> leftOut() {
     return List.copyOf(leftOut);
   }

@@ -27,16 +27,17 @@ import org.ackmark.results.summary.Work;
 /**
  * A disk as one run measured it. Immutable.
  *
- * @param host what the user calls the machine, else its name, else that of the run's folder
- * @param fingerprint of the machine's stable facts
+ * @param host the user's name for the machine, else its host name, else the name of the run's
+ *     folder
+ * @param fingerprint hash of the machine's stable facts
  * @param target the directory that was measured; null if the run names none
- * @param fdatasync times of a write of 4 KiB and its fdatasync on the bare device, without p99.9:
- *     medians over the probes of the run, but the maximum is the greatest
- * @param deviceFlushesPerSync flushes at the device for each of them; null if not counted
+ * @param fdatasync latency of a 4 KiB write and its fdatasync on the bare device, without p99.9;
+ *     the percentiles are medians over the run's probes, and the maximum is that of all
+ * @param deviceFlushesPerSync device flushes per such sync; null if not counted
  * @param oneWriter the fastest durable log with 1 writer; null if none was measured
  * @param manyWriters the fastest durable log with {@link #MANY} writers; null if none was measured
  * @param losesData whether a log lost acknowledged data that it promised to keep
- * @param remarks what to know before trusting the figures, one clause each
+ * @param remarks caveats about the results, one clause each
  */
 public record MeasuredDisk(
     String host,
@@ -50,13 +51,13 @@ public record MeasuredDisk(
     DurableLog manyWriters,
     boolean losesData,
     List<String> remarks) {
-  /** How many writers show what a group commit makes of a disk. */
+  /** The number of writers that shows the benefit of group commit. */
   public static final int MANY = 64;
 
   private static final String SYNC = "fdatasync";
   private static final int SYNC_BYTES = 4096;
 
-  /** The doctor's bound; below it, syncs end before the device has flushed its cache. */
+  /** The doctor's threshold: below it, syncs return before the device has flushed its cache. */
   private static final double LEAST_FLUSHES_PER_SYNC = 0.9;
 
   public MeasuredDisk {
@@ -66,8 +67,8 @@ public record MeasuredDisk(
   /**
    * Reads the files of a run.
    *
-   * @param label what the user calls the machine; null if nothing
-   * @param fallback what to call it if neither the user nor the run names it
+   * @param label the user's name for the machine; null if there is none
+   * @param fallback the name to use if neither the user nor the run gives one
    * @throws org.ackmark.results.ResultsException if a file is damaged, or has no costs
    */
   static MeasuredDisk read(FoundRun found, String label, String fallback) {
@@ -96,17 +97,17 @@ public record MeasuredDisk(
         remarks(run, logs, losses, one, many));
   }
 
-  /** The log by which this disk is ranked; null if none was measured. */
+  /** Returns the log by which this disk is ranked; null if none was measured. */
   public DurableLog log() {
     return manyWriters == null ? oneWriter : manyWriters;
   }
 
-  /** The device at the bottom, which keeps the data; null if it is not known. */
+  /** Returns the lowest device of the stack, which stores the data; null if it is unknown. */
   public Device device() {
     return target == null || target.devices().isEmpty() ? null : target.devices().getLast();
   }
 
-  /** Whether the user calls both the same, and nothing tells the disks apart. */
+  /** Returns whether both have the same host name, method, fingerprint and devices. */
   boolean isOfTheSameDisk(MeasuredDisk other) {
     return host.equals(other.host)
         && method.equals(other.method)
@@ -118,7 +119,7 @@ public record MeasuredDisk(
     return target == null ? List.of() : target.devices().stream().map(Device::name).toList();
   }
 
-  /** Whether syncs end before the device has flushed its volatile cache. */
+  /** Returns whether syncs return before the device has flushed its volatile cache. */
   boolean ignoresFlushes() {
     return deviceFlushesPerSync != null
         && deviceFlushesPerSync < LEAST_FLUSHES_PER_SYNC
@@ -132,7 +133,7 @@ public record MeasuredDisk(
         : run.toolVersion() + " (" + run.git().commit().replaceFirst("(?<=^.{12}).*", "") + ")";
   }
 
-  /** A name that was redacted names nothing. */
+  /** Returns whether a host name is present and not redacted. */
   private static boolean named(String hostName) {
     return hostName != null && !hostName.isBlank() && !hostName.startsWith("<");
   }
@@ -160,8 +161,8 @@ public record MeasuredDisk(
   }
 
   /**
-   * The median. A probe without the figure counts as the greatest: it had too few syncs for it,
-   * because they were slower. Null if that is the median.
+   * Returns the median. A probe without the value ranks highest, since it lacks the value because
+   * its syncs were slow. Returns null if such a probe is the median.
    */
   private static <T, V extends Comparable<V>> V middle(List<T> probes, Function<T, V> figure) {
     List<V> present = probes.stream().map(figure).filter(Objects::nonNull).sorted().toList();
@@ -169,7 +170,7 @@ public record MeasuredDisk(
     return middle < present.size() ? present.get(middle) : null;
   }
 
-  /** Of a run that compares builds, only the base says what the disk can do. */
+  /** Drops all arms but the base, which alone shows what the disk can do. */
   private static List<Observation> ofBase(Run run, List<Observation> observations) {
     List<String> base = run.arms(Arm.Role.BASE).stream().map(Arm::name).toList();
     return observations.stream()
@@ -181,7 +182,7 @@ public record MeasuredDisk(
     return losses.broken(log.summary().point().variant()).isPresent();
   }
 
-  /** Sound figures come before any that were disturbed. */
+  /** Returns the fastest durable log, preferring valid results to disturbed ones. */
   private static DurableLog fastest(List<Contender> logs, int writers, Losses losses) {
     return logs.stream()
         .filter(log -> log.summary().point().guarantee() == Guarantee.POWER_LOSS)

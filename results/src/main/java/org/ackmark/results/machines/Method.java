@@ -6,10 +6,10 @@ import org.ackmark.results.summary.Phrases;
 import org.ackmark.results.summary.Work;
 
 /**
- * How a run measured. Figures of different methods are not ranked against each other. Immutable.
+ * How a run measured. Results of different methods are not ranked against each other. Immutable.
  *
- * @param work what the logs did; null if no log was measured
- * @param observationNs how long each observation lasted at most; null if the profile has none
+ * @param work the logs' workload; null if no log was measured
+ * @param observationNs the maximum length of an observation; null if the profile has none
  */
 public record Method(int methodVersion, String profileName, Work work, Long observationNs) {
   static Method of(Run run, Work work) {
@@ -17,7 +17,7 @@ public record Method(int methodVersion, String profileName, Work work, Long obse
     return new Method(run.methodVersion(), run.profileName(), work, timeNs == 0 ? null : timeNs);
   }
 
-  /** In words, with that between its parts. */
+  /** Returns its description, with the separator between the parts. */
   public String titled(String separator) {
     return Phrases.joined(
         separator,

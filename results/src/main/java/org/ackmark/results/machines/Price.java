@@ -13,24 +13,23 @@ import java.util.regex.Pattern;
 import org.ackmark.results.ResultsException;
 
 /**
- * What a host costs, as a user wrote it. Immutable.
+ * The price of a host, as the user wrote it. Immutable.
  *
- * @param text all of it, such as {@code 40 € a month}
+ * @param text the whole text, such as {@code 40 € a month}
  * @param amount the number in it, above 0
  * @param unit the rest, such as {@code € a month}
  */
 public record Price(String text, double amount, String unit) {
-  /** A number with more digits after its point or comma could be one in thousands: 1.200. */
+  /** At most two decimals are allowed, because 1.200 could also mean 1200. */
   private static final Pattern FORM =
       Pattern.compile("([^\\d-]*)(\\d{1,12}(?:[.,]\\d{1,2})?)(\\D*)");
 
   private static final int MOST_BYTES = 1 << 20;
 
   /**
-   * Reads the prices in a file by host: a line {@code host: price} for each. Lines that are empty
-   * or begin with # do not count.
+   * Reads a file of {@code host: price} lines. Empty lines and lines that start with # are ignored.
    *
-   * @throws ResultsException if it can't be read, or a line is none of these
+   * @throws ResultsException if the file can't be read, or a line is malformed
    */
   public static Map<String, Price> read(Path file) {
     Map<String, Price> prices = new LinkedHashMap<>();

@@ -10,7 +10,7 @@ import org.ackmark.results.answer.Answers;
 import org.ackmark.results.table.TableStyle;
 import org.ackmark.results.table.WorkingVariants;
 
-/** What people open a report for: what the run answers, before anything else. */
+/** The opening of a report: the run's recommendations or its main finding. */
 final class AnswerSection {
   private AnswerSection() {}
 
@@ -24,7 +24,7 @@ final class AnswerSection {
     Answers answers = run.answers();
     if (answers.all().isEmpty() && answers.notes().isEmpty()) {
       if (run.tuned().isPresent()) {
-        return opening; // the objective says it all
+        return opening; // the objective is the whole answer
       }
       finding(run).ifPresent(found -> opening.add(Html.text("p", "found", Words.unbroken(found))));
       return opening;
@@ -39,7 +39,7 @@ final class AnswerSection {
     return opening;
   }
 
-  /** What the run was asked to find out, and what came of it. */
+  /** Returns a sentence for each objective of the run and its outcome. */
   private static List<String> objectives(RunView run) {
     if (run.run().objectives() != null) {
       return run.run().objectives().stream().map(Objective::sentence).toList();
@@ -61,7 +61,7 @@ final class AnswerSection {
     return answer.remark().isEmpty() ? part : part.add(Html.text("dd", "quiet", answer.remark()));
   }
 
-  /** What the first chart says: charts stand in the order of what a run is made for. */
+  /** Returns the message of the first chart, since charts are ordered by relevance to the run. */
   private static Optional<String> finding(RunView run) {
     if (run.run().arms() != null && run.comparisons().isEmpty()) {
       return Optional.of(

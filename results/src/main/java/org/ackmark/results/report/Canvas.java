@@ -7,8 +7,8 @@ import java.util.function.DoubleFunction;
 import java.util.function.ToDoubleFunction;
 
 /**
- * The paper that a picture is drawn on, from the top down; what is added later lies above what was
- * there. Each part is of a class that the style sheet knows. For one thread.
+ * The drawing surface of one SVG picture, filled from the top down. Later elements cover earlier
+ * ones, and each has a class from the style sheet. Not thread-safe.
  */
 public final class Canvas {
   private static final double BROAD = 700;
@@ -22,10 +22,10 @@ public final class Canvas {
   private double height;
 
   /**
-   * An empty one.
+   * Creates an empty canvas.
    *
-   * @param width in pixels, at which text has its own size
-   * @param names what has a colour and shape of its own, the same in every picture with these names
+   * @param width the width in pixels at which text has its natural size
+   * @param names the series names; the same list gives the same colours and shapes in every picture
    */
   public Canvas(double width, List<String> names) {
     this.width = width;
@@ -35,9 +35,9 @@ public final class Canvas {
   /**
    * Returns the picture.
    *
-   * @param id unique in the page
-   * @param title what it says, for those who do not see it
-   * @param description what can be seen on it
+   * @param id an id that is unique in the page
+   * @param title its message, for screen readers
+   * @param description its visual description, for screen readers
    */
   public Element drawing(String id, String title, String description) {
     return Element.of("svg")
@@ -59,18 +59,18 @@ public final class Canvas {
     return width >= BROAD;
   }
 
-  /** How what has that name is told from the others. */
+  /** Returns the colour and shape of the series with that name. */
   public SeriesStyle style(String name) {
     return new SeriesStyle(Math.max(0, names.indexOf(name)));
   }
 
-  /** The next strip of that height, over the whole width. */
+  /** Allocates the next full-width strip of that height. */
   public Frame strip(double height) {
     this.height += height;
     return new Frame(0, this.height - height, width, height);
   }
 
-  /** Draws panels: where there is room so many side by side, else all below each other. */
+  /** Draws panels, {@code across} of them per row on a broad canvas and one per row otherwise. */
   public <P> void panels(
       int across, List<P> panels, ToDoubleFunction<P> heights, BiConsumer<P, Frame> panel) {
     int columns = broad() ? across : 1;
@@ -93,7 +93,7 @@ public final class Canvas {
     return path(cssClass, Outline.from(x1, y1).to(x2, y2));
   }
 
-  /** A rectangle; nothing narrower than a tenth of a pixel. */
+  /** Draws a rectangle, at least a tenth of a pixel in each direction. */
   public Element box(String cssClass, double x, double y, double width, double height) {
     return add(Element.of("rect", cssClass))
         .with("x", x)
@@ -122,12 +122,12 @@ public final class Canvas {
     return text(cssClass, x, y, text).with("text-anchor", "middle");
   }
 
-  /** The title of a panel, as much of it as has room. */
+  /** Draws the title of a panel, truncated to fit. */
   public void title(Frame panel, String title) {
     text("panel", panel.left(), panel.top() + 14, Labels.fitted(title, panel.width()));
   }
 
-  /** Vertical grid lines, values below where there is room, what they are below that. */
+  /** Draws the x axis: vertical grid lines, the tick labels that fit, and the axis name. */
   public void axisBelow(Frame frame, Scale scale, DoubleFunction<String> words, String name) {
     double widest =
         Math.max(
@@ -153,7 +153,7 @@ public final class Canvas {
     textBefore("name", frame.right(), frame.bottom() + 2 * LINE + 1, name);
   }
 
-  /** Horizontal grid lines with values to the left. */
+  /** Draws the y axis: horizontal grid lines with tick labels on the left. */
   public void axisLeft(Frame frame, Scale scale, DoubleFunction<String> words) {
     for (double tick : scale.ticks(Math.max(3, (int) (frame.height() / (2 * LINE))))) {
       double y = frame.y(scale, tick);

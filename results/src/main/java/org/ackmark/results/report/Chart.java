@@ -4,12 +4,12 @@ import java.util.List;
 import org.ackmark.results.table.Columns;
 
 /**
- * One kind of chart. Immutable, and equal data give equal drawings.
+ * One kind of chart. Immutable; equal data give equal drawings.
  *
- * @param <P> what one panel of it shows
+ * @param <P> the data of one panel
  */
 public abstract class Chart<P> {
-  /** Its name in links, unique among charts. */
+  /** Its id in links, unique among charts. */
   final String id;
 
   /** The question that it answers, in a few words. */
@@ -24,37 +24,37 @@ public abstract class Chart<P> {
     this.reading = reading;
   }
 
-  /** All that it could show of a run; nothing if the run does not have that. */
+  /** Returns all panels that a run has data for, which may be none. */
   public abstract List<P> panels(RunView run);
 
-  /** Those of all panels that are shown. */
+  /** Selects the panels to show. */
   public List<P> shown(List<P> all) {
     return all;
   }
 
-  /** What the panels say, in one sentence computed from them. */
+  /** Returns the main finding of the panels in one sentence. */
   public abstract String message(List<P> panels);
 
-  /** What else is to be said of them, such as what of all is not shown; empty if nothing is. */
+  /** Returns a further remark, such as which panels are not shown; empty if there is none. */
   public String remark(List<P> panels, List<P> all) {
     return "";
   }
 
-  /** Says that of all panels only those are shown; empty if all are. */
+  /** Returns a sentence that says how many panels are shown; empty if all are. */
   static String shownOnly(List<?> shown, String which, List<?> all) {
     return shown.size() == all.size()
         ? ""
         : "Shown are the %s %s, of %s.".formatted(shown.size(), which, all.size());
   }
 
-  /** Whether a drawing shows more than the message says. */
+  /** Returns whether a drawing adds anything to the message. */
   public boolean drawable(List<P> panels) {
     return true;
   }
 
-  /** The numbers of a panel; those of each have the same heads. */
+  /** Returns the data of a panel as a table. All panels must have the same headings. */
   public abstract Columns<?> numbers(P panel);
 
-  /** Draws panels of one run, on axes that are wide enough for those of all runs. */
+  /** Draws the panels of one run, on axes that cover the panels of all runs. */
   public abstract void draw(List<P> panels, List<P> ofAllRuns, Canvas canvas);
 }

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.ackmark.results.table.Columns;
 
-/** One chart of all runs of a report. For one thread. */
+/** The report section of one chart, for all runs of the report. Not thread-safe. */
 final class ChartSection<P> {
   private static final double BROAD = 1040;
   private static final double HALF = 510;
@@ -21,7 +21,7 @@ final class ChartSection<P> {
     runs.forEach(run -> ofAllRuns.addAll(chart.shown(chart.panels(run))));
   }
 
-  /** The chart where at least one run has the data for it. */
+  /** Returns the section; empty if no run has data for the chart. */
   static <P> Optional<Element> of(Chart<P> chart, List<RunView> runs) {
     ChartSection<P> section = new ChartSection<>(chart, runs);
     if (section.ofAllRuns.isEmpty()) {

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Set;
 
 public final class Charts {
-  /** In their order: what a comparison found comes first, since the run was made for it. */
+  /** All charts in report order. A comparison comes first, since the run was made for it. */
   public static final List<Chart<?>> ALL =
       List.of(
           new ForestChart(),
@@ -23,7 +23,10 @@ public final class Charts {
           new CostChart(),
           new DriftChart());
 
-  /** A search loads each setting at one rate, so the charts of loads would show single points. */
+  /**
+   * The charts for a tuning run. It loads each setting at one rate, so the charts of loads would
+   * show single points.
+   */
   private static final Set<String> OF_A_SEARCH = Set.of("knobs", "tune", "loss");
 
   private Charts() {}
@@ -34,7 +37,7 @@ public final class Charts {
     return ALL.stream().filter(chart -> !searches || OF_A_SEARCH.contains(chart.id)).toList();
   }
 
-  /** What is drawn in those runs, so that each looks the same in every chart. */
+  /** Returns the series names of the runs, so that each series looks the same in every chart. */
   public static List<String> names(List<RunView> runs) {
     return runs.stream()
         .flatMap(run -> run.points().stream())

@@ -14,7 +14,7 @@ import org.ackmark.results.report.Lanes.Lane;
 import org.ackmark.results.summary.Summary;
 import org.ackmark.results.table.Columns;
 
-/** What a commit costs the device: syncs, bytes and flushes, as bars from zero. */
+/** Draws the device cost of a commit as bars from zero: syncs, bytes and flushes. */
 final class CostChart extends Chart<CostChart.Row> {
   private static final double NAMES = 190;
   private static final double NARROW_NAMES = 132;
@@ -23,10 +23,10 @@ final class CostChart extends Chart<CostChart.Row> {
   private static final double HEAD = 28;
   private static final double BAR = 11;
 
-  /** With fewer syncs for each commit, several share one. */
+  /** Below this many syncs per commit, several commits share a sync. */
   private static final double SHARED = 0.95;
 
-  /** Beyond, the table has the rest. */
+  /** Further rows appear only in the table. */
   private static final int MOST_ROWS = 60;
 
   private record Bars(String title, Function<Row, Double> value) {}
@@ -52,7 +52,7 @@ final class CostChart extends Chart<CostChart.Row> {
       return bytes == null || recordBytes == 0 ? null : Double.valueOf(bytes / recordBytes);
     }
 
-    /** What writes nothing costs the device nothing. */
+    /** Returns whether the point writes or syncs at all. */
     boolean writes() {
       return Stream.of(syncs(), bytes()).anyMatch(value -> value != null && value > 0);
     }

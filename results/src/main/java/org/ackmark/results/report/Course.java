@@ -7,26 +7,26 @@ import org.ackmark.results.Quantities;
 import org.ackmark.results.latency.Timing;
 
 /**
- * How one observation went, interval by interval. Immutable.
+ * The time course of one observation, interval by interval. Immutable.
  *
- * @param beginSeconds from the begin of the measured time to that of the first interval
- * @param intervals in order of time; where nothing was recorded there is none
+ * @param beginSeconds time from the start of the measurement to the start of the first interval
+ * @param intervals in order of time; periods in which nothing was recorded are missing
  */
 public record Course(
     Observation observation, Timing timing, double beginSeconds, List<Interval> intervals) {
-  /** With fewer there is no course to be seen. */
+  /** Fewer intervals do not show a course. */
   public static final int LEAST_INTERVALS = 5;
 
-  /** Classes of times: that many to a factor of ten. */
+  /** The number of latency classes per factor of ten. */
   public static final int CLASSES_PER_DECADE = 8;
 
   /**
    * One interval.
    *
-   * @param startSeconds from the begin of the first
-   * @param maxNs the longest time; 0 if there is none
-   * @param p99Ns the 99th percentile; null where too few times were recorded for it
-   * @param classes how many times are of which class, without empty ones
+   * @param startSeconds time since the start of the first interval
+   * @param maxNs the maximum latency; 0 if nothing was recorded
+   * @param p99Ns the 99th percentile; null if there are too few samples
+   * @param classes the number of samples in each non-empty latency class
    */
   public record Interval(
       double startSeconds,
@@ -35,12 +35,12 @@ public record Course(
       long maxNs,
       Long p99Ns,
       Map<Integer, Long> classes) {
-    /** The same from another time on. */
+    /** Returns a copy that starts at another time. */
     public Interval from(double seconds) {
       return new Interval(seconds, lengthSeconds, count, maxNs, p99Ns, classes);
     }
 
-    /** The 99th percentile, or where commits were too few for it what it can not exceed. */
+    /** Returns the 99th percentile, or the maximum as its upper bound if samples are too few. */
     public double boundNs() {
       return (double) (p99Ns == null ? maxNs : p99Ns);
     }
@@ -58,12 +58,12 @@ public record Course(
     }
   }
 
-  /** The longest time of the class before: a class begins above it. */
+  /** Returns the exclusive lower bound of a latency class. */
   public static double lowerNs(int timeClass) {
     return Math.pow(10, (double) timeClass / CLASSES_PER_DECADE);
   }
 
-  /** When the last of their intervals ended, in seconds. */
+  /** Returns the end of the last interval of any course, in seconds. */
   static double end(List<Course> courses) {
     return courses.stream()
         .flatMap(course -> course.intervals().stream())
@@ -72,7 +72,7 @@ public record Course(
         .orElse(1);
   }
 
-  /** Seconds in words, to a tenth. */
+  /** Formats seconds to a tenth. */
   static String seconds(double seconds) {
     return Quantities.plain(Math.round(seconds * 10) / 10.0) + " s";
   }

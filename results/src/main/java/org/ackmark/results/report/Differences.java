@@ -10,7 +10,7 @@ import org.ackmark.results.Quantities;
 import org.ackmark.results.Run;
 import org.ackmark.results.compare.EnvironmentDifference;
 
-/** In what two runs differ before any figure is looked at. */
+/** The report section on how two runs differ in machine, method and profile. */
 final class Differences {
   private static final String UNKNOWN = "not recorded";
 
@@ -75,8 +75,8 @@ final class Differences {
   }
 
   /**
-   * A tree as its leaves, each under the names that lead to it; a label names its place best. Of
-   * what is there on one side only, that is all that is said.
+   * Flattens a JSON tree into its leaves by path. A list element is named by its label if it has
+   * one, and gets an entry of its own so that an element on only one side is reported once.
    */
   private static void add(String name, JsonNode node, SortedMap<String, String> facts) {
     if (node.isObject()) {

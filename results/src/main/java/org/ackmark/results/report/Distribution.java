@@ -8,8 +8,8 @@ import org.ackmark.results.latency.LatencyHistogram;
 import org.ackmark.results.latency.Quantile;
 
 /**
- * The times of one point, from the median into the tail as far as there are values enough: each
- * step has at least {@link Quantile#LEAST_EXCEEDANCES} values beyond it. Immutable.
+ * The latency distribution of one point, from the median as far into the tail as the samples allow:
+ * each step has at least {@link Quantile#LEAST_EXCEEDANCES} values beyond it. Immutable.
  *
  * @param steps from the shortest to the longest
  */
@@ -19,13 +19,13 @@ public record Distribution(long count, long maxNs, List<Step> steps) {
   private static final int STEPS_PER_DECADE = 10;
 
   /**
-   * One time that few exceed.
+   * One quantile.
    *
-   * @param oneIn one in that many times is longer: 2 is the median, 100 the 99th percentile
+   * @param oneIn one in this many samples is longer: 2 is the median, 100 the 99th percentile
    */
   public record Step(double oneIn, double ns) {}
 
-  /** What a histogram holds; empty if that is too little for two steps. */
+  /** Returns the distribution of a histogram; empty if it has too few samples for two steps. */
   static Optional<Distribution> of(LatencyHistogram histogram) {
     double furthest = (double) histogram.count() / Quantile.LEAST_EXCEEDANCES;
     List<Step> steps = new ArrayList<>();
@@ -37,12 +37,12 @@ public record Distribution(long count, long maxNs, List<Step> steps) {
         : Optional.of(new Distribution(histogram.count(), histogram.maxNs(), steps));
   }
 
-  /** The first step that so few exceed, as in one in 100; empty if there are too few values. */
+  /** Returns the first step at or beyond {@code oneIn}; empty if there are too few samples. */
   public OptionalDouble nsOf(double oneIn) {
     return steps.stream().filter(s -> s.oneIn >= oneIn - 1e-9).mapToDouble(Step::ns).findFirst();
   }
 
-  /** Tenths of a decade, so that 10, 100 and so on are among them. */
+  /** Advances by a tenth of a decade, so that the steps include 10, 100 and so on. */
   private static double next(double oneIn) {
     long step = Math.round(Math.log10(oneIn) * STEPS_PER_DECADE) + 1;
     return Math.pow(10, (double) step / STEPS_PER_DECADE);

@@ -15,22 +15,22 @@ import org.ackmark.results.Status;
 import org.ackmark.results.report.Plot.Spot;
 import org.ackmark.results.table.Columns;
 
-/** Whether the device was the same all the time: its probe before, between and after the blocks. */
+/** Draws the device's drift: its probes before, between and after the blocks. */
 final class DriftChart extends Chart<DriftChart.Data> {
-  /** What is called still: as much as may pass between two looks at a quiet disk. */
+  /** The largest ratio between probes that counts as stable; a quiet disk varies this much. */
   private static final double STILL = 1.1;
 
   private static final double HEIGHT = 270;
   private static final double NAMES = 66;
 
-  /** Two points make no course: the message says all. */
+  /** Two probes show no trend, so the message is enough. */
   private static final int LEAST_LOOKS = 3;
 
   /**
-   * What was probed.
+   * The probes of a run.
    *
-   * @param looks one for each probe, all of the same method
-   * @param disturbed blocks that were marked, from 0
+   * @param looks the probes, all of the same method
+   * @param disturbed the disturbed blocks, counted from 0
    */
   record Data(List<ProbePoint> looks, Set<Integer> disturbed, int blocks) {
     String method() {
@@ -91,7 +91,7 @@ final class DriftChart extends Chart<DriftChart.Data> {
     return List.of(new Data(looks, disturbed, run.blocks()));
   }
 
-  /** The median of the writes, or their mean where there were too few. */
+  /** Returns the median time of the writes, or their mean if there were too few. */
   private static Double p50Ns(ProbePoint point) {
     Long p50Ns = point.latency().p50Ns();
     return Math.max(1, p50Ns == null ? 1e9 / point.opsPerSecond() : p50Ns.doubleValue());

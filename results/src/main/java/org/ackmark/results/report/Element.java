@@ -7,14 +7,14 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * An element of HTML or SVG: a name, attributes and content in the order in which they were given.
- * Every text and value is escaped, so what comes from a file can not become markup. The result is
- * well-formed XML that HTML parsers read the same way. For one thread.
+ * An HTML or SVG element: a name, attributes and content, in the order in which they were added.
+ * Every text and value is escaped, so text from a file cannot become markup. The result is
+ * well-formed XML that HTML parsers read the same way. Not thread-safe.
  */
 public final class Element {
   private static final Set<String> VOID = Set.of("meta", "br", "col");
 
-  /** Their text is not escaped by rule of HTML; it must not end them. */
+  /** HTML does not unescape the text of these elements, so it must not contain an end tag. */
   private static final Set<String> RAW = Set.of("script", "style");
 
   private static final char REPLACEMENT = '\ufffd';
@@ -45,12 +45,12 @@ public final class Element {
     return this;
   }
 
-  /** This, with a length or position in pixels. */
+  /** Sets an attribute to a length or position in pixels. */
   public Element with(String attribute, double pixels) {
     return with(attribute, Outline.text(pixels));
   }
 
-  /** This, with a text for those who point at it, or walk to it with the arrow keys. */
+  /** Adds a tooltip, which the pointer and the arrow keys can reach. */
   public Element tooltip(String text) {
     return with("data-mark", "").add(of("title").text(text));
   }
@@ -113,7 +113,7 @@ public final class Element {
     return text;
   }
 
-  /** Text made harmless for content and attributes of HTML and XML. */
+  /** Escapes text for content and attributes of HTML and XML. */
   private static String escaped(String text) {
     if (text.chars().allMatch(Element::harmless)) {
       return text;
@@ -123,7 +123,7 @@ public final class Element {
     return safe.toString();
   }
 
-  /** Most of a page is: numbers, names and outlines. */
+  /** Returns whether a character needs no escaping, as in most of a page. */
   private static boolean harmless(int character) {
     return character >= ' ' && character < 0x7f && "&<>\"'".indexOf(character) < 0;
   }
@@ -139,7 +139,7 @@ public final class Element {
     }
   }
 
-  /** What XML 1.0 allows, without what turns the direction of the text that follows. */
+  /** Returns whether XML 1.0 allows a code point and it is not a bidirectional control. */
   private static boolean allowed(int point) {
     boolean control = point < 0x20 && point != '\t' && point != '\n' && point != '\r';
     boolean unpaired = point >= 0xd800 && point <= 0xdfff;

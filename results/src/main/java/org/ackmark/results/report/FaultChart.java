@@ -19,7 +19,7 @@ import org.ackmark.results.summary.Pace;
 import org.ackmark.results.summary.Phrases;
 import org.ackmark.results.table.Columns;
 
-/** Whether work went on while a replica was slow, down or coming back. */
+/** Draws throughput and latency while a replica is slow, down or returning. */
 final class FaultChart extends Chart<FaultChart.Panel> {
   private static final int MOST_PANELS = 12;
 
@@ -28,7 +28,7 @@ final class FaultChart extends Chart<FaultChart.Panel> {
   private static final double LOWER_TOP = 158;
   private static final double LOWER = 60;
 
-  /** What keeps at least that share of its throughput is said to keep it. */
+  /** A point that retains at least this share of its throughput counts as unaffected. */
   private static final double KEPT = 0.9;
 
   private static final Comparator<Panel> WORST_FIRST =
@@ -56,12 +56,12 @@ final class FaultChart extends Chart<FaultChart.Panel> {
       return FaultCourse.perSecond(in(phase).toList());
     }
 
-    /** Whether it was watched before and during the fault, and did something before. */
+    /** Returns whether it has throughput before the fault and intervals during it. */
     boolean told() {
       return perSecond(Phase.BEFORE) > 0 && in(Phase.DURING).findAny().isPresent();
     }
 
-    /** Of the throughput before, what was left during the fault; 1 if that is not told. */
+    /** Returns the share of the earlier throughput that remained during the fault; 1 if unknown. */
     double left() {
       return told() ? perSecond(Phase.DURING) / perSecond(Phase.BEFORE) : 1;
     }
@@ -106,7 +106,7 @@ final class FaultChart extends Chart<FaultChart.Panel> {
     return told.stream().filter(worst::contains).toList();
   }
 
-  /** Those that tell their course and when their fault began. */
+  /** Returns the panels that have a course and a start time for their fault. */
   private static List<Panel> told(List<Panel> all) {
     return all.stream().filter(panel -> !panel.courses.isEmpty()).toList();
   }
@@ -118,7 +118,7 @@ final class FaultChart extends Chart<FaultChart.Panel> {
         point.fault().orElseThrow(), Quorums.of(point), apart, Pace.unit(point.summary()), courses);
   }
 
-  /** The worst, and beside it what went on best under the same fault. */
+  /** Names the worst panel, and the best one under the same fault. */
   @Override
   public String message(List<Panel> panels) {
     Panel worst = panels.stream().min(WORST_FIRST).orElseThrow();
@@ -136,7 +136,7 @@ final class FaultChart extends Chart<FaultChart.Panel> {
                 .orElse(""));
   }
 
-  /** By its quorum, and by what else sets it apart from one of the same. */
+  /** Names a panel by its quorum, with further details if the other has the same quorum. */
   private static String told(Panel panel, Panel other) {
     return panel.name().equals(other.name()) && !panel.apart.isEmpty()
         ? "%s (%s)".formatted(panel.name(), panel.apart)
@@ -198,12 +198,12 @@ final class FaultChart extends Chart<FaultChart.Panel> {
         Locale.ROOT, "%.1f to %.1f", tenths(slice.startSeconds()), tenths(slice.endSeconds()));
   }
 
-  /** Without a sign at zero. */
+  /** Rounds to a tenth, without a negative zero. */
   private static double tenths(double seconds) {
     return Math.round(seconds * 10) / 10.0;
   }
 
-  /** Of each interval, as in the drawing: those of a phase are not added. */
+  /** Returns the highest p99 of any interval; percentiles of intervals cannot be combined. */
   private static String highest(List<Interval> slices) {
     double highest = slices.stream().mapToDouble(Interval::boundNs).max().orElse(0);
     return highest == 0 ? Quantities.NONE : "up to " + Quantities.time(highest);
@@ -244,7 +244,9 @@ final class FaultChart extends Chart<FaultChart.Panel> {
         });
   }
 
-  /** From zero to the greatest of all runs for this point, so that sides can be compared. */
+  /**
+   * Returns a scale from zero to this point's maximum in all runs, so that sides are comparable.
+   */
   private static LinearScale perSecond(Panel panel, List<Panel> ofAllRuns) {
     return LinearScale.upTo(
         ofAllRuns.stream()
@@ -255,7 +257,7 @@ final class FaultChart extends Chart<FaultChart.Panel> {
             .orElse(1));
   }
 
-  /** When the fault began and, where it did not last, when it was over. */
+  /** Returns the labelled start of the fault, and its end if it ended during the observation. */
   private static SortedMap<Double, String> ends(Panel panel) {
     double end = panel.courses.stream().mapToDouble(FaultCourse::end).max().orElse(0);
     double over = panel.courses.stream().mapToDouble(FaultCourse::overSeconds).max().orElse(0);
@@ -316,7 +318,7 @@ final class FaultChart extends Chart<FaultChart.Panel> {
     }
   }
 
-  /** Each as wide as its interval; thin where only the longest is known. */
+  /** Draws a line for each interval's p99, thin where only the maximum is known. */
   private static void tails(FaultCourse course, Plot plot, Canvas canvas) {
     Map<String, Outline> paths = new TreeMap<>();
     for (Interval slice : course.slices()) {

@@ -11,17 +11,17 @@ import org.ackmark.results.Status;
 import org.ackmark.results.report.Course.Interval;
 
 /**
- * How one observation went around its fault, in seconds from when that began. Where nothing was
- * recorded nothing was acknowledged: such times are slices too, with none. Immutable.
+ * The course of one observation around its fault, in seconds from the start of the fault. Periods
+ * without acknowledgements become slices with a count of 0. Immutable.
  *
  * @param doubtful whether it did not run as intended
  * @param slices in order, without gaps
- * @param overSeconds when the fault was over; infinite if it lasted to the end
+ * @param overSeconds when the fault ended; infinite if it lasted to the end
  */
 record FaultCourse(int block, boolean doubtful, List<Interval> slices, double overSeconds) {
   private static final double NS = 1e9;
 
-  /** What is shorter than that is a seam between intervals, not a time without acknowledgements. */
+  /** A gap shorter than this share of an interval is a seam between intervals, not a stall. */
   private static final double SEAM = 0.5;
 
   enum Phase {
@@ -36,7 +36,7 @@ record FaultCourse(int block, boolean doubtful, List<Interval> slices, double ov
     }
   }
 
-  /** That course; empty if it does not tell when its fault began. */
+  /** Aligns a course to its fault; empty if the start of the fault was not recorded. */
   static Optional<FaultCourse> of(Course course) {
     Observation observation = course.observation();
     SortedMap<String, Double> metrics = observation.metrics();
@@ -90,13 +90,13 @@ record FaultCourse(int block, boolean doubtful, List<Interval> slices, double ov
     return slices.stream().filter(slice -> phase(slice) == phase).toList();
   }
 
-  /** Acknowledgements per second in all of that phase, times without any included. */
+  /** Returns the acknowledgements per second over the slices, including empty ones. */
   static double perSecond(List<Interval> slices) {
     double seconds = slices.stream().mapToDouble(Interval::lengthSeconds).sum();
     return seconds > 0 ? slices.stream().mapToLong(Interval::count).sum() / seconds : 0;
   }
 
-  /** The longest time without an acknowledgement since the fault began. */
+  /** Returns the longest time without an acknowledgement since the fault began. */
   double silenceSeconds() {
     double longest = 0;
     double now = 0;

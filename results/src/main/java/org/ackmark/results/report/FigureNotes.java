@@ -16,9 +16,9 @@ import org.ackmark.results.RunStatus;
 import org.ackmark.results.Status;
 import org.ackmark.results.compare.Comparison;
 
-/** What was measured and how sure the figures are, in a few sentences. */
+/** Describes in a few sentences what a run measured and how reliable its results are. */
 final class FigureNotes {
-  /** With fewer blocks no interval can be told, so none is claimed. */
+  /** Fewer blocks give no confidence interval. */
   private static final int BLOCKS_FOR_INTERVALS = 6;
 
   private static final DateTimeFormatter DAY =
@@ -31,7 +31,7 @@ final class FigureNotes {
     this.view = view;
   }
 
-  /** In a word or two, for the mark at its top. */
+  /** Returns the run's status in a word or two, for the top of the report. */
   String word() {
     return switch (view.run().status()) {
       case INTERRUPTED -> "interrupted";
@@ -84,7 +84,7 @@ final class FigureNotes {
         : ", done in %s min %s s".formatted(seconds / 60, seconds % 60);
   }
 
-  /** How sure it is, one sentence each. */
+  /** Returns the sentences on the reliability of the results. */
   List<String> certainty() {
     List<String> sentences = new ArrayList<>();
     if (view.run().status() == RunStatus.INTERRUPTED) {

@@ -12,9 +12,9 @@ import org.ackmark.results.Status;
 import org.ackmark.results.report.Lanes.Lane;
 import org.ackmark.results.table.Columns;
 
-/** What commits took against what the nodes, each alone, let one foresee. */
+/** Draws measured commit times against those predicted from each node alone. */
 final class ForecastChart extends Chart<ForecastChart.Group> {
-  /** What differs by less than this factor is called as foreseen. */
+  /** A time within this factor of its prediction counts as predicted. */
   private static final double AS_FORESEEN = 1.1;
 
   private static final double KEY = 34;
@@ -42,7 +42,7 @@ final class ForecastChart extends Chart<ForecastChart.Group> {
   }
 
   record Row(Measured point, Replication quorum) {
-    /** A metric; null where it is not known. */
+    /** Returns a metric; null if it is unknown. */
     private Double metric(String name) {
       Double value = point.summary().metrics().get(name);
       return value != null && value >= 0 ? value : null;
@@ -209,7 +209,7 @@ final class ForecastChart extends Chart<ForecastChart.Group> {
     }
   }
 
-  /** What the marks mean. */
+  /** Draws the legend. */
   private static void key(Canvas canvas) {
     double x = 5;
     for (String name : List.of("p50", "p99")) {
@@ -224,7 +224,10 @@ final class ForecastChart extends Chart<ForecastChart.Group> {
     canvas.text("quiet", x + 42, 14, words);
   }
 
-  /** Shares, on an axis of their own: lengths on a logarithmic one do not add up. */
+  /**
+   * Draws the shares of network and sync on their own linear bar, since lengths on a logarithmic
+   * axis do not add up.
+   */
   private static void split(Row row, double x, double y, Canvas canvas) {
     Double network = row.networkNs();
     Double sync = row.syncNs();
@@ -247,7 +250,7 @@ final class ForecastChart extends Chart<ForecastChart.Group> {
     return new SeriesStyle(quantile.equals("p50") ? 0 : 1);
   }
 
-  /** A prediction, what came of it, and what lies between. */
+  /** Draws a prediction, the measured value, and the line between them. */
   private static void draw(
       Row row, Pair pair, double y, Frame frame, LogScale times, Canvas canvas) {
     SeriesStyle look = look(pair.name);

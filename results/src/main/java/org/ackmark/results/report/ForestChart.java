@@ -15,11 +15,11 @@ import org.ackmark.results.report.Lanes.Band;
 import org.ackmark.results.report.Lanes.Lane;
 import org.ackmark.results.table.Columns;
 
-/** What a candidate changes: effects with their intervals, and the margin that does not matter. */
+/** Draws a forest plot of a comparison: the effects, their intervals and the margin. */
 final class ForestChart extends Chart<ForestChart.Panel> {
   private static final double MOST_IN_PERCENT = 200;
 
-  /** Beyond that many percent an interval is drawn to the edge. */
+  /** An interval beyond this percentage is drawn to the edge. */
   private static final double MOST_PERCENT = 100;
 
   private static final double NAMES = 330;
@@ -29,12 +29,12 @@ final class ForestChart extends Chart<ForestChart.Panel> {
   private static final double BOLD = 1.15;
 
   /**
-   * One effect, turned so that more is better.
+   * One effect, oriented so that more is better.
    *
-   * @param control whether it is of the base against itself
+   * @param control whether it compares the base with itself
    */
   record Row(String name, Effect effect, boolean control) {
-    /** More is better; null where an end is unbounded. */
+    /** Orients a percentage so that more is better; null for an unbounded end. */
     private Double turned(Double percent) {
       return percent == null || effect.higherIsBetter() ? percent : (Double) (-percent);
     }
@@ -66,8 +66,8 @@ final class ForestChart extends Chart<ForestChart.Panel> {
   /**
    * One candidate against its base.
    *
-   * @param judged what the conclusion rests on, also what has no figure
-   * @param rows what has one, the judged first
+   * @param judged the effects that the conclusion rests on, including those without an estimate
+   * @param rows the effects that have an estimate, primary ones first
    */
   record Panel(String title, String conclusion, List<Effect> judged, List<Row> rows) {}
 
@@ -75,7 +75,7 @@ final class ForestChart extends Chart<ForestChart.Panel> {
     return panels.stream().flatMap(panel -> panel.rows.stream());
   }
 
-  /** A change in percent, or from there on how many times as much, which reads better. */
+  /** Formats a change as a percentage or, if it is large, as a factor. */
   static String percent(double percent) {
     return percent >= MOST_IN_PERCENT
         ? Quantities.times(1 + percent / 100) + " times as much"
@@ -212,7 +212,7 @@ final class ForestChart extends Chart<ForestChart.Panel> {
       Frame frame = canvas.broad() ? all.within(NAMES, VERDICTS) : all.within(10, 10);
       List<Lane<Row>> rows = lanes.rows(all);
       canvas.title(place, panel.title);
-      for (Lane<Row> lane : rows) { // the change that does not matter
+      for (Lane<Row> lane : rows) { // the margin
         double left = frame.x(scale, -lane.row().effect.marginPercent());
         double right = frame.x(scale, lane.row().effect.marginPercent());
         canvas.box("margin", left, lane.y() - 12, right - left, 24);
@@ -266,7 +266,7 @@ final class ForestChart extends Chart<ForestChart.Panel> {
                 .formatted(row.name, row.effect.metric(), row.percent(), row.interval()));
   }
 
-  /** A bar across, or an arrow where the interval is not bounded. */
+  /** Draws a cross bar, or an arrow if the interval is unbounded. */
   private static void end(Outline path, double x, double y, double back) {
     path.jump(x + back, y - TICK).to(x, y).to(x + back, y + TICK);
   }

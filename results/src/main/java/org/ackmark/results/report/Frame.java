@@ -3,7 +3,7 @@ package org.ackmark.results.report;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** The rectangle that data are drawn in, without its axes' labels, in pixels. */
+/** The rectangle in which data are drawn, without the axis labels, in pixels. */
 public record Frame(double left, double top, double width, double height) {
   public double right() {
     return left + width;
@@ -13,22 +13,22 @@ public record Frame(double left, double top, double width, double height) {
     return top + height;
   }
 
-  /** Where a value is from left to right. */
+  /** Returns the x coordinate of a value. */
   public double x(Scale scale, double value) {
     return left + width * scale.place(value);
   }
 
-  /** Where a value is from the bottom up. */
+  /** Returns the y coordinate of a value; larger values are higher. */
   public double y(Scale scale, double value) {
     return bottom() - height * scale.place(value);
   }
 
-  /** What is left of it without so much at its left and right. */
+  /** Returns this frame with insets on the left and right. */
   public Frame within(double atLeft, double atRight) {
     return new Frame(left + atLeft, top, width - atLeft - atRight, height);
   }
 
-  /** What is left of it without so much above and below. */
+  /** Returns this frame with insets at the top and bottom. */
   public Frame between(double above, double below) {
     return new Frame(left, top + above, width, height - above - below);
   }

@@ -12,12 +12,12 @@ import org.ackmark.results.report.Course.Interval;
 import org.ackmark.results.report.Plot.Spot;
 import org.ackmark.results.table.Columns;
 
-/** When the slow commits came: time across, latency up, the more commits the stronger the tone. */
+/** Draws a heat map of latency over time; a stronger tone means more commits. */
 final class HeatChart extends Chart<HeatChart.Panel> {
-  /** Those with the longest stalls; more would bury them. */
+  /** Only the points with the longest stalls are shown, since more panels would bury them. */
   private static final int MOST_PANELS = 4;
 
-  /** A stall stands out if it is that many times the usual longest time. */
+  /** A stall stands out if it is this many times the usual maximum of an interval. */
   private static final double STANDS_OUT = 5;
 
   private static final int TONES = 5;
@@ -30,7 +30,7 @@ final class HeatChart extends Chart<HeatChart.Panel> {
           .orElseThrow();
     }
 
-    /** The longest time of an interval, in the middle of all intervals. */
+    /** Returns the median of the intervals' maximum latencies. */
     double usualMaxNs() {
       List<Long> sorted =
           course.intervals().stream().map(Interval::maxNs).filter(ns -> ns > 0).sorted().toList();
@@ -150,7 +150,7 @@ final class HeatChart extends Chart<HeatChart.Panel> {
     return new Spot(interval.middle(), interval.maxNs(), false, tooltip);
   }
 
-  /** All cells of one tone are one outline, which keeps files small. */
+  /** Draws all cells of one tone as one path, which keeps files small. */
   private static void cells(List<Interval> intervals, Plot plot, Canvas canvas) {
     long most =
         intervals.stream()
@@ -174,7 +174,7 @@ final class HeatChart extends Chart<HeatChart.Panel> {
     tones.forEach((tone, path) -> canvas.path("h" + tone, path));
   }
 
-  /** By logarithm: the tail is what is looked for, and it is few. */
+  /** Returns the tone on a logarithmic scale, so that the few commits of the tail stay visible. */
   private static int tone(long count, long most) {
     double share = Math.log1p((double) count) / Math.log1p((double) most);
     return Math.clamp((int) (share * TONES) + 1, 1, TONES);

@@ -3,7 +3,7 @@ package org.ackmark.results.report;
 import java.util.List;
 import java.util.function.BiFunction;
 
-/** Parts of the page that occur again and again. */
+/** Builds the recurring parts of a page. */
 final class Html {
   private Html() {}
 
@@ -19,7 +19,7 @@ final class Html {
     return Element.of("a").with("href", target).text(text);
   }
 
-  /** A part with a heading of its own, which is its name for those who jump from part to part. */
+  /** Returns a section whose heading also names it for screen readers. */
   static Element section(String id, String kicker, String heading) {
     return Element.of("section")
         .with("id", id)
@@ -32,7 +32,7 @@ final class Html {
                 .add(text("span", Words.unbroken(heading))));
   }
 
-  /** Something wide that scrolls by itself, also with the keyboard. */
+  /** Wraps wide content in a region that scrolls on its own, also by keyboard. */
   static Element scrolling(String name, Element wide) {
     return Element.of("div", "scroll")
         .with("tabindex", "0")
@@ -70,9 +70,9 @@ final class Html {
   }
 
   /**
-   * The parts of one run, or of two side by side, each under its name if {@code named}.
+   * Returns the parts of one run, or of two side by side, each under its name if {@code named}.
    *
-   * @param parts those of a run, with its number for ids
+   * @param parts returns the parts of a run, given the run and its index for ids
    */
   static List<Element> beside(
       List<RunView> runs, boolean named, BiFunction<RunView, Integer, List<Element>> parts) {

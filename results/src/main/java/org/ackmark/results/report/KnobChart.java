@@ -16,7 +16,7 @@ final class KnobChart extends Chart<KnobChart.Panel> {
   private static final double NAMES = 50;
   private static final double RING = 8;
 
-  /** A logarithmic axis has no 0, so it is drawn this factor below the smallest other value. */
+  /** A logarithmic axis has no 0, so 0 is drawn this factor below the smallest other value. */
   private static final double ZERO_GAP = 3;
 
   /**
@@ -29,7 +29,7 @@ final class KnobChart extends Chart<KnobChart.Panel> {
       return curve.points();
     }
 
-    /** Returns the place of a point on a logarithmic axis; names are equally far apart. */
+    /** Returns the position of a point on a logarithmic axis; names are equally far apart. */
     double x(Point point) {
       if (!curve.numeric()) {
         return Math.pow(10, points().indexOf(point));

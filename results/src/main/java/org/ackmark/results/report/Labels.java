@@ -5,19 +5,21 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Where labels go so that none covers another, and how much of a text fits. */
+/** Places labels so that they do not overlap, and truncates text to fit. */
 public final class Labels {
-  /** Of a system font at 12 pixels: no font is measured, so that equal data give equal text. */
+  /**
+   * The character width of a 12-pixel system font. No font is measured, so output is reproducible.
+   */
   private static final double CHARACTER = 6.9;
 
   private Labels() {}
 
-  /** About how wide a text is, rather too wide than too narrow. */
+  /** Returns a generous estimate of a text's width. */
   public static double width(String text) {
     return text.codePointCount(0, text.length()) * CHARACTER;
   }
 
-  /** The text, or as much of it as fits into that width, with an ellipsis. */
+  /** Returns the text, truncated with an ellipsis if it exceeds the width. */
   public static String fitted(String text, double width) {
     int most = Math.max(2, (int) (width / CHARACTER));
     int length = text.codePointCount(0, text.length());
@@ -27,8 +29,8 @@ public final class Labels {
   }
 
   /**
-   * Places at least {@code gap} apart and between {@code top} and {@code bottom}, in the order of
-   * the places that were wished for and near them. Where there is not room enough, the gap shrinks.
+   * Returns positions near the wished ones and in their order, at least {@code gap} apart and
+   * between {@code top} and {@code bottom}. The gap shrinks if there is not enough room.
    */
   public static List<Double> apart(List<Double> wished, double gap, double top, double bottom) {
     int count = wished.size();

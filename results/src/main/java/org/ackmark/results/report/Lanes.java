@@ -6,13 +6,13 @@ import java.util.function.Function;
 import org.ackmark.results.summary.Groups;
 
 /**
- * Rows in bands, each in a lane of its own, so that no label covers another. On narrow paper the
- * words of a row stand above its marks. Immutable.
+ * Lays out rows in bands, each row in its own lane so that labels do not overlap. On a narrow
+ * canvas a row's label goes above its marks. Immutable.
  *
- * @param <R> what a row shows
+ * @param <R> the type of a row
  */
 final class Lanes<R> {
-  /** How far from the edge of a band its words begin. */
+  /** The distance from the edge of a band to its text. */
   static final double INSET = 10;
 
   /** Room for the title above the bands. */
@@ -35,15 +35,15 @@ final class Lanes<R> {
   /** Rows under a common name, which may be empty. */
   record Band<R>(String name, List<R> rows) {}
 
-  /** A row, and where its marks and its words stand. */
+  /** A row with the y coordinates of its marks and its label. */
   record Lane<R>(R row, double y, double words) {}
 
-  /** Those bands; {@code above} if words stand above marks instead of beside them. */
+  /** Creates the layout; {@code above} puts labels above the marks instead of beside them. */
   Lanes(List<Band<R>> bands, boolean above) {
     this(bands, above, LANE);
   }
 
-  /** The same with so much room for the marks of a row. */
+  /** Creates the layout with the given height for the marks of a row. */
   Lanes(List<Band<R>> bands, boolean above, double marks) {
     this.bands = bands;
     this.above = above;
@@ -51,7 +51,7 @@ final class Lanes<R> {
     this.lane = above ? WORDS + marks : marks;
   }
 
-  /** Rows under one name make a band. */
+  /** Groups rows into bands by name. */
   static <R> List<Band<R>> bands(List<R> rows, Function<R, String> name) {
     return Groups.by(rows, name).entrySet().stream()
         .map(e -> new Band<>(e.getKey(), e.getValue()))
@@ -62,7 +62,7 @@ final class Lanes<R> {
     return bands.stream().mapToDouble(this::height).sum();
   }
 
-  /** With room for a title and an axis. */
+  /** Returns the height including title and axis. */
   double panelHeight() {
     return HEAD + height() + AXIS;
   }
@@ -71,7 +71,7 @@ final class Lanes<R> {
     return (band.name.isEmpty() ? 0 : NAME) + band.rows.size() * lane + END + GAP;
   }
 
-  /** Draws the grounds of the bands, to lie below everything. */
+  /** Draws the backgrounds of the bands. Call it before drawing anything else. */
   void grounds(Canvas canvas, Frame place) {
     double y = place.top();
     for (Band<R> band : bands) {
@@ -90,7 +90,7 @@ final class Lanes<R> {
     }
   }
 
-  /** Where each row belongs. */
+  /** Returns the position of each row. */
   List<Lane<R>> rows(Frame place) {
     List<Lane<R>> lanes = new ArrayList<>();
     double y = place.top();
@@ -106,11 +106,11 @@ final class Lanes<R> {
   }
 
   /**
-   * Writes beside a mark: after it if there is room, else before it, and no more than fits.
+   * Writes a label after a mark if there is room, else before it, truncated to fit.
    *
-   * @param left where the mark begins
-   * @param right where it ends
-   * @param detail what follows the text more quietly; may be empty
+   * @param left the left edge of the mark
+   * @param right the right edge of the mark
+   * @param detail fainter text after the label; may be empty
    */
   static void beside(
       Canvas canvas,

@@ -3,7 +3,7 @@ package org.ackmark.results.report;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Equal steps for equal differences. The ends are multiples of 1, 2 or 5 times a power of ten. */
+/** A linear scale. Its ticks are multiples of 1, 2 or 5 times a power of ten. */
 public record LinearScale(double least, double greatest) implements Scale {
   private static final int STEPS = 5;
 
@@ -13,7 +13,7 @@ public record LinearScale(double least, double greatest) implements Scale {
     }
   }
 
-  /** From 0 to a round value that is no less than that. */
+  /** Returns a scale from 0 to a round value of at least {@code value}. */
   public static LinearScale upTo(double value) {
     double step = step(value <= 0 ? 1 : value, STEPS);
     return new LinearScale(0, step * Math.max(1, Math.ceil(value / step - 1e-9)));
@@ -34,7 +34,10 @@ public record LinearScale(double least, double greatest) implements Scale {
     return ticks;
   }
 
-  /** The least of 1, 2 and 5 times a power of ten that makes no more steps than that. */
+  /**
+   * Returns the smallest of 1, 2 and 5 times a power of ten that covers the span in that many
+   * steps.
+   */
   private static double step(double span, int steps) {
     double rough = span / steps;
     double power = Math.pow(10, Math.floor(Math.log10(rough)));

@@ -13,15 +13,15 @@ import org.ackmark.results.summary.Groups;
 import org.ackmark.results.summary.Phrases;
 import org.ackmark.results.table.Columns;
 
-/** What response time becomes as the offered rate rises, and from where on it is not held. */
+/** Draws response time against the offered rate, and marks the rates that were not sustained. */
 final class LoadChart extends Chart<LoadChart.Sweep> {
-  /** Rates further apart than that stand on a logarithmic axis. */
+  /** Rates that span more than this factor get a logarithmic axis. */
   private static final double WIDE = 12;
 
   private static final double HEIGHT = 300;
   private static final double NAMES = 58;
 
-  /** A percentile, the metric that holds it, and how its line is told from the others. */
+  /** A percentile, the name of its metric, and the dash style of its line. */
   private record Line(String name, String metric, String dash) {
     Double ns(Measured step) {
       return step.summary().metrics().get(metric);
@@ -35,7 +35,7 @@ final class LoadChart extends Chart<LoadChart.Sweep> {
           P99,
           new Line("p50", "responseP50Ns", " dashed"));
 
-  /** One variant, its rates rising. */
+  /** The points of one variant, by rising rate. */
   record Sweep(String title, List<Measured> steps) {
     String name() {
       return steps.getFirst().name();
@@ -45,7 +45,9 @@ final class LoadChart extends Chart<LoadChart.Sweep> {
       return steps.getFirst().guarantee();
     }
 
-    /** Up to which rate it held all: what is held above a rate that was missed was luck. */
+    /**
+     * Returns the last step before the first that was not sustained; any later success was luck.
+     */
     Optional<Measured> highestHeld() {
       return steps.stream().takeWhile(LoadChart::held).reduce((_, later) -> later);
     }
@@ -107,7 +109,7 @@ final class LoadChart extends Chart<LoadChart.Sweep> {
         .toList();
   }
 
-  /** What sets a variant apart besides its rates. */
+  /** Returns a key that is equal for points that differ only in their rate. */
   private static List<Object> key(Measured measured) {
     Point p = measured.point();
     return List.of(

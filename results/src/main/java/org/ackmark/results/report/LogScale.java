@@ -7,9 +7,9 @@ import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 
 /**
- * Equal steps for equal ratios.
+ * A logarithmic scale.
  *
- * @param least value at place 0, above 0
+ * @param least the value at position 0; above 0
  */
 public record LogScale(double least, double greatest) implements Scale {
   private static final List<int[]> FACTORS =
@@ -21,10 +21,7 @@ public record LogScale(double least, double greatest) implements Scale {
     }
   }
 
-  /**
-   * Around those values, with room beyond, at least a decade wide; values that are not above 0 do
-   * not count.
-   */
+  /** Returns a scale that covers the positive values with some padding, at least a decade wide. */
   public static LogScale around(DoubleStream values) {
     double[] above = values.filter(value -> value > 0).sorted().toArray();
     double low = above.length == 0 ? 1 : above[0];
@@ -33,7 +30,7 @@ public record LogScale(double least, double greatest) implements Scale {
     return new LogScale(low / Math.pow(10, missing), high * Math.pow(10, missing));
   }
 
-  /** Around those numbers; null is none. */
+  /** Returns a scale that covers the numbers, ignoring nulls. */
   public static LogScale around(Stream<? extends Number> values) {
     return around(values.filter(Objects::nonNull).mapToDouble(Number::doubleValue));
   }
@@ -44,7 +41,7 @@ public record LogScale(double least, double greatest) implements Scale {
     return (Math.log(clamped) - Math.log(least)) / (Math.log(greatest) - Math.log(least));
   }
 
-  /** Decades, with values between them as long as there are few. */
+  /** Returns the decades, with values between them if there is room. */
   @Override
   public List<Double> ticks(int most) {
     for (int[] factors : FACTORS) {

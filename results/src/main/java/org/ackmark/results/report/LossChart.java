@@ -16,7 +16,7 @@ import org.ackmark.results.crash.CrashRow;
 import org.ackmark.results.table.Columns;
 import org.ackmark.results.table.LossWords;
 
-/** What an acknowledged write costs, and what it is worth: a row for each log. */
+/** The chart of commit cost against measured loss, with a row for each log. */
 final class LossChart extends Chart<LossChart.Data> {
   enum Kind {
     NOTHING("loses nothing"),
@@ -39,7 +39,7 @@ final class LossChart extends Chart<LossChart.Data> {
     }
   }
 
-  /** A log: its costs by load, and the crash that tells what it loses. */
+  /** A log with its costs by load and its most relevant crash result. */
   record Row(String name, List<Measured> costs, CrashRow loss) {
     Kind kind() {
       return Kind.of(loss);
@@ -59,10 +59,10 @@ final class LossChart extends Chart<LossChart.Data> {
   }
 
   /**
-   * What it shows.
+   * The data of the chart.
    *
-   * @param loads the loads, the least first
-   * @param rows the logs, those that lose least first, then the fastest
+   * @param loads the loads, lowest first
+   * @param rows the logs, by smallest loss and then fastest first
    */
   record Data(
       List<String> loads,
@@ -78,7 +78,7 @@ final class LossChart extends Chart<LossChart.Data> {
       return loads.size() < 2 ? loads : List.of(loads.getFirst(), loads.getLast());
     }
 
-    /** The load under which it costs most not to lose anything. */
+    /** Returns the load under which durability costs the most. */
     String telling() {
       return loads.stream().max(Comparator.comparingDouble(this::contrast)).orElseThrow();
     }
@@ -92,7 +92,7 @@ final class LossChart extends Chart<LossChart.Data> {
       return prices.length == 0 ? 0 : prices[0] / prices[prices.length - 1];
     }
 
-    /** The fastest of those that lose so much, under that load, if its figures can be trusted. */
+    /** Returns the fastest log of that kind under that load, among those with reliable results. */
     Optional<Row> best(Kind kind, String load) {
       return of(kind).stream()
           .filter(row -> row.under(load).filter(cost -> !cost.doubtful()).isPresent())
@@ -184,7 +184,7 @@ final class LossChart extends Chart<LossChart.Data> {
 
   private static String prices(Data data, String load) {
     StringJoiner prices = new StringJoiner(", ");
-    double least = Double.MAX_VALUE; // to lose more must pay, else it is no price
+    double least = Double.MAX_VALUE; // a weaker promise is named only if it is faster
     for (Kind kind : List.of(Kind.NOTHING, Kind.BOUNDED, Kind.UNBOUNDED)) {
       Row row = data.best(kind, load).orElse(null);
       if (row != null && row.p99Ns(load) < least) {

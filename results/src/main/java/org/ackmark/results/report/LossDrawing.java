@@ -9,14 +9,14 @@ import org.ackmark.results.report.Lanes.Lane;
 import org.ackmark.results.table.LossWords;
 
 /**
- * Draws costs and losses beside each other: a row for each log, so no label can cover another, and
- * bands by how much is lost. What is fast on the left loses much on the right. For one thread.
+ * Draws costs on the left and losses on the right, with a row for each log and a band for each kind
+ * of loss. Not thread-safe.
  */
 final class LossDrawing {
   private static final double NAMES = 166;
   private static final double GAP = 30;
-  private static final double NOTHING = 50; // from where nothing was lost to the least time
-  private static final double ARROW = 26; // for what nothing limits
+  private static final double NOTHING = 50; // from "nothing lost" to the start of the time axis
+  private static final double ARROW = 26; // room for the arrow of an unbounded loss
   private static final double RADIUS = 5;
   private static final double BOLD = 1.15;
 
@@ -39,7 +39,7 @@ final class LossDrawing {
     loads = canvas.broad() ? data.ends() : List.of(data.telling());
   }
 
-  /** The longest that was lost; 0 where that has no length. */
+  /** Returns the longest lost time span; 0 if there is none. */
   private static double window(CrashRow loss) {
     var windowNs = loss.outcome().lossWindowNs();
     return windowNs == null ? 0.0 : (double) windowNs.max();
@@ -72,7 +72,9 @@ final class LossDrawing {
     canvas.text("panel", frame.left(), frame.top() - Lanes.HEAD + 14, fitted);
   }
 
-  /** Where times are: a logarithm has no place for nothing. */
+  /**
+   * Returns the frame of the time axis, which leaves room for zero beside the logarithmic scale.
+   */
   private static Frame timed(Frame loss) {
     return loss.within(NOTHING, ARROW);
   }
@@ -134,7 +136,7 @@ final class LossDrawing {
     }
     double x = nothing ? frame.left() : timed(frame).x(windows, window(loss));
     if (row.kind() == LossChart.Kind.UNBOUNDED && !LossWords.hasAmount(loss)) {
-      x = frame.right() - ARROW; // the same for all, since the time is only that of the test
+      x = frame.right() - ARROW; // the same for all, since the time only reflects the test
     }
     double end = x;
     canvas.line("stem " + look.colour(), frame.left(), y, x, y);
@@ -143,7 +145,7 @@ final class LossDrawing {
       Outline arrow =
           Outline.from(x, y).to(tip, y).jump(tip - 5, y - 4).to(tip, y).to(tip - 5, y + 4);
       canvas.path("arrow " + look.colour(), arrow);
-      end = nothing ? x : frame.right(); // what is said stands before the mark
+      end = nothing ? x : frame.right(); // puts the label before the mark
     } else if (loss.log().statedWindowNs() != null) {
       end = Math.max(x, timed(frame).x(windows, loss.log().statedWindowNs()));
       canvas.line("promise", end, y - 8, end, y + 8);

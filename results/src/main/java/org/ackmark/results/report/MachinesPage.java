@@ -9,16 +9,16 @@ import org.ackmark.results.table.DiskColumn;
 import org.ackmark.results.table.DiskWords;
 
 /**
- * The page of many disks: one table that sorts by each column, but only among disks that were
- * measured in the same way. Equal disks give an equal page.
+ * Renders the page of ranked disks: one table that sorts by any column, within each group of disks
+ * that were measured in the same way. Equal disks give an equal page.
  */
 public final class MachinesPage {
   private MachinesPage() {}
 
   /**
-   * The page as text.
+   * Returns the page as HTML.
    *
-   * @param toolVersion the program that makes it
+   * @param toolVersion the version of Ackmark that renders it
    */
   public static String render(Machines machines, String toolVersion) {
     int disks = machines.disks().size();

@@ -16,22 +16,21 @@ import org.ackmark.results.summary.Groups;
 import org.ackmark.results.summary.Summary;
 
 /**
- * One point of one arm: its figures, the observations behind them and their distributions.
- * Immutable.
+ * One point of one arm: its summary, its observations and their distributions. Immutable.
  *
- * @param distributions of the observations that the figures come from; a kind without times is
- *     absent
- * @param courses how each observation went from interval to interval, where it was recorded
+ * @param distributions the merged distributions of the used observations; a timing without samples
+ *     is absent
+ * @param courses the time course of each observation that recorded one
  */
 public record Measured(
     Summary summary,
     List<Observation> all,
     Map<Timing, Distribution> distributions,
     List<Course> courses) {
-  /** The benchmark that offers a rate instead of waiting for acknowledgements. */
+  /** The name of the open-loop benchmark, which offers a rate regardless of acknowledgements. */
   public static final String OFFERED_LOAD = "load";
 
-  /** The parameter that holds it. */
+  /** The parameter that holds the offered rate. */
   public static final String OFFERED_RATE = "ratePerSecond";
 
   public Point point() {
@@ -42,24 +41,24 @@ public record Measured(
     return point().guarantee();
   }
 
-  /** 99 in 100 commits took no longer; null where they were too few for it. */
+  /** Returns the 99th percentile; null if there were too few commits. */
   public Double p99Ns() {
     Long ns = summary.latency().p99Ns();
     return ns == null ? null : (Double) Math.max(1.0, ns);
   }
 
-  /** Commits per second; null for other work. */
+  /** Returns the commits per second; null for other work. */
   public Double perSecond() {
     return summary.cost().commitsPerSecond();
   }
 
-  /** The variant, with quorum and fault if there are any, and its arm where the run has several. */
+  /** Returns the variant, with its quorum, fault and arm if it has them. */
   public String name() {
     String arm = summary.arm() == null ? "" : " (" + summary.arm() + ")";
     return named(point()) + arm;
   }
 
-  /** The same of a point, which knows no arm. */
+  /** Returns the variant of a point, with its quorum and fault if it has them. */
   public static String named(Point point) {
     String quorum = Replication.labelOf(point);
     String fault = Fault.of(point).map(f -> ", " + f.words()).orElse("");
@@ -70,17 +69,17 @@ public record Measured(
     return Replication.of(point()).isPresent();
   }
 
-  /** What was done to a replica meanwhile; empty if nothing was. */
+  /** Returns the fault that was injected into a replica; empty if there was none. */
   public Optional<Fault> fault() {
     return Fault.of(point());
   }
 
-  /** Whether a rate was offered: then commits per second say what was asked, not what can be. */
+  /** Returns whether a rate was offered, so that commits per second do not show the capacity. */
   public boolean offered() {
     return point().benchmark().equals(OFFERED_LOAD);
   }
 
-  /** The rate that was offered; 0 if there was none. */
+  /** Returns the offered rate; 0 if there was none. */
   public double offeredPerSecond() {
     return point()
         .params()
@@ -90,7 +89,7 @@ public record Measured(
         .orElse(0.0);
   }
 
-  /** Whether its figures are to be taken with care: none of its blocks was sound, or one failed. */
+  /** Returns whether its results are unreliable: none of its blocks was valid, or one failed. */
   public boolean doubtful() {
     return !summary.trusted();
   }
@@ -107,7 +106,7 @@ public record Measured(
     return Optional.ofNullable(distributions.get(timing));
   }
 
-  /** One course for each block: of response times where there are any. */
+  /** Returns one course for each block, preferring response times to service times. */
   public List<Course> blocks() {
     return Groups.by(courses, course -> course.observation().block()).values().stream()
         .map(block ->

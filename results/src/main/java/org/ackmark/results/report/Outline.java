@@ -1,6 +1,6 @@
 package org.ackmark.results.report;
 
-/** An outline, point by point. For one thread. */
+/** Builds an SVG path point by point. Not thread-safe. */
 public final class Outline {
   private final StringBuilder data = new StringBuilder();
 
@@ -18,12 +18,12 @@ public final class Outline {
     return append('L', x, y);
   }
 
-  /** On, with a line, or the begin. */
+  /** Draws a line to the point, or starts the path there if it is empty. */
   public Outline through(double x, double y) {
     return empty() ? jump(x, y) : to(x, y);
   }
 
-  /** A dot, which a round line end makes visible. */
+  /** Adds a dot, which a round line cap makes visible. */
   public Outline dot(double x, double y) {
     jump(x, y);
     data.append("h0");
@@ -52,7 +52,7 @@ public final class Outline {
     return this;
   }
 
-  /** A length to a tenth of a pixel: finer can not be seen and makes files big. */
+  /** Formats a length to a tenth of a pixel; more digits are invisible and make files big. */
   static String text(double pixels) {
     if (!Double.isFinite(pixels)) {
       throw new IllegalArgumentException("pixels=" + pixels + ", must be finite");

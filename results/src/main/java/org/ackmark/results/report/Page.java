@@ -22,7 +22,7 @@ public final class Page {
   private final List<RunView> runs;
   private final Path file;
 
-  /** A page of those runs; links lead from that file. */
+  /** Creates the page of the runs; its links are relative to {@code file}. */
   public Page(List<RunView> runs, Path file) {
     this.runs = List.copyOf(runs);
     this.file = file;
@@ -44,7 +44,7 @@ public final class Page {
         .add(Html.beside(runs, false, (run, _) -> List.of(subtitle(run), AnswerSection.of(run))));
   }
 
-  /** Which run, and whether it went well: why not stands below the table. */
+  /** Returns the run's name and status, with a link to the details. */
   private static Element subtitle(RunView run) {
     return Html.text("p", "subtitle", run.run().id() + ": ")
         .add(Html.link("#" + TrustSection.ID, new FigureNotes(run).word()));
@@ -115,7 +115,7 @@ public final class Page {
         .add(Html.beside(runs, false, (run, _) -> List.of(provenance.of(run))));
   }
 
-  /** What the words mean, for those who read their first report. */
+  /** Explains the terms to a first-time reader. */
   private static final class Glossary {
     private Glossary() {}
 
@@ -152,14 +152,14 @@ public final class Page {
     }
   }
 
-  /** Where everything came from: command, seed, versions, and links to the raw files. */
+  /** The origin of a run: command, seed, versions, and links to the raw files. */
   private static final class Provenance {
-    /** Reports are not what they report. */
+    /** Reports are not listed among the raw files. */
     private static final String REPORTS = ".html";
 
     private final Path page;
 
-    /** Links lead from that file. */
+    /** Makes links relative to {@code page}. */
     Provenance(Path page) {
       this.page = page;
     }
@@ -222,9 +222,9 @@ public final class Page {
     }
   }
 
-  /** What did not run as intended, and why; what has the same reason stands together. */
+  /** Lists the observations that did not run as intended, grouped by reason. */
   private static final class Marks {
-    /** Of more than this many points with one reason, the rest is counted. */
+    /** More observations with one reason are counted instead of named. */
     private static final int MOST_NAMED = 6;
 
     private Marks() {}

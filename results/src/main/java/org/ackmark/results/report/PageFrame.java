@@ -9,12 +9,12 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.List;
 
-/** What stands around the content of every page: the policy, the style sheet and the script. */
+/** The frame around every page's content: the security policy, the style sheet and the script. */
 record PageFrame(String title, String toolVersion) {
   private static final String STYLE_SHEET = resource("report.css");
   private static final String SCRIPT = resource("report.js");
 
-  /** Nothing is loaded from anywhere; only this style sheet and this script count. */
+  /** Forbids loading anything, and allows only this style sheet and this script. */
   private static final String POLICY =
       "default-src 'none'; style-src '%s'; script-src '%s'; base-uri 'none'; form-action 'none'"
           .formatted(hash(STYLE_SHEET), hash(SCRIPT));
@@ -42,7 +42,7 @@ record PageFrame(String title, String toolVersion) {
         + "\n";
   }
 
-  /** The top of a page, to which more can be added. */
+  /** Returns the header of a page, to which more can be added. */
   static Element header(String heading) {
     return Element.of("header")
         .add(

@@ -10,7 +10,7 @@ import org.ackmark.results.report.Lanes.Band;
 import org.ackmark.results.report.Lanes.Lane;
 import org.ackmark.results.table.Columns;
 
-/** What each guarantee costs: latency across, guarantees as bands, throughput as area. */
+/** Draws the cost of each guarantee: latency across, guarantees as bands, throughput as area. */
 final class ParetoChart extends Chart<ParetoChart.Panel> {
   private static final double INSET = 16;
   private static final double MOST_RADIUS = 13;
@@ -20,10 +20,10 @@ final class ParetoChart extends Chart<ParetoChart.Panel> {
    * The variants under one load.
    *
    * @param points strongest guarantee first, then the shortest time
-   * @param missing those without a 99th percentile
+   * @param missing the points without a 99th percentile
    */
   record Panel(String title, String load, List<Measured> points, List<Measured> missing) {
-    /** The best of each guarantee that no stronger one beats, of those that can be trusted. */
+    /** Returns the best reliable point of each guarantee, unless a stronger guarantee beats it. */
     List<Measured> frontier() {
       List<Measured> frontier = new ArrayList<>();
       for (Band<Measured> band : bands()) {
@@ -36,7 +36,7 @@ final class ParetoChart extends Chart<ParetoChart.Panel> {
       return frontier;
     }
 
-    /** One for each guarantee, the strongest first. */
+    /** Returns one band for each guarantee, strongest first. */
     List<Band<Measured>> bands() {
       return Stream.of(points, missing)
           .flatMap(List::stream)
@@ -51,7 +51,9 @@ final class ParetoChart extends Chart<ParetoChart.Panel> {
       return points.stream().filter(point -> point.guarantee() == guarantee).toList();
     }
 
-    /** Names what has no place in the band, else a fast variant would seem forgotten. */
+    /**
+     * Returns the band's title, which names any points that can't be drawn so they are not missed.
+     */
     private String name(Guarantee guarantee) {
       List<String> names = of(guarantee, missing).stream().map(Measured::name).toList();
       String few = names.isEmpty() ? "" : "; too few commits for a p99: ";

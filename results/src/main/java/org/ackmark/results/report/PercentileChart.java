@@ -14,9 +14,9 @@ import org.ackmark.results.report.Plot.Spot;
 import org.ackmark.results.summary.Groups;
 import org.ackmark.results.table.Columns;
 
-/** How long the slow commits take: percentiles on an axis where each nine has the same room. */
+/** Draws tail latency: percentiles on an axis that gives each nine the same room. */
 final class PercentileChart extends Chart<PercentileChart.Panel> {
-  /** One commit in that many, the rarest first. */
+  /** The quantiles that the message can cite, as one commit in this many, rarest first. */
   private static final List<Double> SHARES = List.of(1000.0, 100.0, 10.0);
 
   private static final double HEIGHT = 284;
@@ -36,7 +36,7 @@ final class PercentileChart extends Chart<PercentileChart.Panel> {
       return timing == Timing.RESPONSE;
     }
 
-    /** Marked at each nine. */
+    /** Returns the points of the curve, with a mark at each nine. */
     List<Spot> spots() {
       return distribution.steps().stream()
           .map(step -> {
@@ -130,7 +130,7 @@ final class PercentileChart extends Chart<PercentileChart.Panel> {
         .orElse("There are too few commits to tell whose slow ones take longest");
   }
 
-  /** By the rarest commits that are known of each: whose are not known could take longer. */
+  /** Names the curve with the longest tail, at a quantile that all curves reach. */
   private static String longest(List<Curve> curves, double oneIn) {
     Curve longest = curves.stream().max(Comparator.comparingDouble(c -> c.ns(oneIn))).orElseThrow();
     return "%s with %s has the longest tail: 1 commit in %s takes %s, %s times its median"
@@ -149,7 +149,7 @@ final class PercentileChart extends Chart<PercentileChart.Panel> {
         : "";
   }
 
-  /** The percentile without its unit. */
+  /** Formats a quantile as a percentile without its unit. */
   private static String nine(double oneIn) {
     return Quantities.plain(100 - 100 / oneIn);
   }
@@ -201,7 +201,7 @@ final class PercentileChart extends Chart<PercentileChart.Panel> {
     }
   }
 
-  /** Only where there are both kinds of times a dash says something; a name stands at one. */
+  /** Draws a curve. If both timings are shown, service time is dashed and only one is named. */
   private static void draw(Curve curve, Panel panel, boolean twofold, Plot plot, Canvas canvas) {
     boolean named =
         curve.fromIntendedStart()

@@ -6,8 +6,7 @@ import java.util.List;
 import java.util.function.DoubleFunction;
 
 /**
- * Lines over two axes; their names stand at their ends and cover none of each other. For one
- * thread.
+ * A line plot over two axes, with non-overlapping names at the ends of the lines. Not thread-safe.
  */
 final class Plot {
   private static final double HEAD = 26;
@@ -18,7 +17,7 @@ final class Plot {
   private static final double BIG = 3.5;
   private static final double SMALL = 2.6;
 
-  /** With more marks than that they are small. */
+  /** A line with more marks than this gets small ones. */
   private static final int MANY = 12;
 
   private final Canvas canvas;
@@ -29,16 +28,16 @@ final class Plot {
   private final List<End> ends = new ArrayList<>();
 
   /**
-   * Where a line goes.
+   * A point of a line.
    *
    * @param hollow whether it did not run as intended
-   * @param tooltip of its mark; null where there is no mark
+   * @param tooltip the tooltip of its mark; null if it has no mark
    */
   record Spot(double x, double y, boolean hollow, String tooltip) {}
 
   private record End(String name, SeriesStyle look, double x, double y) {}
 
-  /** A plot in that place below its title, with so much room for names at the right. */
+  /** Creates a plot below its title, with {@code names} pixels for the names on the right. */
   Plot(
       Canvas canvas,
       Frame place,
@@ -65,7 +64,7 @@ final class Plot {
     this.up = up;
   }
 
-  /** Another one below it, on the same axis from left to right. */
+  /** Returns another plot below this one, with the same x axis. */
   Plot below(double top, double height, Scale other) {
     Frame place = new Frame(frame.left(), top, frame.width(), height);
     return new Plot(canvas, place, names, across, other);
@@ -98,7 +97,7 @@ final class Plot {
     return this;
   }
 
-  /** Draws a line with its marks; without a name if that is empty. */
+  /** Draws a line with its marks; an empty name is not shown. */
   void line(String name, SeriesStyle look, String dash, List<Spot> spots) {
     if (spots.isEmpty()) {
       return;
@@ -115,7 +114,7 @@ final class Plot {
     }
   }
 
-  /** Writes the names of its lines; if not all have room, those of the highest ends have it. */
+  /** Writes the names of the lines. If not all fit, the lines that end highest get them. */
   void names() {
     List<End> named =
         ends.stream()

@@ -9,9 +9,9 @@ import org.ackmark.results.report.Tiles.Tile;
 import org.ackmark.results.summary.Pace;
 import org.ackmark.results.table.Columns;
 
-/** What one more replica, one more acknowledgement and the next level cost. */
+/** Draws the cost of one more replica, one more acknowledgement and the next level. */
 final class QuorumChart extends Chart<QuorumChart.Group> {
-  /** One quorum, and how many operations it does a second. */
+  /** One quorum and its operations per second. */
   record Cell(Replication quorum, double perSecond, Measured point) {
     boolean sound() {
       return !point.doubtful() && perSecond > 0;
@@ -21,7 +21,7 @@ final class QuorumChart extends Chart<QuorumChart.Group> {
       return Pace.ofReads(point.summary());
     }
 
-    /** Such as 2 of 3 replicas acknowledge 23,400 writes a second. */
+    /** Returns a sentence such as "2 of 3 replicas acknowledge 23,400 writes a second". */
     String sentence() {
       return reads()
           ? "%s of %s replicas serve %s reads a second"
@@ -29,7 +29,7 @@ final class QuorumChart extends Chart<QuorumChart.Group> {
           : "%s acknowledge %s writes a second".formatted(writers(), Quantities.rate(perSecond));
     }
 
-    /** Such as {@code 2 of 3 replicas}. */
+    /** Returns a phrase such as {@code 2 of 3 replicas}. */
     String writers() {
       return quorum.writeQuorum() + " of " + Quantities.count(quorum.replicas(), "replica");
     }
@@ -42,7 +42,7 @@ final class QuorumChart extends Chart<QuorumChart.Group> {
       return new Tile(perSecond, Quantities.shortRate(perSecond), tooltip);
     }
 
-    /** Such as W2, or R1 W2 where R says more than that reads just meet writes. */
+    /** Returns a label such as W2, or R1 W2 if R is not N - W + 1. */
     String answers() {
       return Quorums.reads(quorum) + "W" + quorum.writeQuorum();
     }
@@ -110,7 +110,7 @@ final class QuorumChart extends Chart<QuorumChart.Group> {
         .toList();
   }
 
-  /** One log against the quorum that most people would take, where both were measured alike. */
+  /** Compares the smallest majority quorum with a single log, if both were measured alike. */
   @Override
   public String message(List<Group> groups) {
     Group told =
@@ -141,7 +141,9 @@ final class QuorumChart extends Chart<QuorumChart.Group> {
                     Math.round(100 * most.perSecond / one.get().perSecond)));
   }
 
-  /** Without one log to compare with: how far the strongest level reaches. */
+  /**
+   * Describes the range of rates at the strongest level, if there is no single log to compare with.
+   */
   private static String range(Group group) {
     String level = group.levels().getLast();
     Comparator<Cell> byRate = Comparator.comparingDouble(Cell::perSecond);

@@ -11,14 +11,12 @@ import org.ackmark.results.summary.Groups;
 import org.ackmark.results.summary.Phrases;
 import org.ackmark.results.summary.Work;
 
-/**
- * What charts of several replicas have in common: the order of quorums, and what sets them apart.
- */
+/** Orders, groups and names replicated points for the charts. */
 final class Quorums {
-  /** The weakest first: reading on shows what more safety costs. */
+  /** Weakest first, so that reading on shows the cost of more safety. */
   static final List<String> LEVELS = List.of("RECEIVED", "WRITTEN", "SYNCED");
 
-  /** As in the table: fewer replicas first, then fewer of them to wait for. */
+  /** The order of the table: by replicas, then by write quorum. */
   static final Comparator<Measured> ORDER =
       Comparator.comparing(
           Quorums::of,
@@ -33,7 +31,7 @@ final class Quorums {
     return Replication.of(point.point()).orElseThrow();
   }
 
-  /** Groups under the same work and load, by a title that tells each from the others. */
+  /** Groups the points by work and load, each group under a distinct title. */
   static Map<String, List<Measured>> groups(List<Measured> replicated) {
     List<Function<Measured, String>> parts = new ArrayList<>(work(replicated));
     parts.add(Quorums::place);
@@ -46,7 +44,9 @@ final class Quorums {
     return groups;
   }
 
-  /** What else sets these points apart than quorum and fault; empty where nothing does. */
+  /**
+   * Returns a function that names how the points differ apart from quorum and fault, if they do.
+   */
   static Function<Measured, String> apart(List<Measured> replicated) {
     List<Function<Measured, String>> parts =
         new ArrayList<>(
@@ -62,7 +62,7 @@ final class Quorums {
     return point -> joined(parts, point);
   }
 
-  /** Those of the parts in which the points differ. */
+  /** Returns the parts in which the points differ. */
   private static List<Function<Measured, String>> telling(
       List<Measured> points, List<Function<Measured, String>> parts) {
     return parts.stream().filter(part -> Groups.by(points, part).size() > 1).toList();
@@ -96,7 +96,7 @@ final class Quorums {
     return of(point).placement().replace('-', ' ');
   }
 
-  /** Such as {@code R1 } where R says more than that reads just meet writes. */
+  /** Returns a prefix such as {@code R1 } if R is not N - W + 1; otherwise an empty string. */
   static String reads(Replication quorum) {
     boolean meeting = quorum.readQuorum() == quorum.replicas() - quorum.writeQuorum() + 1;
     return meeting ? "" : "R" + quorum.readQuorum() + " ";

@@ -13,16 +13,18 @@ import org.ackmark.results.summary.Summary;
 import org.ackmark.results.summary.Work;
 
 /**
- * The points of one kind of work, ranked within each guarantee.
+ * The points of one workload, ranked within each guarantee.
  *
- * @param points those with figures, strongest guarantee first, then by load, then the fastest; of
- *     each guarantee the struck out last
+ * @param points the measured points: strongest guarantee first, then by load, then fastest first;
+ *     within a guarantee, those that are struck out come last
  */
 record RankedPoints(Work work, List<Measured> points, RunView run) {
-  /** From here on "times as fast" reads better than a share. */
+  /** From this ratio on, "times as fast" reads better than a percentage. */
   private static final double TIMES = 2;
 
-  /** One for each kind of work; neither offered rates nor faults are ranked. */
+  /**
+   * Returns one ranking for each workload. Points with an offered rate or a fault are not ranked.
+   */
   static List<RankedPoints> of(RunView view) {
     List<Measured> points = view.leftAlone().stream().filter(p -> !p.offered()).toList();
     return Groups.by(points, point -> Work.of(point.summary())).entrySet().stream()
@@ -41,12 +43,12 @@ record RankedPoints(Work work, List<Measured> points, RunView run) {
         .toList();
   }
 
-  /** The points of each guarantee, the strongest first. */
+  /** Returns the points of each guarantee, strongest first. */
   SequencedMap<Guarantee, List<Measured>> byGuarantee() {
     return Groups.by(points, Measured::guarantee);
   }
 
-  /** What it says, in one sentence: the fastest against the slowest at the same guarantee. */
+  /** Returns one sentence that compares the fastest and the slowest of the same guarantee. */
   String message() {
     return byGuarantee().values().stream()
         .map(all -> rivals(all.stream().filter(this::counts).toList()))
@@ -60,7 +62,7 @@ record RankedPoints(Work work, List<Measured> points, RunView run) {
     return measured.contender().sound() && !run.struckOut(measured);
   }
 
-  /** Those under the greatest load that more than one has; of several arms, in the first. */
+  /** Returns the points of the first arm under the highest load that several of them share. */
   private static List<Measured> rivals(List<Measured> points) {
     String arm = points.isEmpty() ? null : points.getFirst().summary().arm();
     List<Measured> alike =

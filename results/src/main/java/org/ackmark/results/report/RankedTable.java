@@ -18,9 +18,11 @@ import org.ackmark.results.summary.WriteAmplification;
 import org.ackmark.results.table.LossWords;
 import org.ackmark.results.table.RunFigure;
 
-/** The ranked table of one kind of work: a body for each guarantee, so nothing ranks across. */
+/**
+ * The ranked table of one workload. Each guarantee has its own body, so sorting never mixes them.
+ */
 final class RankedTable {
-  /** What a small screen leaves out, by the class of its cells: it is told elsewhere too. */
+  /** The columns that a small screen hides, with the classes of their cells. */
   private static final Map<String, String> FOLDED =
       Map.of(
           "guarantee",
@@ -37,7 +39,9 @@ final class RankedTable {
   private final String id;
   private final List<Column> columns;
 
-  /** Narrow leaves out what the page of a single run has room for. */
+  /**
+   * Creates the table; {@code narrow} omits the columns that fit only on the page of a single run.
+   */
   RankedTable(RankedPoints ranking, List<String> names, String id, boolean narrow) {
     this.ranking = ranking;
     this.names = names;
@@ -45,7 +49,7 @@ final class RankedTable {
     this.columns = columns(narrow);
   }
 
-  /** A column. */
+  /** A column's heading, alignment and cells. */
   private record Column(
       String head, boolean numeric, BiFunction<Measured, Integer, Element> cell) {}
 
@@ -67,7 +71,7 @@ final class RankedTable {
   private static Element headOf(Column column) {
     Element head = Element.of("th").with("scope", "col");
     int per = column.head.indexOf("/commit") + 1;
-    if (per > 0) { // on two lines, so that the head is no wider than its numbers
+    if (per > 0) { // on two lines, so that the heading is no wider than its numbers
       head.text(column.head.substring(0, per));
       head.add(Html.text("span", "per", column.head.substring(per)));
     } else {
@@ -99,7 +103,7 @@ final class RankedTable {
   private Element row(Measured measured, int number) {
     Element name = Element.of("th").with("scope", "row").add(swatch(measured, number));
     name.add(Html.text("span", "name", measured.name()));
-    if (measured.summary().worst() != Status.OK) { // quiet where the figures rest on other blocks
+    if (measured.summary().worst() != Status.OK) { // faint if the values come from other blocks
       String weight = measured.summary().mark() == Status.OK ? "quiet" : "mark-word";
       name.text(" ").add(Html.text("span", weight, fate(measured)));
     }
@@ -128,7 +132,7 @@ final class RankedTable {
     return count == all ? Words.status(worst) : Words.status(worst) + " " + count + " of " + all;
   }
 
-  /** Colour and shape by which charts tell this variant from others. */
+  /** Returns the mark that identifies this variant in the charts. */
   private Element swatch(Measured measured, int number) {
     Canvas canvas = new Canvas(14, names);
     canvas.strip(14);
@@ -139,7 +143,9 @@ final class RankedTable {
         .with("class", "swatch");
   }
 
-  /** What is promised stands above each group; where room is dear, what is lost says more. */
+  /**
+   * Returns the columns. A known loss replaces the guarantee, which each group's heading repeats.
+   */
   private List<Column> columns(boolean narrow) {
     List<Measured> points = ranking.points();
     boolean lossKnown = points.stream().anyMatch(m -> ranking.run().lossOf(m).isPresent());
@@ -201,7 +207,7 @@ final class RankedTable {
         .add(Html.text("abbr", Quantities.NONE).with("title", why).with("aria-label", why));
   }
 
-  /** The median, and the least and the greatest block below it. */
+  /** Returns the median rate, with the range of its blocks below it. */
   private static Element rate(Measured measured, RunFigure figure) {
     Double median = Pace.of(measured.summary());
     if (median == null) {
@@ -223,7 +229,7 @@ final class RankedTable {
         : Quantities.shortRate(rates.getMin()) + " to " + Quantities.shortRate(rates.getMax());
   }
 
-  /** What was done a second in each block, as dots on a line, the same line for a whole table. */
+  /** Draws the throughput of each block as a dot, on one scale for the whole table. */
   private static final class BlockStrip {
     private static final Frame FRAME = new Frame(5, 2, 96, 16);
     private static final double MIDDLE = 10;

@@ -6,8 +6,8 @@ import java.util.List;
 import org.ackmark.results.files.DurableFile;
 
 /**
- * Writes reports. The same files of a run give the same report, byte for byte, as long as it lies
- * at the same place beside them.
+ * Writes reports. The same files of a run give the same report, byte for byte, as long as its path
+ * relative to them is the same.
  */
 public final class Report {
   public static final String FILE = "report.html";
@@ -20,7 +20,7 @@ public final class Report {
   private Report() {}
 
   /**
-   * Writes the report of one run, or of two side by side. A file that was there is replaced.
+   * Writes the report of one run, or of two side by side. An existing file is replaced.
    *
    * @throws IllegalArgumentException if there is no run or more than two
    * @throws org.ackmark.results.ResultsException if a directory holds no run that can be read, or

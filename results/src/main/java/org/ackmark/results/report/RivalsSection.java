@@ -4,11 +4,14 @@ import java.util.Optional;
 import org.ackmark.results.answer.Rivals;
 import org.ackmark.results.table.Columns;
 
-/** Ackmark's logs beside the fastest other one under each load, and how the others were run. */
+/**
+ * Compares Ackmark's logs with the fastest third-party log under each load, and describes how the
+ * third-party logs were run.
+ */
 final class RivalsSection {
   private RivalsSection() {}
 
-  /** Returns the section; empty if the run measured no other log beside Ackmark's. */
+  /** Returns the section; empty if the run measured no third-party log along with Ackmark's. */
   static Optional<Element> of(RunView run) {
     Rivals rivals = Rivals.of(run.run(), run.observations(), run.losses());
     if (rivals.isEmpty()) {

@@ -36,8 +36,8 @@ import org.ackmark.results.summary.Summary;
 import org.ackmark.results.tune.TuneResult;
 
 /**
- * Reads the files of a run. Without {@code run.json} and an observation there is no report; what
- * else is missing or damaged is left out and named. For one thread, once.
+ * Reads the files of a run for a report. {@code run.json} and one observation are required; any
+ * other missing or damaged file is left out and reported. Not thread-safe or reusable.
  */
 public final class RunReader {
   private final RunDirectory directory;
@@ -50,9 +50,10 @@ public final class RunReader {
   private record Key(Point point, String arm) {}
 
   /**
-   * Reads the run of that directory.
+   * Reads the run in a directory.
    *
-   * @throws ResultsException if it is no run, has another schema version, or no observation
+   * @throws ResultsException if it is not a run, has an unreadable schema version, or has no
+   *     observation
    */
   public static RunView read(Path path) {
     if (Files.isDirectory(path) && !Files.exists(path.resolve("run.json"))) {
@@ -86,7 +87,7 @@ public final class RunReader {
         gaps);
   }
 
-  /** A run of crashes has its costs beside its losses, if it has any. */
+  /** Returns the observations. A crash test run stores any costs with its crash results. */
   private RunDirectory.Observations measured() {
     if (!StoredRun.ofCrashesOnly(directory.path())) {
       return directory.observations();
@@ -102,7 +103,9 @@ public final class RunReader {
     return new RunDirectory.Observations(costs, false);
   }
 
-  /** There is a comparison only where several builds were measured, so its absence is no gap. */
+  /**
+   * Reads the comparisons. Only runs of several builds have them, so their absence is not a gap.
+   */
   private List<Comparison> comparisons() {
     Path file = directory.file("compare.json");
     if (!Files.exists(file)) {
@@ -112,7 +115,7 @@ public final class RunReader {
     return optional(() -> Optional.of(reader.list(file, Comparison.class))).orElse(List.of());
   }
 
-  /** What a report can do without. */
+  /** Reads an optional file, and records a gap if that fails. */
   private <T> Optional<T> optional(Supplier<Optional<T>> reading) {
     try {
       return reading.get();
@@ -147,12 +150,12 @@ public final class RunReader {
   }
 
   /**
-   * Reads the histogram logs of one point after another and keeps what charts need: whole
-   * histograms of hundreds of observations would not fit. Blocks are added, never averaged. For one
-   * thread.
+   * Reads the histogram logs point by point and keeps only what the charts need, since the
+   * histograms of hundreds of observations would not fit in memory. Blocks are added, never
+   * averaged. Not thread-safe.
    */
   private static final class HistogramReader {
-    /** Of more than this many gaps, the rest is counted. */
+    /** Further gaps are counted instead of named. */
     private static final int MOST_NAMED = 3;
 
     private final RunDirectory directory;
@@ -178,7 +181,7 @@ public final class RunReader {
       return new Measured(summary, all, distributions(sums), courses);
     }
 
-    /** What could not be read, one sentence each. */
+    /** Returns one sentence for each file that could not be read. */
     List<String> gaps() {
       List<String> gaps = new ArrayList<>(faults.subList(0, Math.min(MOST_NAMED, faults.size())));
       if (faults.size() > MOST_NAMED) {
@@ -211,11 +214,14 @@ public final class RunReader {
       return distributions;
     }
 
-    /** Makes courses of histogram logs, small enough to be kept for hundreds of observations. */
+    /**
+     * Reduces histogram logs to courses, which are small enough to keep for hundreds of
+     * observations.
+     */
     private static final class CourseReader {
       private CourseReader() {}
 
-      /** One course for each kind of time that was recorded often enough. */
+      /** Returns one course for each timing that has enough intervals. */
       static List<Course> courses(Observation observation, List<LatencyInterval> intervals) {
         List<Course> courses = new ArrayList<>();
         for (Timing timing : Timing.values()) {
@@ -233,7 +239,10 @@ public final class RunReader {
         return courses;
       }
 
-      /** Clocks of two programs: what can not be is taken for the begin. */
+      /**
+       * Returns the offset of the first interval. The times come from two processes' clocks, so an
+       * impossible offset is taken as 0.
+       */
       private static double begin(Observation observation, Instant start) {
         double begin = seconds(observation.startedAt(), start);
         return begin < 0 || begin * 1e9 > observation.durationNs() ? 0 : begin;

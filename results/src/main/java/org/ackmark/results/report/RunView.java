@@ -16,17 +16,17 @@ import org.ackmark.results.environment.Environment;
 import org.ackmark.results.tune.TuneResult;
 
 /**
- * One run as a report sees it. Immutable.
+ * The data of one run for a report. Immutable.
  *
  * @param environment the machine; empty if that file is missing
- * @param findings what the doctor found; empty if that file is missing
- * @param probe the device, before, between and after the blocks
- * @param points the same, brought together by point and arm
+ * @param findings the doctor's findings; empty if that file is missing
+ * @param probe the device probes before, between and after the blocks
+ * @param points the observations, aggregated by point and arm
  * @param files names of the files of the run, sorted
- * @param comparisons of its builds, where it measured several
- * @param losses what is known of the losses of its logs
- * @param tuned what a search for a setting found; empty if the run was none
- * @param gaps what is missing or damaged, one sentence each
+ * @param comparisons the comparisons of its builds, if it measured several
+ * @param losses the known losses of its logs
+ * @param tuned the tuning result; empty if it is not a tuning run
+ * @param gaps one sentence for each missing or damaged file
  */
 public record RunView(
     Path path,
@@ -42,7 +42,7 @@ public record RunView(
     Optional<TuneResult> tuned,
     List<String> gaps) {
 
-  /** What tells best what that log loses; empty if it is not known, or there are several copies. */
+  /** Returns the most relevant crash result of a log; empty if unknown or if it is replicated. */
   public Optional<CrashRow> lossOf(Measured measured) {
     return measured.replicated() ? Optional.empty() : losses.of(measured.point().variant());
   }
@@ -51,7 +51,7 @@ public record RunView(
     return Answers.of(run, observations, losses).on(findings);
   }
 
-  /** Whether it loses more than it promises: then its figures are no cost of anything. */
+  /** Returns whether the log loses more than it promises, which makes its results meaningless. */
   public boolean struckOut(Measured measured) {
     return lossOf(measured).filter(CrashRow::broken).isPresent();
   }
@@ -60,20 +60,17 @@ public record RunView(
     return observations.stream().filter(o -> o.status() == status).count();
   }
 
-  /** The points during which nothing was done to a replica: those whose figures say one thing. */
+  /** Returns the points without an injected fault. */
   public List<Measured> leftAlone() {
     return points.stream().filter(point -> point.fault().isEmpty()).toList();
   }
 
-  /**
-   * The points in which clients waited for acknowledgements of a single log, but for those that are
-   * struck out.
-   */
+  /** Returns the closed-loop points of unreplicated logs, except those that are struck out. */
   public List<Measured> ofSingleLogs() {
     return ofAllSingleLogs().stream().filter(point -> !struckOut(point)).toList();
   }
 
-  /** The same with those that are struck out. */
+  /** Returns the closed-loop points of unreplicated logs, including those that are struck out. */
   public List<Measured> ofAllSingleLogs() {
     return points.stream().filter(point -> !point.offered() && !point.replicated()).toList();
   }
@@ -82,17 +79,17 @@ public record RunView(
     return observations.stream().mapToInt(Observation::block).max().orElse(-1) + 1;
   }
 
-  /** How often the point that was observed most was observed. */
+  /** Returns the largest number of observations of any point. */
   public int repetitions() {
     return points.stream().mapToInt(point -> point.all().size()).max().orElse(0);
   }
 
-  /** Whether all that was measured are offered rates, each of which is a block of its own. */
+  /** Returns whether all points have an offered rate; each rate is then a block of its own. */
   public boolean offered() {
     return points.stream().allMatch(Measured::offered);
   }
 
-  /** The variant under a label of the profile; the label itself where the profile names none. */
+  /** Returns the variant behind a label of the profile, or the label itself if there is none. */
   public String variantOf(String label) {
     for (var setup : run.profile().path("variants")) {
       if (setup.path("label").asText().equals(label)) {
@@ -102,7 +99,7 @@ public record RunView(
     return label;
   }
 
-  /** The points of single logs that have courses. */
+  /** Returns the unreplicated points that have courses. */
   public List<Measured> watched() {
     return points.stream()
         .filter(point -> !point.replicated() && !point.courses().isEmpty())

@@ -2,17 +2,15 @@ package org.ackmark.results.report;
 
 import java.util.List;
 
-/**
- * From values to places between 0 and 1, and the round values to be named on the way. Immutable.
- */
+/** Maps values to positions from 0 to 1, and chooses round values for ticks. Immutable. */
 public sealed interface Scale permits LinearScale, LogScale {
   double least();
 
   double greatest();
 
-  /** The place of a value: 0 at the least of the scale, 1 at the greatest; beyond, the nearest. */
+  /** Returns the position of a value, clamped to 0 at the minimum and 1 at the maximum. */
   double place(double value);
 
-  /** Round values within the scale, rising, that many at most where that is possible. */
+  /** Returns ascending round values within the scale, no more than {@code max} if possible. */
   List<Double> ticks(int most);
 }

@@ -1,12 +1,14 @@
 package org.ackmark.results.report;
 
-/** How one of several is told from the others: by colour and by shape, never by colour alone. */
+/** The look of one series. Series differ by colour and by shape, never by colour alone. */
 public record SeriesStyle(int index) {
   private static final int COLOURS = 6;
   private static final double SIDE = 0.9;
   private static final double SPIRE = 1.25;
 
-  /** Corners around the middle, for a radius of 1; the first of seven shapes is a circle. */
+  /**
+   * The corners of each shape around its centre, for a radius of 1. Shape 0 is a circle instead.
+   */
   private static final double[][] POLYGONS = {
     {-SIDE, -SIDE, SIDE, -SIDE, SIDE, SIDE, -SIDE, SIDE},
     {0, -SPIRE, SPIRE, 0, 0, SPIRE, -SPIRE, 0},
@@ -20,10 +22,10 @@ public record SeriesStyle(int index) {
     return "c" + index % COLOURS;
   }
 
-  /** Draws its shape around that place; {@code hollow} for what did not run as intended. */
+  /** Draws the shape at a position; {@code hollow} marks a point that did not run as intended. */
   public Element mark(Canvas canvas, double x, double y, double radius, boolean hollow) {
     String cssClass = "mark " + colour() + (hollow ? " hollow" : "");
-    int shape = index % (POLYGONS.length + 1); // with six colours, 42 before both are the same
+    int shape = index % (POLYGONS.length + 1); // with six colours, 42 distinct styles
     if (shape == 0) {
       return canvas.circle(cssClass, x, y, radius);
     }

@@ -11,7 +11,7 @@ import org.ackmark.results.summary.Groups;
 import org.ackmark.results.summary.Phrases;
 import org.ackmark.results.summary.Work;
 
-/** The same work under the same load: what points must share to stand in one panel of a chart. */
+/** The work and load that all points in one panel of a chart share. */
 record SharedLoad(Work work, ThreadKind threadKind, int writers) {
   private static final Comparator<SharedLoad> ORDER =
       Comparator.comparing((SharedLoad load) -> load.work.benchmark())
@@ -25,14 +25,14 @@ record SharedLoad(Work work, ThreadKind threadKind, int writers) {
     return new SharedLoad(Work.of(measured.summary()), point.threadKind(), point.writers());
   }
 
-  /** The points by what they share, in a fixed order. */
+  /** Groups the points by work and load, in a fixed order. */
   static SequencedMap<SharedLoad, List<Measured>> groups(List<Measured> points) {
     List<Measured> sorted =
         points.stream().sorted(Comparator.comparing(SharedLoad::of, ORDER)).toList();
     return Groups.by(sorted, SharedLoad::of);
   }
 
-  /** Its name among others: only what differs between them, and always the load. */
+  /** Returns its name: the load, and whatever else distinguishes it from the others. */
   String among(Collection<SharedLoad> all) {
     return Phrases.joined(
         " · ",

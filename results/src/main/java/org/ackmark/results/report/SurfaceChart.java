@@ -11,14 +11,14 @@ import org.ackmark.results.report.Tiles.Tile;
 import org.ackmark.results.summary.Groups;
 import org.ackmark.results.table.Columns;
 
-/** What waiting for company does to group commit: longest wait against writers. */
+/** Draws the effect of the group delay on group commit, for each number of writers. */
 final class SurfaceChart extends Chart<SurfaceChart.Surface> {
   private static final String DELAY = "groupDelayNs";
 
-  /** What is shorter by less than this factor is called no shorter. */
+  /** An improvement by less than this factor counts as none. */
   private static final double SAME = 1.05;
 
-  /** Settings that differ in nothing but delay and writers. */
+  /** Points that differ only in delay and writers. */
   record Surface(String title, ThreadKind threadKind, List<Measured> points) {
     List<Long> delays() {
       return points.stream().map(SurfaceChart::delayNs).distinct().sorted().toList();
@@ -48,7 +48,7 @@ final class SurfaceChart extends Chart<SurfaceChart.Surface> {
 
   private record Kind(String variant, Point withoutWriters, Parameters otherKnobs) {}
 
-  /** One figure of a point. */
+  /** A metric that is drawn as tiles. */
   record Figure(String title, Function<Measured, Double> value, Function<Double, String> words) {
     Tile tile(double figure) {
       return new Tile(figure, words.apply(figure), title + " " + words.apply(figure));

@@ -12,16 +12,16 @@ import org.ackmark.results.Status;
 import org.ackmark.results.report.Course.Interval;
 import org.ackmark.results.table.Columns;
 
-/** Whether throughput was the same all the time: acknowledgements per second, by interval. */
+/** Draws throughput over time: the acknowledgements per second in each interval. */
 final class ThroughputChart extends Chart<ThroughputChart.Panel> {
   private static final int MOST_PANELS = 8;
 
-  /** What moves less than that is called steady. */
+  /** A relative range below this counts as steady. */
   private static final double STEADY = 0.2;
 
   private static final double HEIGHT = 206;
 
-  /** Two levels, where the run found a change from one to the other. */
+  /** The two levels of a run in which throughput changed from one to the other. */
   private record Plateaus(double firstPerSecond, double secondPerSecond, double changeSeconds) {
     static Optional<Plateaus> of(Course block) {
       Map<String, Double> metrics = block.observation().metrics();
@@ -40,7 +40,7 @@ final class ThroughputChart extends Chart<ThroughputChart.Panel> {
       return blocks.stream().flatMap(b -> b.intervals().stream()).mapToDouble(Interval::perSecond);
     }
 
-    /** From the least to the greatest, as a share of the middle. */
+    /** Returns the range of the rates as a share of their median. */
     double unrest() {
       double[] sorted = rates().sorted().toArray();
       double middle = sorted[sorted.length / 2];
@@ -70,7 +70,7 @@ final class ThroughputChart extends Chart<ThroughputChart.Panel> {
         .toList();
   }
 
-  /** Without intervals that are cut short at the end: their rate is mostly chance. */
+  /** Drops intervals that were cut short at the end, since their rate is mostly noise. */
   private static Course whole(Course block) {
     double longest =
         block.intervals().stream().mapToDouble(Interval::lengthSeconds).max().orElse(0);
@@ -149,7 +149,9 @@ final class ThroughputChart extends Chart<ThroughputChart.Panel> {
         });
   }
 
-  /** From zero to the greatest of all runs for this point, so that sides can be compared. */
+  /**
+   * Returns a scale from zero to this point's maximum in all runs, so that sides are comparable.
+   */
   private static LinearScale rates(Panel panel, List<Panel> ofAllRuns) {
     return LinearScale.upTo(
         ofAllRuns.stream()

@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.function.BiFunction;
 
 /**
- * Figures in a grid: the greater, the stronger the tone. Immutable.
+ * A grid of values in which larger values have a stronger tone. Immutable.
  *
- * @param down what the rows are; may be empty
- * @param across what the columns are; may be empty
- * @param tile what stands in that row and column; null where there is nothing
+ * @param down the label of the rows; may be empty
+ * @param across the label of the columns; may be empty
+ * @param tile returns the tile at a row and column; null if there is none
  */
 record Tiles(
     String title,
@@ -25,7 +25,7 @@ record Tiles(
   private static final double LANE = 34;
   private static final double SEAM = 2;
 
-  /** A figure, how it is written, and what its tooltip says. */
+  /** A value with its text and its tooltip. */
   record Tile(double value, String text, String tooltip) {}
 
   double height() {

@@ -12,9 +12,12 @@ import org.ackmark.results.environment.Target;
 import org.ackmark.results.summary.DiskSpread;
 import org.ackmark.results.summary.Phrases;
 
-/** How figures came about: what was measured, how sure, where, and what the doctor warns of. */
+/**
+ * The report section on a run's conditions: what was measured, how reliably, on which machine, and
+ * the doctor's warnings.
+ */
 final class TrustSection {
-  /** Where links to it lead. */
+  /** The section's id in links. */
   static final String ID = "conditions";
 
   private TrustSection() {}

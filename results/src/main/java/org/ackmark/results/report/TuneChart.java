@@ -12,12 +12,12 @@ import org.ackmark.results.tune.TuneWords;
 import org.ackmark.results.tune.TunedSetting;
 import org.ackmark.results.tune.TunedSetting.Place;
 
-/** The settings of a search: what each costs against what it may lose, and what was asked. */
+/** Draws the settings of a tuning run: cost against allowed loss, with the requirement. */
 final class TuneChart extends Chart<TuneResult> {
   private static final double INSET = 16;
   private static final double RADIUS = 6;
 
-  /** From the middle of a lane to the gap below its band. */
+  /** The distance from the middle of a lane to the gap below its band. */
   private static final double ROOM = 20;
 
   TuneChart() {
@@ -44,7 +44,7 @@ final class TuneChart extends Chart<TuneResult> {
     return panels.getFirst().settings().stream().anyMatch(setting -> setting.p99Ns() != null);
   }
 
-  /** Those that were measured, by what they may lose: the least first, then the fastest. */
+  /** Returns the measured settings, by smallest allowed loss and then fastest first. */
   private static Lanes<TunedSetting> lanes(TuneResult result) {
     List<TunedSetting> measured =
         result.notable().stream()
@@ -57,7 +57,7 @@ final class TuneChart extends Chart<TuneResult> {
     return new Lanes<>(Lanes.bands(measured, s -> "may lose " + loss(result, s)), false);
   }
 
-  /** Null is unbounded. */
+  /** Orders bounds, with null as unbounded. */
   private static final Comparator<Long> LEAST_FIRST =
       Comparator.nullsLast(Comparator.naturalOrder());
 
@@ -114,7 +114,7 @@ final class TuneChart extends Chart<TuneResult> {
     }
   }
 
-  /** Around all that would do: left of the bound, above what may not be lost. */
+  /** Outlines the region that meets the requirement: left of the p99 bound and within the loss. */
   private static void asked(
       TuneResult result, double bottom, LogScale times, Frame frame, Canvas canvas) {
     if (result.p99LimitNs() == null) {
@@ -153,7 +153,7 @@ final class TuneChart extends Chart<TuneResult> {
         canvas, label, frame, left, right, y, setting.setting() + remark(setting, best), "");
   }
 
-  /** What the place of a mark does not say: the fastest need not be the best. */
+  /** Returns a label for what a mark's position does not show: the fastest need not be the best. */
   private static String remark(TunedSetting setting, boolean best) {
     if (best) {
       return " · " + setting.place().inWords();

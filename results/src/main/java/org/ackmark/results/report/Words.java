@@ -7,16 +7,16 @@ import org.ackmark.results.Quantities;
 import org.ackmark.results.Status;
 import org.ackmark.results.ThreadKind;
 
-/** Names in words, the same in charts, messages and tables. */
+/** Formats names consistently for charts, messages and tables. */
 public final class Words {
   private Words() {}
 
-  /** How many writes wait at once, and how: {@code 64 callbacks}. */
+  /** Describes the number and kind of writers: {@code 64 callbacks}. */
   public static String load(Point point) {
     return load(point.writers(), point.threadKind());
   }
 
-  /** The same where "writers" stands above it: {@code 64 callbacks}, but {@code 8}. */
+  /** Describes the load for a column headed "writers": {@code 64 callbacks}, but {@code 8}. */
   public static String writers(Point point) {
     return point.threadKind() == ThreadKind.PLATFORM
         ? Integer.toString(point.writers())
@@ -34,30 +34,30 @@ public final class Words {
     return Quantities.count(writers, noun);
   }
 
-  /** A point in words: its rate, where one was offered. */
+  /** Returns the name of a point with its offered rate or its load. */
   public static String title(Measured measured) {
     return measured.offered() && measured.offeredPerSecond() > 0
         ? "%s at %s/s".formatted(measured.name(), Quantities.rate(measured.offeredPerSecond()))
         : "%s, %s".formatted(measured.name(), load(measured.point()));
   }
 
-  /** The same, with no line end between a number and its unit: for headings. */
+  /** Puts a non-breaking space between each number and its unit. */
   public static String unbroken(String text) {
     return text.replaceAll("(?<=\\d) (?=(ns|µs|ms|s|min|h|B|KiB|MiB|GiB|%)(?!\\w))", "\u00a0");
   }
 
-  /** What is survived, after the verb: {@code a power loss}. */
+  /** Returns the object of "survives": {@code a power loss}. */
   public static String survived(Guarantee guarantee) {
     String article = guarantee == Guarantee.OS_CRASH ? "an " : "a ";
     return (guarantee == Guarantee.NOTHING ? "" : article) + guarantee.label();
   }
 
-  /** With a capital first letter. */
+  /** Capitalizes the first letter. */
   public static String sentence(String text) {
     return text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1);
   }
 
-  /** What a status says of an observation. */
+  /** Describes the status of an observation. */
   public static String status(Status status) {
     return status == Status.MISSED ? "missed its rate" : status.label();
   }

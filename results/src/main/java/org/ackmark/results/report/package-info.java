@@ -1,12 +1,12 @@
 /**
- * A run, or two side by side, as one file of HTML that stands for itself: it loads nothing, opens
- * from a folder, prints, and reads without script. Style sheet and script are resources that become
- * part of it. Depends on every package of the results.
+ * Renders a run, or two side by side, as one self-contained HTML file: it loads nothing, opens from
+ * a folder, prints, and is readable without script. The style sheet and the script are resources
+ * that are inlined.
  *
- * <p>{@code RunReader} reads a run, {@code Page} puts its parts together, and each {@code Chart}
- * takes its panels from the run, computes a message in words, draws them, and shows the same
- * numbers as a table. Three shapes draw all charts: {@code Plot} lines over two axes, {@code Lanes}
- * rows in bands, and {@code Tiles} figures in a grid. A {@code Canvas} only names classes of the
- * style sheet, and every {@code Element} escapes what it holds.
+ * <p>{@code RunReader} reads a run and {@code Page} assembles the sections. Each {@code Chart}
+ * selects its panels from the run, words a message, draws the panels, and shows the same numbers as
+ * a table. All charts use one of three layouts: {@code Plot} for lines over two axes, {@code Lanes}
+ * for rows in bands, and {@code Tiles} for values in a grid. A {@code Canvas} sets only classes of
+ * the style sheet, and every {@code Element} escapes its content.
  */
 package org.ackmark.results.report;

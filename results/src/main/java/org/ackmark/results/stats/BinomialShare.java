@@ -3,10 +3,10 @@ package org.ackmark.results.stats;
 import org.apache.commons.statistics.distribution.BetaDistribution;
 
 /**
- * How often something happens, from how often it was seen in independent trials. Immutable.
+ * A proportion estimated from independent trials. Immutable.
  *
- * @param hits how often it was seen
- * @param trials how often it could have been
+ * @param hits the number of trials in which the event occurred
+ * @param trials the number of all trials
  */
 public record BinomialShare(int hits, int trials) {
 
@@ -26,8 +26,8 @@ public record BinomialShare(int hits, int trials) {
   }
 
   /**
-   * The shares that would not be surprised by it: exact, never narrower than it should be (Clopper
-   * and Pearson, Biometrika 26(4), 1934), also where none or all were seen.
+   * Returns the exact confidence interval (Clopper and Pearson, Biometrika 26(4), 1934). It is
+   * conservative, and valid also if no trial or every trial was a hit.
    *
    * @param confidence such as 0.95
    */
@@ -49,10 +49,11 @@ public record BinomialShare(int hits, int trials) {
   }
 
   /**
-   * Whether chance may have made the difference to another: its interval holds 0 (Newcombe,
-   * Statistics in Medicine 17(8), 1998, method 10, here of exact intervals).
+   * Returns whether chance can explain the difference from another proportion, that is, whether the
+   * interval of the difference contains 0 (Newcombe, Statistics in Medicine 17(8), 1998, method 10,
+   * here with exact intervals).
    *
-   * @param other seen in other trials
+   * @param other a proportion from other trials
    * @param confidence such as 0.95
    */
   public boolean agreesWith(BinomialShare other, double confidence) {

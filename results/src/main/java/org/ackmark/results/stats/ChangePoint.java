@@ -1,21 +1,21 @@
 package org.ackmark.results.stats;
 
 /**
- * A place where a series changes its level. Immutable.
+ * A position where a series changes its level. Immutable.
  *
- * @param index of the first value after it
- * @param meanBefore mean of the values since the change point before
- * @param meanAfter mean of the values up to the next
- * @param pValue of Student's t between the two
+ * @param index index of the first value after it
+ * @param meanBefore mean of the values since the previous change point
+ * @param meanAfter mean of the values up to the next change point
+ * @param pValue p value of Student's t test between the two
  */
 public record ChangePoint(int index, double meanBefore, double meanAfter, double pValue) {
 
-  /** The change from before to after, of before; 0 if that is 0. */
+  /** Returns the change as a percentage of the earlier mean; 0 if that mean is 0. */
   public double changePercent() {
     return 100 * relative(meanBefore, meanAfter);
   }
 
-  /** The greater of the relative changes seen from before and from after. */
+  /** Returns the larger of the two relative changes, forward and backward. */
   public double magnitude() {
     double forward = Math.abs(relative(meanBefore, meanAfter));
     return Math.max(forward, Math.abs(relative(meanAfter, meanBefore)));

@@ -9,30 +9,30 @@ import org.ackmark.results.Checks;
 import org.apache.commons.statistics.distribution.TDistribution;
 
 /**
- * Where a series of values changes its level, such as one figure of a nightly run. Windows of 50
- * values, each beginning half a window after the one before or at the last change point found, are
- * split again and again as {@link SplitSearch} finds best, as long as Student's t tells the two
- * sides apart at ten times the wanted level. Of these weak points the least significant is removed
- * until all reach the level, then the smallest until all have the least magnitude; the points after
- * a removed one are tested anew. No random choice is involved.
+ * Finds where a series changes its level, such as one metric of a nightly run. The series is cut
+ * into windows of 50 values, each starting half a window after the previous one or at the last
+ * change point found. {@link SplitSearch} splits each window repeatedly, as long as Student's t
+ * test separates the two sides at ten times the requested level. Of these weak points, the least
+ * significant is removed until all reach the level, then the smallest until all have the minimum
+ * magnitude; the points after a removed one are tested again. The algorithm is deterministic.
  *
- * <p>It needs several values after a change: for the verdict on a single new run use a comparison.
+ * <p>It needs several values after a change. To judge a single new run, use a comparison.
  *
  * <p>Source: M. Fleming et al., "Hunter: Using Change Point Detection to Hunt for Performance
  * Regressions", ICPE 2023, as implemented by Apache Otava 0.8.0 (github.com/apache/otava at
- * 1ceb153, {@code otava/analysis.py}), including what may surprise: its standard deviation divides
- * by n, and the point before a removed one is not tested anew. Pure functions, for any thread.
+ * 1ceb153, {@code otava/analysis.py}), including its quirks: its standard deviation divides by n,
+ * and the point before a removed one is not tested again. Pure and thread-safe.
  */
 public final class ChangePoints {
   public static final int WINDOW = 50;
 
-  /** Greatest p of a change point. */
+  /** The largest p value of a change point. */
   public static final double MAX_P_VALUE = 0.001;
 
   private ChangePoints() {}
 
   /**
-   * The change points, in the order of the series.
+   * Returns the change points, in the order of the series.
    *
    * @param minMagnitude relative changes up to this are left out: 0.05 is 5 %
    * @throws IllegalArgumentException if there are no values or one is not finite, the window is
@@ -79,7 +79,7 @@ public final class ChangePoints {
     return points;
   }
 
-  /** Splits the best split of all parts, until that is not significant. */
+  /** Repeatedly applies the best split among all parts, until it is no longer significant. */
   private static NavigableSet<Integer> split(double[] window, double level) {
     SplitSearch search = new SplitSearch(window);
     NavigableSet<Integer> indexes = new TreeSet<>();
@@ -109,7 +109,7 @@ public final class ChangePoints {
     return after == null ? end : after;
   }
 
-  /** The point to be removed next; negative if all may stay. */
+  /** Returns the index of the point to remove next; negative if all may stay. */
   private static int weakest(List<ChangePoint> points, double maxPValue, double minMagnitude) {
     int leastSure = -1;
     int smallest = -1;
@@ -136,7 +136,9 @@ public final class ChangePoints {
     }
   }
 
-  /** Two values cannot be told apart; equal values without spread have no p at all. */
+  /**
+   * Tests a split. Two values alone are never significant; equal values without spread have no p.
+   */
   private static ChangePoint tested(double[] series, int from, int index, int to) {
     double before = mean(series, from, index);
     double after = mean(series, index, to);
@@ -155,7 +157,9 @@ public final class ChangePoints {
     return Arrays.stream(series, from, to).sum() / (to - from);
   }
 
-  /** Squared distances from the mean, times (n − 1) / n: the deviation divides by n. */
+  /**
+   * Returns the sum of squared deviations times (n − 1) / n, since Otava's deviation divides by n.
+   */
   private static double squares(double[] series, int from, int to) {
     double mean = mean(series, from, to);
     double sum = Arrays.stream(series, from, to).map(x -> (x - mean) * (x - mean)).sum();

@@ -5,11 +5,11 @@ import java.util.stream.IntStream;
 import org.ackmark.results.Checks;
 
 /**
- * Keeps the probability of even one false alarm among several tests below the level of one,
- * whatever their dependence.
+ * Holm's correction: keeps the probability of any false alarm among several tests below the level
+ * of one test, whatever their dependence.
  *
  * <p>Source: S. Holm, "A Simple Sequentially Rejective Multiple Test Procedure", Scandinavian
- * Journal of Statistics 6 (1979). Pure functions, for any thread.
+ * Journal of Statistics 6 (1979). Pure and thread-safe.
  */
 public final class Holm {
   private static final double ROUNDING = 1e-12;
@@ -17,7 +17,8 @@ public final class Holm {
   private Holm() {}
 
   /**
-   * The adjusted p values, in the order given: compare them with the level of the whole family.
+   * Returns the adjusted p values, in the order given: compare them with the level of the whole
+   * family.
    *
    * @throws IllegalArgumentException if there are none or one is not from 0 to 1
    */
@@ -38,8 +39,8 @@ public final class Holm {
   }
 
   /**
-   * The most tests of which each can still be significant at that level if the least p value any
-   * can reach is this one; 0 if not even a single test can.
+   * Returns the largest number of tests that can all be significant at level alpha, given the
+   * smallest p value that a test can reach; 0 if not even one test can.
    *
    * @throws IllegalArgumentException if one of them is not above 0, or alpha not below 1
    */

@@ -2,7 +2,7 @@ package org.ackmark.results.stats;
 
 /**
  * A confidence interval, bounds included. A bound is infinite where there are too few values for
- * the confidence asked for: nothing can be said on that side. Immutable.
+ * the requested confidence. Immutable.
  *
  * @param low the lower bound, in the unit of the values
  * @param high the upper bound, never below {@code low}
@@ -22,7 +22,7 @@ public record Interval(double low, double high) {
     }
   }
 
-  /** All numbers: what too few values say. */
+  /** Returns the interval of all numbers, which results from too few values. */
   public static Interval unbounded() {
     return UNBOUNDED;
   }

@@ -3,15 +3,15 @@ package org.ackmark.results.stats;
 import org.apache.commons.statistics.distribution.NormalDistribution;
 
 /**
- * How a rank statistic is distributed, exactly, if there is no effect: symmetric, on whole numbers
- * from 0. Built up value by value from sums of positive terms, so that small probabilities keep
+ * The exact distribution of a rank statistic under the null hypothesis: symmetric, on whole numbers
+ * from 0. It is built value by value from sums of positive terms, so that small probabilities keep
  * their relative precision. Immutable.
  *
- * <p>The exact form takes time and memory by a power of the sample's size; {@link #withinNormal} is
- * what takes over for samples of hundreds.
+ * <p>The exact form takes polynomial time and memory; {@link #withinNormal} replaces it for samples
+ * of hundreds.
  */
 final class NullDistribution {
-  /** A tail that equals the wanted one but for rounding counts as within it. */
+  /** The tolerance for a tail that differs from the requested one only by rounding. */
   private static final double ROUNDING = 1e-12;
 
   private final double[] probabilities;
@@ -20,7 +20,7 @@ final class NullDistribution {
     this.probabilities = probabilities;
   }
 
-  /** Of Wilcoxon's T⁺, the sum of the ranks of n that got a positive sign. */
+  /** Returns the distribution of Wilcoxon's T⁺, the sum of the positively signed ranks among n. */
   static NullDistribution signedRank(int n) {
     double[] sums = new double[n * (n + 1) / 2 + 1];
     sums[0] = 1;
@@ -33,9 +33,9 @@ final class NullDistribution {
   }
 
   /**
-   * Of Mann and Whitney's U, the number of pairs in which the value of the first sample is the
-   * greater. The greatest value of all is from the first with probability i/(i+j), and then exceeds
-   * all j of the second.
+   * Returns the distribution of Mann and Whitney's U, the number of pairs in which the value of the
+   * first sample is the greater. The greatest value of all is from the first with probability
+   * i/(i+j), and then exceeds all j of the second.
    */
   static NullDistribution rankSum(int first, int second) {
     double[][] row = new double[second + 1][];
@@ -53,7 +53,7 @@ final class NullDistribution {
     return new NullDistribution(row[second]);
   }
 
-  /** With that probability the shifted distribution, otherwise the other. */
+  /** Returns a mixture: the shifted distribution with probability {@code share}, else the other. */
   private static double[] mixed(double share, double[] shifted, int by, double[] other) {
     double[] mixed = new double[shifted.length + by];
     for (int u = 0; u < shifted.length; u++) {
@@ -74,15 +74,15 @@ final class NullDistribution {
   }
 
   /**
-   * What {@link #within} tends to for large samples: by the normal distribution of the same mean
-   * and deviation, corrected for continuity.
+   * Approximates {@link #within} for large samples by the normal distribution of the same mean and
+   * deviation, corrected for continuity.
    */
   static long withinNormal(double mean, double deviation, double tail) {
     double quantile = NormalDistribution.of(mean, deviation).inverseCumulativeProbability(tail);
     return Math.max(0, (long) Math.floor(quantile + 0.5));
   }
 
-  /** How many of the smallest values together have no more than that probability. */
+  /** Returns how many of the smallest values have a total probability of at most {@code tail}. */
   long within(double tail) {
     double limit = tail * (1 + ROUNDING);
     double sum = 0;

@@ -4,9 +4,9 @@ import java.util.Arrays;
 import org.ackmark.results.Checks;
 
 /**
- * The ranks of all values that pairs of a sample yield, without listing them: n values have n²/2
- * averages. A rank is found by bisection over the doubles themselves, each step one pass over the
- * sorted sample, so the result is one of the pairwise values to the last bit. Immutable.
+ * Order statistics of the pairwise values of a sample, without listing them: n values have n²/2
+ * averages. A rank is found by bisection over the doubles themselves, with one pass over the sorted
+ * sample per step, so the result is exactly one of the pairwise values. Immutable.
  */
 final class PairwiseValues {
   private interface Counter {
@@ -25,7 +25,7 @@ final class PairwiseValues {
     this.counter = counter;
   }
 
-  /** The Walsh averages: (vᵢ + vⱼ) / 2 for i ≤ j. */
+  /** Returns the Walsh averages: (vᵢ + vⱼ) / 2 for i ≤ j. */
   static PairwiseValues averages(double[] values) {
     double[] sorted = sorted(values);
     long n = sorted.length;
@@ -36,7 +36,7 @@ final class PairwiseValues {
         bound -> averagesAtMost(sorted, bound));
   }
 
-  /** The differences cⱼ − bᵢ of every candidate and every base value. */
+  /** Returns the differences cⱼ − bᵢ of every candidate and every base value. */
   static PairwiseValues differences(double[] base, double[] candidate) {
     double[] from = sorted(base);
     double[] to = sorted(candidate);
@@ -56,12 +56,12 @@ final class PairwiseValues {
     return count % 2 == 1 ? upper : average(ranked(count / 2), upper);
   }
 
-  /** From that rank from below to the same from above; rank 0 is beyond all values. */
+  /** Returns the interval between the values of that rank from each end; unbounded for rank 0. */
   Interval between(long rank) {
     return rank == 0 ? Interval.unbounded() : new Interval(ranked(rank), ranked(count + 1 - rank));
   }
 
-  /** The value of that rank, counted from 1. */
+  /** Returns the value of that rank, counted from 1. */
   private double ranked(long rank) {
     long low = order(least);
     long high = order(greatest);
@@ -100,19 +100,19 @@ final class PairwiseValues {
     return atMost;
   }
 
-  /** Rounded the same way whether or not the sum exceeds the range of a double. */
+  /** Returns the average, rounded the same way whether or not the sum overflows. */
   private static double average(double a, double b) {
     double sum = a + b;
     return Double.isFinite(sum) ? sum / 2 : a / 2 + b / 2;
   }
 
-  /** A number that orders doubles as they are ordered. */
+  /** Maps a double to a long, preserving the order. */
   private static long order(double value) {
     long bits = Double.doubleToRawLongBits(value);
     return bits ^ ((bits >> 63) & Long.MAX_VALUE);
   }
 
-  /** The double of that place in the order; adding zero leaves no negative zero. */
+  /** Inverts {@link #order}. Adding zero turns a negative zero into a positive one. */
   private static double value(long order) {
     return Double.longBitsToDouble(order ^ ((order >> 63) & Long.MAX_VALUE)) + 0.0;
   }

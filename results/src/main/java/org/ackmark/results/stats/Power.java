@@ -4,12 +4,13 @@ import org.ackmark.results.Checks;
 import org.apache.commons.statistics.distribution.TDistribution;
 
 /**
- * What a paired comparison of n blocks can find. Standard deviations, effects and margins are
- * differences of natural logarithms: exp(x) − 1 is the share. By quantiles of Student's t rather
- * than its non-central form: a little pessimistic for few blocks.
+ * The statistical power of a paired comparison of n blocks. Standard deviations, effects and
+ * margins are differences of natural logarithms: exp(x) − 1 is the relative change. It uses
+ * quantiles of Student's t rather than the non-central form, which is slightly pessimistic for few
+ * blocks.
  *
  * <p>Source: J. Cohen, "Statistical Power Analysis for the Behavioral Sciences" (1988), chapter 2.
- * Pure functions, for any thread.
+ * Pure and thread-safe.
  */
 public final class Power {
   private static final int LEAST_BLOCKS = 2;
@@ -18,7 +19,7 @@ public final class Power {
   private Power() {}
 
   /**
-   * The least effect that is found with that probability: (t₁₋ₐ + tₚ)·sd/√n.
+   * Returns the smallest effect that is detected with the given power: (t₁₋ₐ + tₚ)·sd/√n.
    *
    * @param sd standard deviation of the paired differences
    * @throws IllegalArgumentException if sd is negative or not finite, n below 2, or confidence or
@@ -32,11 +33,11 @@ public final class Power {
   }
 
   /**
-   * The probability that the interval of such an effect lies wholly beyond the margin.
+   * Returns the probability that the interval of such an effect lies wholly beyond the margin.
    *
    * @param sd standard deviation of the paired differences
-   * @param effect of either sign
-   * @param margin what is too small to matter, not negative
+   * @param effect the effect, of either sign
+   * @param margin the largest irrelevant effect; not negative
    * @throws IllegalArgumentException if sd or margin is negative, one of the numbers not finite, n
    *     below 2, or the confidence not between 0 and 1
    */
@@ -53,10 +54,10 @@ public final class Power {
   }
 
   /**
-   * The least number of blocks, from 2, with which such an effect is found with that probability;
-   * {@code most} + 1 if even {@code most} blocks are too few.
+   * Returns the smallest number of blocks, at least 2, that detects the effect with the given
+   * power; {@code max} + 1 if even {@code max} blocks are too few.
    *
-   * @throws IllegalArgumentException as {@link #power}, or if power is not between 0 and 1 or most
+   * @throws IllegalArgumentException as {@link #power}, or if power is not between 0 and 1 or max
    *     not from 2 to a million
    */
   public static int blocksFor(

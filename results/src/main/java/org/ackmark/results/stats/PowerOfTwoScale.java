@@ -1,8 +1,8 @@
 package org.ackmark.results.stats;
 
 /**
- * Brings values near 1 by a power of two, which loses nothing, so that their sums and squares leave
- * the range of a double neither above nor below. Immutable.
+ * Scales values to about 1 by a power of two, which is exact, so that their sums and squares
+ * neither overflow nor underflow. Immutable.
  */
 final class PowerOfTwoScale {
   private final int exponent;

@@ -6,23 +6,23 @@ import org.apache.commons.statistics.inference.MannWhitneyUTest;
 import org.apache.commons.statistics.inference.PValueMethod;
 
 /**
- * Wilcoxon's rank sum test, also known as Mann and Whitney's U: whether the values of two samples
- * that are not paired come from one distribution, and how far apart they lie.
+ * Wilcoxon's rank sum test, also known as Mann and Whitney's U: whether two unpaired samples come
+ * from one distribution, and how far apart they lie.
  *
  * <p>Source: H. B. Mann and D. R. Whitney (1947); the interval by M. Hollander and D. A. Wolfe,
- * "Nonparametric Statistical Methods", section 4.3 (Moses). Pure functions, for any thread.
+ * "Nonparametric Statistical Methods", section 4.3 (Moses). Pure and thread-safe.
  */
 public final class RankSum {
-  /** So many pairs of values take a moment; with more the normal approximation is close. */
+  /** Up to this many pairs the exact form is fast; beyond it the normal approximation is close. */
   private static final long MOST_EXACT_PAIRS = 10_000;
 
   private RankSum() {}
 
   /**
-   * The two-sided p value. Without ties and up to 10,000 pairs of values it is exact, as SciPy's
-   * {@code mannwhitneyu(method='exact')}; otherwise by midranks and the normal approximation,
-   * corrected for ties and continuity, as {@code method='asymptotic'}. Values that are all equal
-   * give 1.
+   * Returns the two-sided p value. Without ties and up to 10,000 pairs of values it is exact, as
+   * SciPy's {@code mannwhitneyu(method='exact')}; otherwise by midranks and the normal
+   * approximation, corrected for ties and continuity, as {@code method='asymptotic'}. Values that
+   * are all equal give 1.
    *
    * @throws IllegalArgumentException if one sample has no values or one is not finite
    */
@@ -41,10 +41,9 @@ public final class RankSum {
   }
 
   /**
-   * How far the candidate lies above the base, with at least that confidence, from the ordered
-   * differences by the exact distribution of U; above 10,000 pairs by its normal approximation.
-   * Unbounded where even all the values together do not reach the confidence. Ties make it wider
-   * than need be, never narrower.
+   * Returns the confidence interval of the shift from base to candidate. It comes from the ordered
+   * differences and the exact distribution of U, or its normal approximation above 10,000 pairs. It
+   * is unbounded if there are too few values for the confidence. Ties make it conservative.
    *
    * @throws IllegalArgumentException if one sample has no values, one is not finite, or the
    *     confidence is not between 0 and 1
@@ -58,8 +57,8 @@ public final class RankSum {
   }
 
   /**
-   * How far the candidate lies above the base: the median of all differences candidate − base, as
-   * Hodges and Lehmann estimate it.
+   * Returns the Hodges–Lehmann estimate of the shift from base to candidate: the median of all
+   * differences candidate − base.
    *
    * @throws IllegalArgumentException if one sample has no values, a value is not finite, or a
    *     difference exceeds the range of a double
@@ -70,7 +69,7 @@ public final class RankSum {
     return PairwiseValues.differences(base, candidate).median();
   }
 
-  /** How many of the least differences lie below the interval. */
+  /** Returns the number of differences that lie below the interval. */
   private static long outside(int m, int n, double tail) {
     if (isSmall(m, n)) {
       return distribution(m, n).within(tail);
@@ -84,17 +83,19 @@ public final class RankSum {
     return m * n <= MOST_EXACT_PAIRS;
   }
 
-  /** The same for both orders; this one needs the least memory. */
+  /**
+   * Returns the distribution of U. It is symmetric in m and n, and this order needs less memory.
+   */
   private static NullDistribution distribution(int m, int n) {
     return NullDistribution.rankSum(Math.max(m, n), Math.min(m, n));
   }
 
-  /** Commons ranks a negative zero below zero. */
+  /** Replaces negative zeros, which Commons Statistics ranks below zero. */
   private static double[] withoutNegativeZeros(double[] values) {
     return DoubleStream.of(values).map(value -> value + 0.0).toArray();
   }
 
-  /** Not by Commons, whose exact form needs memory for all smaller samples at once. */
+  /** Returns the exact p value. Commons Statistics would hold all smaller samples in memory. */
   private static double exact(double[] base, double[] candidate) {
     long pairs = (long) base.length * candidate.length;
     long u = Math.round(MannWhitneyUTest.withDefaults().statistic(base, candidate));

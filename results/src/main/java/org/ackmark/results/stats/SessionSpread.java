@@ -5,13 +5,13 @@ import org.ackmark.results.Checks;
 import org.apache.commons.statistics.distribution.TDistribution;
 
 /**
- * Compares a few sessions by Student's t on their means. What counts is the spread between
- * sessions: the many values inside of one say nothing about the next. One candidate session is held
- * against the prediction interval of the base, sd·√(1/m + 1), because a single session shows no
- * spread of its own; with more, the spread of both is pooled.
+ * Compares a few sessions by Student's t test on their means. Only the spread between sessions
+ * counts, since the many values within one say nothing about the next. A single candidate session
+ * has no spread of its own, so it is compared with the prediction interval of the base, sd·√(1/m +
+ * 1). With more, the spread of both sides is pooled.
  *
  * <p>Source: Student, "The Probable Error of a Mean", Biometrika 6 (1908). Values should be
- * logarithms where effects are ratios. Pure functions, for any thread.
+ * logarithms where effects are ratios. Pure and thread-safe.
  */
 public final class SessionSpread {
   private static final int LEAST_BASE = 2;
@@ -19,8 +19,8 @@ public final class SessionSpread {
   private SessionSpread() {}
 
   /**
-   * How far the candidate lies above the base, in the unit of the values. Without any spread it is
-   * a single point.
+   * Returns the confidence interval of candidate minus base, in the unit of the values. Without any
+   * spread it is a single point.
    *
    * @throws IllegalArgumentException if there are fewer than 2 base sessions or no candidate, a
    *     value is not finite, or the confidence is not between 0 and 1
@@ -38,8 +38,8 @@ public final class SessionSpread {
   }
 
   /**
-   * The two-sided p value of no difference. Without any spread it is 1 if the means are equal and 0
-   * if they are not.
+   * Returns the two-sided p value of no difference. Without any spread it is 1 if the means are
+   * equal and 0 if they are not.
    *
    * @throws IllegalArgumentException if there are fewer than 2 base sessions or no candidate, or a
    *     value is not finite
@@ -50,7 +50,7 @@ public final class SessionSpread {
     return compared(scale.down(baseSessions), scale.down(candidateSessions)).pValue();
   }
 
-  /** A difference of means, its standard error, and the degrees of freedom behind that. */
+  /** A difference of means with its standard error and degrees of freedom. */
   private record Comparison(double difference, double error, int degrees) {
     double pValue() {
       if (error == 0) {
@@ -66,7 +66,9 @@ public final class SessionSpread {
     Checks.values("candidateSessions", candidateSessions, 1);
   }
 
-  /** A single candidate adds neither squares nor degrees: pooling covers both cases. */
+  /**
+   * Pools both sides. A single candidate adds no squares or degrees, so it needs no special case.
+   */
   private static Comparison compared(double[] base, double[] candidate) {
     int degrees = base.length + candidate.length - 2;
     double squares = squares(base) + squares(candidate);
@@ -74,7 +76,7 @@ public final class SessionSpread {
     return new Comparison(mean(candidate) - mean(base), error, degrees);
   }
 
-  /** By distances from the first value: equal values have exactly that mean, and no spread. */
+  /** Averages the distances from the first value, so that equal values have exactly no spread. */
   private static double mean(double[] values) {
     double first = values[0];
     return first + Arrays.stream(values).map(value -> value - first).sum() / values.length;

@@ -12,25 +12,25 @@ import org.apache.commons.statistics.distribution.NormalDistribution;
  *
  * <p>Source: R. A. Fisher, "The Design of Experiments" (1935), section 21; the correction of
  * sampled patterns by B. Phipson and G. K. Smyth, "Permutation P-values Should Never Be Zero"
- * (2010). Pure functions, for any thread.
+ * (2010). Pure and thread-safe.
  */
 public final class SignFlip {
   private static final int MOST_EXACT = 20;
   private static final int PATTERNS = 100_000;
 
-  /** Beyond it, patterns take seconds, and the normal approximation says the same. */
+  /** Beyond this size, sampling takes seconds and the normal approximation is as good. */
   private static final int MOST_SAMPLED = 1000;
 
-  /** Sums that differ by less than this share of the sum of magnitudes are ties of rounding. */
+  /** Sums that differ by less than this share of the sum of magnitudes count as ties. */
   private static final double ROUNDING = 1e-12;
 
   private SignFlip() {}
 
   /**
-   * The probability of a mean that far from zero. Exact over all patterns up to 20 values, the seed
-   * has no effect then; beyond, from 100,000 seeded patterns and the one observed; above 1,000
-   * values by the normal approximation, never less than such patterns could tell. Values that are
-   * all zero give 1, as do those of mean zero.
+   * Returns the probability of a mean this far from zero. Up to 20 values it is exact, and the seed
+   * has no effect. Beyond that it comes from 100,000 seeded patterns plus the observed one. Above
+   * 1,000 values it is the normal approximation, but never below the resolution of those patterns.
+   * Values whose mean is zero give 1.
    *
    * @throws IllegalArgumentException if there are no values or one is not finite
    */
@@ -51,7 +51,7 @@ public final class SignFlip {
   }
 
   /**
-   * The least p that so many values can give: 2/2ⁿ where exact, 1/100,001 beyond.
+   * Returns the smallest p that n values can give: 2/2ⁿ where exact, 1/100,001 beyond.
    *
    * @throws IllegalArgumentException if n is below 1
    */
@@ -60,7 +60,7 @@ public final class SignFlip {
     return n <= MOST_EXACT ? Math.scalb(1.0, 1 - n) : 1.0 / (PATTERNS + 1);
   }
 
-  /** All sums are a sum over the first half of the values and one over the second. */
+  /** Counts all patterns by combining the sums over the first and second half of the values. */
   private static double exact(double[] values, double threshold) {
     int middle = values.length / 2;
     double[] first = sums(Arrays.copyOfRange(values, 0, middle));
@@ -76,7 +76,7 @@ public final class SignFlip {
     return Math.scalb(2.0 * beyond, -values.length);
   }
 
-  /** The sums over all sign patterns, ascending. */
+  /** Returns the sums over all sign patterns, ascending. */
   private static double[] sums(double[] values) {
     double[] sums = {0};
     for (double value : values) {

@@ -3,24 +3,23 @@ package org.ackmark.results.stats;
 import org.ackmark.results.Checks;
 
 /**
- * The Hodges–Lehmann estimate of the centre of a sample and its interval, which is
- * distribution-free for values that are independent and symmetric about their centre. Ties make it
- * wider than need be, never narrower. The estimate is as robust against stray values as one needs
- * (29 % of them may be anywhere), and nearly as sharp as the mean where there are none.
+ * The Hodges–Lehmann estimate of the centre of a sample, and its interval, which is
+ * distribution-free for values that are independent and symmetric about their centre. Ties make the
+ * interval conservative. The estimate tolerates 29 % of outliers, and is nearly as efficient as the
+ * mean if there are none.
  *
  * <p>Source: J. L. Hodges and E. L. Lehmann, "Estimates of Location Based on Rank Tests", Annals of
  * Mathematical Statistics 34 (1963); M. Hollander and D. A. Wolfe, "Nonparametric Statistical
- * Methods", section 3.3 (Tukey's interval from ordered Walsh averages). Pure functions, for any
- * thread.
+ * Methods", section 3.3 (Tukey's interval from ordered Walsh averages). Pure and thread-safe.
  */
 public final class SignedRank {
-  /** Beyond it the probability of a single pattern of signs would leave the range of a double. */
+  /** Beyond this size, the probability of a single sign pattern would underflow. */
   private static final int MOST_EXACT = 1000;
 
   private SignedRank() {}
 
   /**
-   * The centre of one sample: the median of the Walsh averages (vᵢ + vⱼ) / 2, i ≤ j.
+   * Returns the centre of one sample: the median of the Walsh averages (vᵢ + vⱼ) / 2, i ≤ j.
    *
    * @throws IllegalArgumentException if there are no values or one is not finite
    */
@@ -30,9 +29,9 @@ public final class SignedRank {
   }
 
   /**
-   * The centre with at least that confidence, by the exact null distribution; above 1,000 values by
-   * its normal approximation. Unbounded where even all the values together do not reach the
-   * confidence: 5 of them for 95 %.
+   * Returns the confidence interval of the centre, by the exact null distribution or, above 1,000
+   * values, its normal approximation. It is unbounded if there are too few values for the
+   * confidence: up to 5 for 95 %.
    *
    * @throws IllegalArgumentException if there are no values, one is not finite, or the confidence
    *     is not between 0 and 1
@@ -43,7 +42,7 @@ public final class SignedRank {
     return PairwiseValues.averages(values).between(outside(values.length, (1 - confidence) / 2));
   }
 
-  /** How many of the least averages lie below the interval. */
+  /** Returns the number of averages that lie below the interval. */
   private static long outside(int n, double tail) {
     if (n <= MOST_EXACT) {
       return NullDistribution.signedRank(n).within(tail);

@@ -2,21 +2,21 @@ package org.ackmark.results.stats;
 
 /**
  * Finds where a stretch of a series is best split in two, by the energy distance between the values
- * before and after: for each possible split τ and end κ of what is after,
+ * before and after: for each possible split τ and end κ of the second part,
  *
  * <pre>
  *   Q(τ, κ) = 2/(m+n) · Σ |x − y| − 2m/((m+n)(n−1)) · Σ |x − x'| − 2n/((m+n)(m−1)) · Σ |y − y'|
  * </pre>
  *
  * for the n values x before τ and the m values y from τ up to κ, sums over all pairs. The order of
- * additions is that of {@code otava/change_point_divisive/calculator.py}, so that ties fall the
+ * additions is that of {@code otava/change_point_divisive/calculator.py}, so that ties break the
  * same way. Immutable.
  *
  * <p>Source: D. S. Matteson and N. A. James, "A Nonparametric Approach for Multiple Change Point
  * Analysis of Multivariate Data", Journal of the American Statistical Association 109 (2014).
  */
 final class SplitSearch {
-  /** In row t: sums of the distances of value t to those after it, up to value j + 1. */
+  /** Row t, column j holds the sum of the distances from value t to the values t + 1 to j + 1. */
   private final double[][] forward;
 
   private final double[][] distances;
@@ -24,8 +24,8 @@ final class SplitSearch {
   /**
    * A split of the values {@code from} up to, not including, {@code to}.
    *
-   * @param index of the first value after the split
-   * @param gain Q, the greater the better
+   * @param index index of the first value after the split
+   * @param gain Q; greater is better
    */
   record Split(int from, int index, int to, double gain) {}
 
@@ -47,7 +47,7 @@ final class SplitSearch {
     }
   }
 
-  /** The best split of at least two values; the first of equally good ones. */
+  /** Returns the best split of at least two values, or the first of equally good ones. */
   Split best(int from, int to) {
     int size = to - from - 1;
     double[] within = withinBefore(from, size);
@@ -66,7 +66,7 @@ final class SplitSearch {
     return best;
   }
 
-  /** The split has i + 1 values before it, of j + 2 in all. */
+  /** Returns Q for a split with i + 1 values before it, of j + 2 in all. */
   private static double gain(int i, int j, double above, double within, double below) {
     double between = 2.0 / (j + 2) * (above - within);
     double before = i == 0 ? 0 : (double) (2 * (j + 1 - i)) / ((j + 2) * i) * within;
@@ -74,7 +74,7 @@ final class SplitSearch {
     return between - before - after;
   }
 
-  /** For each i the sum of the distances among its i + 1 values. */
+  /** Returns, for each i, the sum of the distances among the first i + 1 values. */
   private double[] withinBefore(int from, int size) {
     double[] within = new double[size];
     for (int i = 1; i < size; i++) {

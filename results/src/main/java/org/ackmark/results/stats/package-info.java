@@ -10,10 +10,9 @@
  *   a long series       ChangePoints
  * </pre>
  *
- * Everything here is a pure function: the same numbers, and the same seed where one is asked for,
- * give the same answer, on every thread. Numbers that are not finite, and fewer of them than a
- * method needs, are refused with {@link IllegalArgumentException}. Depends on Commons Statistics
- * and the checks of the records, and knows no runs.
+ * Everything here is a pure, thread-safe function: the same numbers and the same seed give the same
+ * answer. Numbers that are not finite, and samples that are too small for a method, are rejected
+ * with {@link IllegalArgumentException}. The package knows nothing of runs.
  *
  * <p>The tests compare with values of SciPy, NumPy, exact fractions and Apache Otava, which {@code
  * src/test/golden/stats.py} and {@code change_points.py} beside it compute.

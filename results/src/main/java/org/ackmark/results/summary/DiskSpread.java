@@ -12,15 +12,15 @@ import org.ackmark.results.Conditions;
 import org.ackmark.results.Observation;
 
 /**
- * How fast the disk itself was while a run went on, by the probes around its observations.
+ * The range of the disk's own speed during a run, from the probes around its observations.
  *
- * @param leastPerSecond syncs of small writes, one after another, when it was slowest
- * @param mostPerSecond the same when it was fastest
+ * @param leastPerSecond sequential small synced writes per second in the slowest probe
+ * @param mostPerSecond sequential small synced writes per second in the fastest probe
  */
 public record DiskSpread(double leastPerSecond, double mostPerSecond) {
   private static final MathContext DIGITS = new MathContext(2);
 
-  /** That of a run; empty if the disk was not probed, or only once. */
+  /** Returns the range for a run; empty if the disk was probed fewer than two times. */
   public static Optional<DiskSpread> of(List<Observation> observations) {
     LongSummaryStatistics ns =
         observations.stream()
@@ -49,7 +49,7 @@ public record DiskSpread(double leastPerSecond, double mostPerSecond) {
         : "The disk itself moved between " + least + " and " + most + " syncs/s while this ran.";
   }
 
-  /** More digits than two would pretend that it stands still. */
+  /** Rounds to two digits; more would suggest that the speed is stable. */
   private static String rounded(double perSecond) {
     double rounded = BigDecimal.valueOf(perSecond).round(DIGITS).doubleValue();
     return String.format(Locale.ROOT, rounded < 10 ? "%.1f" : "%,.0f", rounded);

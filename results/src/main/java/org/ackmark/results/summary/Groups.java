@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.SequencedMap;
 import java.util.function.Function;
 
-/** Brings together what belongs together, in the order in which it first appears. */
+/** Groups values by key, in order of first appearance. */
 public final class Groups {
   private Groups() {}
 
@@ -15,7 +15,7 @@ public final class Groups {
     return by(all, key, one -> one);
   }
 
-  /** The same, with something of each in its group instead of all of it. */
+  /** Groups a value derived from each element. */
   public static <T, K, V> SequencedMap<K, List<V>> by(
       Collection<T> all, Function<T, K> key, Function<T, V> value) {
     SequencedMap<K, List<V>> groups = new LinkedHashMap<>();

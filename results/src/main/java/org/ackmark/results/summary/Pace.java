@@ -4,7 +4,7 @@ import java.util.Map;
 import org.ackmark.results.Cost;
 import org.ackmark.results.Observation;
 
-/** How much is done a second: commits, or, by work that writes nothing, gets. */
+/** The throughput of a point: commits per second, or gets per second for read-only work. */
 public final class Pace {
   public static final String COMMITS = "commits/s";
 
@@ -14,12 +14,12 @@ public final class Pace {
 
   private Pace() {}
 
-  /** Of a point; null when it was not measured so. */
+  /** Returns the throughput of a point; null if it was not measured. */
   public static Double of(Summary summary) {
     return of(summary.cost(), summary.metrics());
   }
 
-  /** Of one observation; null when it was not measured so. */
+  /** Returns the throughput of one observation; null if it was not measured. */
   public static Double of(Observation observation) {
     return of(observation.cost(), observation.metrics());
   }

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Puts sentences together from parts of which some may be missing, or be too many. */
+/** Builds sentences from parts that may be missing or too many. */
 public final class Phrases {
   private Phrases() {}
 

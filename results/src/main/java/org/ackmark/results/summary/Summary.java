@@ -18,19 +18,19 @@ import org.ackmark.results.Replication;
 import org.ackmark.results.Status;
 
 /**
- * One point over its blocks. Figures are medians over the observations that ran as intended; if
- * none did, over those that were disturbed or missed their rate, and {@code doubtful} says so. What
- * failed enters no figure. Immutable.
+ * One point aggregated over its blocks. Values are medians over the valid observations. If there
+ * are none, they are medians over those that were disturbed or missed their rate, and {@code
+ * unreliable} is set. Failed observations are never used. Immutable.
  *
  * @param arm which build or configuration; absent if the run had one
- * @param doubtful whether the figures come from observations that did not run as intended
- * @param worst the worst status among them all
+ * @param doubtful whether the values come from observations that did not run as intended
+ * @param worst the worst status of all its observations
  * @param cost medians, but {@code commits} is the total
  * @param minDeviceBytesPerCommit the lowest of the used blocks; other writers can only raise it
- * @param latency medians, but {@code maxNs} is the greatest
- * @param metrics medians of the other figures that every used observation has
- * @param limit the one that most of the used observations name; null if none names one
- * @param reasons why some are not ok, each once, in order
+ * @param latency medians, but {@code maxNs} is the maximum
+ * @param metrics medians of the further metrics that every used observation has
+ * @param limit the most common limit of the used observations; null if none has one
+ * @param reasons the distinct reasons why some observations are not valid, in order
  */
 public record Summary(
     Point point,
@@ -47,8 +47,8 @@ public record Summary(
     List<String> reasons) {
 
   /**
-   * The order in which points of the same work are shown: strongest guarantee first; then what
-   * differs in load; then fewer replicas, and fewer of them to wait for; then the fastest first.
+   * The display order of points of the same work: strongest guarantee first, then by load, then by
+   * the number of replicas and the write quorum, then fastest first.
    */
   public static final Comparator<Summary> ORDER =
       Comparator.comparing((Summary s) -> s.point().guarantee(), Comparator.reverseOrder())
@@ -60,7 +60,7 @@ public record Summary(
           .thenComparing(Comparator.comparingDouble(Summary::rate).reversed())
           .thenComparing(s -> s.point().variant());
 
-  /** From bad to worse; a skipped block says less about a point than a failed one. */
+  /** Ordered by severity; a skipped block says less about a point than a failed one. */
   private static final List<Status> BY_SEVERITY =
       List.of(Status.OK, Status.SKIPPED, Status.DISTURBED, Status.MISSED, Status.FAILED);
 
@@ -71,7 +71,7 @@ public record Summary(
 
   private record Key(Point point, String arm) {}
 
-  /** One summary for each point and arm, in the order of their first observation. */
+  /** Returns one summary for each point and arm, in the order of their first observation. */
   public static List<Summary> of(List<Observation> observations) {
     return Groups.by(observations, o -> new Key(o.point(), o.arm())).entrySet().stream()
         .map(group -> summary(group.getKey(), group.getValue()))
@@ -79,15 +79,15 @@ public record Summary(
   }
 
   /**
-   * What its figures deserve to be marked as. A disturbed block that was left out does not touch
-   * them.
+   * Returns the status with which its values are marked. A disturbed block that was left out does
+   * not count.
    */
   public Status mark() {
     boolean untouched = worst == Status.DISTURBED && measured() && !doubtful;
     return untouched ? Status.OK : worst;
   }
 
-  /** Whether no block failed, and the figures, if there are any, come from sound ones. */
+  /** Returns whether no block failed and all values come from valid blocks. */
   public boolean trusted() {
     return !doubtful && worst != Status.FAILED;
   }
@@ -122,7 +122,7 @@ public record Summary(
         all.stream().map(Observation::why).filter(Objects::nonNull).distinct().toList());
   }
 
-  /** The observations of one point that its figures come from. */
+  /** Returns the observations of one point that its values are computed from. */
   public static List<Observation> used(List<Observation> all) {
     List<Observation> sound = all.stream().filter(o -> o.status() == Status.OK).toList();
     return sound.isEmpty()
@@ -136,7 +136,7 @@ public record Summary(
     return worst(all.stream().map(Observation::status));
   }
 
-  /** The worst mark of several points. */
+  /** Returns the worst mark of several points. */
   public static Status worstMarkOf(Collection<Summary> summaries) {
     return worst(summaries.stream().map(Summary::mark));
   }
@@ -193,7 +193,8 @@ public record Summary(
   }
 
   /**
-   * The middle of a field; null if one of the values lacks it: the rest would not be a fair sample.
+   * Returns the median of a field; null if any value lacks it, as the rest would be a biased
+   * sample.
    */
   private static <T> Double median(List<T> values, Function<T, Double> field) {
     List<Double> present = values.stream().map(field).filter(Objects::nonNull).sorted().toList();
@@ -206,7 +207,7 @@ public record Summary(
         : Double.valueOf((present.get(middle - 1) + present.get(middle)) / 2);
   }
 
-  /** The same in whole numbers, rounded. */
+  /** Returns the median of a field, rounded to a whole number. */
   private static <T> Long medianLong(List<T> values, Function<T, Long> field) {
     Double median = median(values, value -> asDouble(field.apply(value)));
     return median == null ? null : Math.round(median);

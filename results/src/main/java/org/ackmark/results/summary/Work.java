@@ -7,11 +7,11 @@ import org.ackmark.results.Quantities;
 import org.ackmark.results.Replication;
 
 /**
- * What two points must share to be compared at all. How many replicas there are and how many of
- * them answer is no part of it: that is what replicated points are compared by.
+ * The workload that two points must share to be comparable. It excludes the number of replicas and
+ * the quorums, since those are what replicated points are compared by.
  *
  * @param recordBytes payload of one record; 0 where there is none
- * @param params what else sets it apart; of a replication only its place and its faults
+ * @param params its other parameters; of a replication only the placement and the faults
  */
 public record Work(String benchmark, int recordBytes, Parameters params) {
   public static Work of(Summary summary) {
@@ -23,12 +23,12 @@ public record Work(String benchmark, int recordBytes, Parameters params) {
     return new Work(point.benchmark(), point.recordBytes(), params);
   }
 
-  /** In words, with that between its parts. */
+  /** Returns its description, with the separator between the parts. */
   public String titled(String separator) {
     return Phrases.joined(separator, benchmark, records(), settings());
   }
 
-  /** The size of a record in words; empty where there is none. */
+  /** Returns the record size in words; empty if the work has no records. */
   public String records() {
     return recordBytes == 0 ? "" : "records of " + Quantities.size(recordBytes);
   }

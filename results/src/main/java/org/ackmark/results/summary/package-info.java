@@ -1,5 +1,2 @@
-/**
- * The blocks of each point brought together into one figure each. Nothing is compared here. Depends
- * on the package of the records.
- */
+/** Aggregates the blocks of each point into one value per metric. Nothing is compared here. */
 package org.ackmark.results.summary;

@@ -4,12 +4,12 @@ import org.ackmark.results.Checks;
 import org.ackmark.results.Quantities;
 
 /**
- * What a loss of power may take of what was acknowledged, according to a system's documentation.
+ * The acknowledged commits that a power loss may destroy, according to a system's documentation.
  * Immutable.
  *
- * @param text the loss in its words, such as {@code 600ms} or {@code writeback}
- * @param mostCommits the most commits that may be lost; absent if their number is not limited
- * @param mostNs the longest time whose commits may be lost; absent if it is not limited
+ * @param text the loss as the documentation words it, such as {@code 600ms} or {@code writeback}
+ * @param mostCommits the maximum number of lost commits; absent if there is no such limit
+ * @param mostNs the maximum time span of lost commits; absent if there is no such limit
  * @param damages whether the files may be damaged beyond repair
  * @param source where it is stated
  */
@@ -22,7 +22,7 @@ public record DocumentedLoss(
     Checks.text("source", source);
   }
 
-  /** Returns it in a word or two. */
+  /** Returns the documented loss in a word or two. */
   public String words() {
     if (damages) {
       return "all data";
@@ -33,7 +33,7 @@ public record DocumentedLoss(
     return mostNs == null ? "anything" : Quantities.exactTime(mostNs);
   }
 
-  /** Returns whether it names a limit in commits or in time. */
+  /** Returns whether the documentation states a limit in commits or in time. */
   public boolean limits() {
     return mostCommits != null || mostNs != null;
   }

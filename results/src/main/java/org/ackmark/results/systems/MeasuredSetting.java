@@ -8,10 +8,10 @@ import java.util.stream.Stream;
 import org.ackmark.results.Quantities;
 
 /**
- * All that is measured of a system with one setting. Immutable.
+ * All measurements of a system with one setting. Immutable.
  *
- * @param costs one or none
- * @param losses one for each file system that was tried
+ * @param costs at most one cost
+ * @param losses one for each file system that was tested
  */
 public record MeasuredSetting(
     String system, String setting, List<SettingCost> costs, List<SettingLoss> losses) {
@@ -48,7 +48,7 @@ public record MeasuredSetting(
     return losses.stream().anyMatch(SettingLoss::isBeyondDocumented);
   }
 
-  /** Returns whether a figure is from before setups were recorded, with other drivers. */
+  /** Returns whether a result predates the recording of setups, and so used older drivers. */
   public boolean hasOlderFigures() {
     return costs.stream().anyMatch(each -> each.setup() == null)
         || losses.stream().anyMatch(each -> each.setup() == null);

@@ -19,8 +19,8 @@ import org.ackmark.results.json.JsonText;
 import org.ackmark.results.json.Redactor;
 
 /**
- * The measurements in some folders. Each has a file of its own, which is there as a whole or not at
- * all. Immutable.
+ * The measurements of systems found in some folders. Each has its own file, which is replaced
+ * atomically. Immutable.
  *
  * @param unreadable the files that can't be read, with the reason
  */
@@ -37,7 +37,7 @@ public record MeasuredSystems(
   }
 
   /**
-   * Reads the folders, which need not exist. If several have measured the same, the first counts.
+   * Reads the folders, which need not exist. If several hold the same measurement, the first wins.
    */
   public static MeasuredSystems in(List<Path> folders) {
     Map<String, SettingLoss> losses = new LinkedHashMap<>();
@@ -80,12 +80,12 @@ public record MeasuredSystems(
     return text.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-").replaceAll("-$", "");
   }
 
-  /** Replaces the file as a whole. It is synced when this returns. */
+  /** Replaces the file atomically. It is synced when this returns. */
   public static void write(Path folder, SettingLoss loss) {
     write(folder, loss, Redactor.standard());
   }
 
-  /** Like {@link #write(Path, SettingLoss)}, and also hides what {@code redactor} does. */
+  /** Like {@link #write(Path, SettingLoss)}, but redacts with {@code redactor}. */
   public static void write(Path folder, SettingLoss loss, Redactor redactor) {
     replace(lossFile(folder, loss.system(), loss.setting(), loss.fileSystem()), loss, redactor);
   }
@@ -107,7 +107,7 @@ public record MeasuredSystems(
         .findFirst();
   }
 
-  /** Returns what is measured, setting by setting: first those in {@code order}, then others. */
+  /** Returns the measurements by setting: first those named in {@code order}, then the others. */
   public List<MeasuredSetting> settings(List<String> order) {
     Map<String, MeasuredSetting> settings = new LinkedHashMap<>();
     order.forEach(title -> settings.put(title, null));

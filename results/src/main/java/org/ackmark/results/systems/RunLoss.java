@@ -7,18 +7,17 @@ import org.ackmark.results.crash.CrashOutcome;
 import org.ackmark.results.crash.CrashRow;
 
 /**
- * What the crash states of one recorded run lost. Immutable.
+ * The losses in the crash states of one recorded run. Immutable.
  *
  * @param states distinct states, in which the kernel crashed or the power failed
  * @param losing states in which an acknowledged commit was missing
- * @param damaged states that could not be recovered, or held what was never written
- * @param refused those of the damaged states that could not be recovered; 0 if absent
- * @param late those of the refused states whose recovery did not end in time; 0 if absent
- * @param torn those of the damaged states in which only an unacknowledged commit was wrong; 0 if
- *     absent
- * @param lostCommits the most commits that a state lost
+ * @param damaged states that could not be recovered, or held data that was never written
+ * @param refused damaged states that could not be recovered; 0 if absent
+ * @param late refused states in which recovery timed out; 0 if absent
+ * @param torn damaged states in which only an unacknowledged commit was wrong; 0 if absent
+ * @param lostCommits the largest number of commits that a state lost
  * @param lostNs the longest time from the oldest lost commit to the newest
- * @param lostWhole whether a state lost about all of the run; absent in older results, and where
+ * @param lostWhole whether a state lost nearly the whole run; absent in older results, and where
  *     the test itself decided when the log synced
  */
 public record RunLoss(
@@ -50,7 +49,7 @@ public record RunLoss(
     }
   }
 
-  /** Sums up the rows of one run, one for each class of crashes. At least one has an outcome. */
+  /** Sums the rows of one run, one for each kind of crash. At least one must have an outcome. */
   public static RunLoss of(Instant endedAt, List<CrashRow> rows) {
     RunLoss sum = null;
     for (CrashRow row : rows) {

@@ -5,14 +5,14 @@ import org.ackmark.results.Checks;
 import org.ackmark.results.Latency;
 
 /**
- * What the commits of a system cost with one setting, on a real disk. Immutable.
+ * The cost of a system's commits with one setting, on a real disk. Immutable.
  *
- * @param fileSystem that of the disk
- * @param writers commits that were under way at a time
- * @param latency time from the begin of a commit to its acknowledgement
- * @param repeat the command that measures it again
+ * @param fileSystem the file system of that disk
+ * @param writers commits in flight at a time
+ * @param latency time from the start of a commit to its acknowledgement
+ * @param repeat the command that repeats the measurement
  * @param setup how the system was run; absent in older results
- * @param workload what a commit held, and how it reached the system; absent if it is not stated
+ * @param workload the content of a commit and how it reached the system; absent if not stated
  */
 public record SettingCost(
     String system,

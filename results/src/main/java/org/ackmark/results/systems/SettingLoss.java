@@ -11,16 +11,16 @@ import org.ackmark.results.crash.CrashOutcome;
 import org.ackmark.results.crash.FailingState;
 
 /**
- * What a system with one setting lost on one file system, in all runs so far. Immutable.
+ * The losses of a system with one setting on one file system, over all runs so far. Immutable.
  *
  * @param setting such as {@code journal_mode = WAL, synchronous = FULL}
- * @param documented what the documentation says
- * @param version of the system
+ * @param documented the loss that the documentation allows
+ * @param version version of the system
  * @param kernel name and release of the kernel whose file system was used
- * @param ackmark version of the program that measured last
- * @param repeat the command that measures it again
- * @param controls crashes with a known result, from the last measurement
- * @param failures the first states that lost more than documented, each as small as possible
+ * @param ackmark version of Ackmark in the latest measurement
+ * @param repeat the command that repeats the measurement
+ * @param controls crashes with a known result, from the latest measurement
+ * @param failures the first states that lost more than documented, each shrunk to a minimal case
  * @param setup how the system was run; absent in older results
  */
 public record SettingLoss(
@@ -36,10 +36,10 @@ public record SettingLoss(
     List<RunLoss> runs,
     List<FailingState> failures,
     Setup setup) {
-  /** With no loss in so many runs, fewer than 1 in 10 lose anything, with 95 % confidence. */
+  /** With no loss in this many runs, fewer than 1 run in 10 loses data, with 95 % confidence. */
   public static final int RUNS = 30;
 
-  /** A run with fewer states says too little. */
+  /** The minimum number of states for a run without a loss to count. */
   public static final int STATES = 10;
 
   public static final String NONE = "none";
@@ -79,7 +79,7 @@ public record SettingLoss(
     return system + " " + setting;
   }
 
-  /** Returns this with one more run, and its failures unless there are enough. */
+  /** Returns a copy with one more run. Only the first few failures are kept. */
   public SettingLoss with(
       String ackmark, List<CrashControl> controls, RunLoss run, List<FailingState> failures) {
     List<RunLoss> runs = new ArrayList<>(this.runs);
@@ -101,7 +101,7 @@ public record SettingLoss(
         setup);
   }
 
-  /** Returns the number of runs with enough states. */
+  /** Returns the number of runs that have enough states or show a loss. */
   public long tellingRuns() {
     return runs.stream().filter(run -> run.states() >= STATES || !run.lostNothing()).count();
   }
@@ -115,7 +115,7 @@ public record SettingLoss(
     return runs.stream().allMatch(RunLoss::lostNothing);
   }
 
-  /** Returns whether every acknowledged commit was there, and right, in every state. */
+  /** Returns whether every acknowledged commit was recovered intact in every state. */
   public boolean keptAcknowledged() {
     return runs.stream().allMatch(run -> run.losing() == 0 && run.damaged() == run.torn());
   }
@@ -141,7 +141,10 @@ public record SettingLoss(
     return keptAcknowledged() ? TORN : amount();
   }
 
-  /** A time is shown only beside a documented time; otherwise it depends on the client's pace. */
+  /**
+   * Returns the largest loss. It is a time only if a time is documented, since it otherwise depends
+   * on the client's pace.
+   */
   private String amount() {
     if (runs.stream().anyMatch(run -> Boolean.TRUE.equals(run.lostWhole()))) {
       return ALL_OF_THE_RUN;
@@ -164,7 +167,7 @@ public record SettingLoss(
     return runs.stream().mapToLong(value).max().orElse(0);
   }
 
-  /** Returns each thing that went wrong, and in how many runs. */
+  /** Returns each kind of failure and the number of runs in which it occurred. */
   public String sentence() {
     List<String> parts = new ArrayList<>();
     addPart(parts, "lost up to " + amount(), RunLoss::losing);

@@ -1,20 +1,22 @@
 package org.ackmark.results.systems;
 
 /**
- * How a system was run, apart from the setting that its row is about. Figures of different setups
- * are never summed up. Immutable.
+ * How a system was run, apart from the setting under test. Results of different setups are never
+ * combined. Immutable.
  *
- * @param settings all others that differ from the system's defaults; absent if none is stated
- * @param adds what our driver or adapter does that the system does not; absent if nothing is stated
+ * @param settings all other settings that differ from the system's defaults; absent if none is
+ *     stated
+ * @param adds the work that our driver or adapter adds to the system's own; absent if none is
+ *     stated
  */
 public record Setup(String settings, String adds) {
-  /** That of a system of which nothing is stated. */
+  /** The setup of a system for which nothing is stated. */
   public static final Setup UNSTATED = new Setup(null, null);
 
   /**
    * Returns whether a stored result was measured with this setup.
    *
-   * @param stored absent in older results, which count only if there is nothing to state
+   * @param stored absent in older results, which match only {@link #UNSTATED}
    */
   public boolean isThatOf(Setup stored) {
     return equals(stored == null ? UNSTATED : stored);

@@ -1,8 +1,8 @@
 /**
- * What storage systems cost and lose with their settings, as measured: a folder with a file for
- * each setting and file system, and one for each setting's cost.
+ * The measured costs and losses of storage systems. A folder holds one loss file for each setting
+ * and file system, and one cost file for each setting.
  *
- * <p>The losses come from recorded runs whose power was cut. Each stands beside what the system's
- * documentation says. Depends on the records of crashes and on the files of runs.
+ * <p>The losses come from power cuts in recorded runs. Each is stored with the loss that the
+ * system's documentation allows.
  */
 package org.ackmark.results.systems;

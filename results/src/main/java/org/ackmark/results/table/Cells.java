@@ -13,7 +13,7 @@ import org.ackmark.results.crash.CrashRow;
 import org.ackmark.results.crash.Losses;
 import org.ackmark.results.summary.Summary;
 
-/** What stands in each column of a row, and the notes that it needs. */
+/** Builds the cells of a run's main table and their footnotes. */
 final class Cells {
   private static final String GUARANTEE = "guarantee";
   private static final String WRITERS = "writers";
@@ -32,7 +32,7 @@ final class Cells {
     this.brief = brief;
   }
 
-  /** Platform threads are what is expected, and go without saying. */
+  /** Describes the writers. The thread kind is omitted for platform threads, the default. */
   static String writers(Point point) {
     if (point.threadKind() == ThreadKind.PLATFORM) {
       return Integer.toString(point.writers());
@@ -41,14 +41,15 @@ final class Cells {
   }
 
   /**
-   * Rows in columns.
+   * The laid-out rows.
    *
-   * @param figuresFrom number of the first column with a figure
-   * @param guarantees whether a column says what each row survives; if not, the rules are to say it
+   * @param figuresFrom index of the first metric column
+   * @param guarantees whether a column shows each row's guarantee; if not, the rules between rows
+   *     must
    */
   record Table(Grid grid, int figuresFrom, boolean guarantees) {}
 
-  /** The table with as many columns as there is room for; no figure is cut. */
+  /** Returns the table with as many columns as fit; no value is truncated. */
   Table table(List<Summary> rows) {
     List<String> leftOut = new ArrayList<>();
     List<String> shown = columns(rows, leftOut).heads();
@@ -76,7 +77,7 @@ final class Cells {
     return columns(rows, leftOut).grid(MARK_WIDTH, style);
   }
 
-  /** A column that would be empty is left out too. */
+  /** Returns the columns, without those in {@code leftOut} and those that would be empty. */
   private Columns<Summary> columns(List<Summary> rows, List<String> leftOut) {
     Columns<Summary> columns = Columns.of(rows).text("variant", Cells::variant);
     if (rows.stream().anyMatch(row -> row.arm() != null)) {

@@ -6,15 +6,15 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * What stands in the columns of a table, from which its lines on a terminal and its cells on a page
- * follow. Columns are added in their order. For one thread.
+ * The column definitions of a table, which produce both its terminal lines and its cells in a
+ * report. Columns are added from left to right. Not thread-safe.
  *
- * @param <R> what a row is about
+ * @param <R> the type of a row
  */
 public final class Columns<R> {
   private static final int GAP = 2;
 
-  /** Fewer characters in a line would make words hard to read. */
+  /** A narrower column of wrapped text would be hard to read. */
   private static final int LEAST_WORDS = 24;
 
   private final List<R> rows;
@@ -28,10 +28,10 @@ public final class Columns<R> {
   }
 
   /**
-   * One of them.
+   * One column.
    *
-   * @param above first line of its head, often empty
-   * @param numbers whether it holds numbers, which stand to the right
+   * @param above first line of its heading, often empty
+   * @param numbers whether it holds numbers, which are right-aligned
    */
   record Column<R>(String above, String head, boolean numbers, Function<R, String> cell) {
     String name() {
@@ -59,25 +59,25 @@ public final class Columns<R> {
     return number("", head, cell);
   }
 
-  /** Adds a column of numbers whose head takes two lines. */
+  /** Adds a column of numbers with a two-line heading. */
   public Columns<R> number(String above, String head, Function<R, String> cell) {
     columns.add(new Column<>(above, head, true, cell));
     return this;
   }
 
-  /** Ends the rows on a terminal with words, which are wrapped in the rest of the line. */
+  /** Adds a last column of text, which a terminal wraps in the rest of the line. */
   public Columns<R> sentence(String head, Function<R, String> cell) {
     words = new Column<>("", head, false, cell);
     return this;
   }
 
-  /** Begins the rows on a terminal with a sign, which may be empty. */
+  /** Starts each row on a terminal with a mark, which may be empty. */
   public Columns<R> marked(Function<R, String> sign) {
     mark = sign;
     return this;
   }
 
-  /** Names the columns that a terminal without room for all leaves out, the least needed first. */
+  /** Names the columns that a narrow terminal may drop, least important first. */
   public Columns<R> leastNeeded(String... names) {
     leastNeeded = List.of(names);
     return this;
@@ -101,12 +101,12 @@ public final class Columns<R> {
         .toList();
   }
 
-  /** The table as text for a terminal, each line ended. */
+  /** Returns the table as text for a terminal, with a final line end. */
   public String render(TableStyle style) {
     return String.join("\n", lines(style)) + "\n";
   }
 
-  /** The table as lines for a terminal: its heads, then each row, then what had no room. */
+  /** Returns the table as terminal lines: headings, rows, and a note on any dropped columns. */
   public List<String> lines(TableStyle style) {
     List<String> leftOut = new ArrayList<>();
     Columns<R> shown = this;
@@ -159,7 +159,7 @@ public final class Columns<R> {
     return grid(margin() + GAP + Math.min(LEAST_WORDS, longest), style);
   }
 
-  /** The table for a terminal, where so many characters stand beside each line. */
+  /** Lays the table out for a terminal, leaving {@code margin} characters free in each line. */
   Grid grid(int margin, TableStyle style) {
     return new Grid(columns, cells(), margin, style);
   }

@@ -20,8 +20,8 @@ import org.ackmark.results.summary.Groups;
 import org.ackmark.results.summary.Phrases;
 
 /**
- * A comparison for the terminal: effect first, then how sure it is. Metrics that were declared come
- * with a verdict, the others of the same point below them without. Immutable.
+ * Renders a comparison for a terminal: each effect, then its interval. Primary metrics have a
+ * verdict; the other metrics of the same point follow without one. Immutable.
  */
 public final class ComparisonTable {
   private static final int MOST_NAMED = 5;
@@ -35,7 +35,7 @@ public final class ComparisonTable {
     this.style = style;
   }
 
-  /** The comparison as lines, each ended. */
+  /** Returns the comparison as text, with a final line end. */
   public static String render(Comparison comparison, TableStyle style) {
     return new ComparisonTable(comparison, style).text();
   }
@@ -97,7 +97,7 @@ public final class ComparisonTable {
         String.format("  %-10s %s%s%s", name, runs, arm, builds.isEmpty() ? "" : ", " + builds));
   }
 
-  /** A commit as git shortens it; other names of builds as they are. */
+  /** Abbreviates a commit hash; other build names are returned unchanged. */
   private static String brief(String build) {
     Matcher commit = COMMIT.matcher(build);
     return commit.matches() ? commit.group(1) + commit.group(2) : build;
@@ -166,7 +166,7 @@ public final class ComparisonTable {
     return style.printable("control, the base against itself: " + String.join(", ", parts));
   }
 
-  /** What failed first, then what there is to say of the rest. */
+  /** Returns the failures first, then the conclusion for the rest. */
   private List<String> conclusions() {
     String failed = listed(e -> e.failure() != null, e -> EffectCells.title(e) + ", " + e.note());
     if (failed.isEmpty()) {

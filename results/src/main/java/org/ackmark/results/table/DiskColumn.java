@@ -12,7 +12,7 @@ import org.ackmark.results.machines.MeasuredDisk;
 import org.ackmark.results.machines.RankedDisk;
 import org.ackmark.results.summary.Work;
 
-/** The columns of a table of disks, in their order: some only for people, some only in files. */
+/** The columns of a table of disks, in order. Some are only displayed, some only exported. */
 public enum DiskColumn {
   HOST("host", "", "host", row -> row.disk().host()),
   VERDICT("verdict", "", "verdict", RankedDisk::verdict),
@@ -55,7 +55,7 @@ public enum DiskColumn {
   private final String above;
   private final String head;
 
-  @SuppressWarnings("ImmutableEnumChecker") // functions without state
+  @SuppressWarnings("ImmutableEnumChecker") // stateless functions
   private final Function<RankedDisk, Object> value;
 
   DiskColumn(String field, String above, String head, Function<RankedDisk, Object> value) {
@@ -65,7 +65,7 @@ public enum DiskColumn {
     this.value = value;
   }
 
-  /** Those that people read. A column that would be empty is left out. */
+  /** Returns the columns to display, without those that would be empty. */
   public static List<DiskColumn> shown(List<RankedDisk> rows) {
     return List.of(values()).stream()
         .filter(column -> column.head != null)
@@ -73,7 +73,7 @@ public enum DiskColumn {
         .toList();
   }
 
-  /** Those that stand in files, whatever is known. */
+  /** Returns the columns of exported files, including empty ones. */
   public static List<DiskColumn> recorded() {
     return List.of(values()).stream().filter(column -> column.field != null).toList();
   }
@@ -86,12 +86,12 @@ public enum DiskColumn {
     return (above + " " + head).strip();
   }
 
-  /** The text, number or truth value in that row; null if it is not known. */
+  /** Returns the text, number or boolean in a row; null if it is unknown. */
   public Object value(RankedDisk row) {
     return value.apply(row);
   }
 
-  /** The same for people. */
+  /** Returns the value in a row, formatted for people. */
   public String text(RankedDisk row) {
     return switch (value.apply(row)) {
       case null -> Quantities.NONE;
@@ -101,7 +101,7 @@ public enum DiskColumn {
     };
   }
 
-  /** Whether it holds numbers, all of which have two lines of head. */
+  /** Returns whether the column holds numbers; exactly those columns have a two-line heading. */
   public boolean numbers() {
     return !above.isEmpty();
   }
@@ -152,7 +152,7 @@ public enum DiskColumn {
     return disk.device() == null ? null : fact.apply(disk.device());
   }
 
-  /** Virtual disks have no model, but a size. */
+  /** Describes the device by its model or, as virtual disks have none, by kind and size. */
   private static String model(MeasuredDisk disk) {
     Device device = disk.device();
     if (device == null) {

@@ -10,11 +10,11 @@ import org.ackmark.results.machines.MeasuredDisk;
 import org.ackmark.results.machines.Price;
 import org.ackmark.results.machines.RankedDisk;
 
-/** What a table of disks says in sentences, the same on a terminal and on a page. */
+/** The sentences below a table of disks, which terminal and report share. */
 public final class DiskWords {
   private DiskWords() {}
 
-  /** What to know of the disks of a group: a sentence for each remark, with all its hosts. */
+  /** Returns one sentence for each remark in a group, with all hosts that it applies to. */
   public static List<String> remarks(Machines.Group group) {
     Map<String, List<String>> hosts = new LinkedHashMap<>();
     for (RankedDisk disk : group.disks()) {
@@ -27,7 +27,7 @@ public final class DiskWords {
         .toList();
   }
 
-  /** How to read the table, a sentence each. */
+  /** Returns the sentences that explain how to read the table. */
   public static List<String> reading(Machines machines) {
     List<String> sentences = new ArrayList<>();
     sentences.add(

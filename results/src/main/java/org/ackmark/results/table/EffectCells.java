@@ -8,13 +8,13 @@ import org.ackmark.results.Point;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.compare.Effect;
 
-/** What stands in the columns of a comparison, on a terminal and on a build server. Pure. */
+/** Formats the cells of a comparison, for a terminal and for a build server. Pure. */
 public final class EffectCells {
   private static final int MARGIN = 0;
 
   private EffectCells() {}
 
-  /** Point by point, its primary metric first. */
+  /** Sorts the effects by point, with each point's primary metric first. */
   static List<Effect> ordered(List<Effect> effects) {
     Map<Point, Integer> places = new HashMap<>();
     effects.stream()
@@ -32,9 +32,9 @@ public final class EffectCells {
   }
 
   /**
-   * The effects as rows.
+   * Lays out the effects as rows.
    *
-   * @param folded whether variant, writers and verdict stand on a line above their rows instead
+   * @param folded whether variant, writers and verdict go on a line above their rows instead
    */
   static Grid grid(List<Effect> effects, boolean folded, TableStyle style) {
     Columns<Effect> columns = Columns.of(effects);
@@ -57,17 +57,17 @@ public final class EffectCells {
     return effect.failure() == null && effect.verdict() == null ? "" : effect.outcome().name();
   }
 
-  /** The median of one side, by the unit in the metric's name. */
+  /** Formats the median of one side with the unit in the metric's name. */
   public static String value(Effect effect, Double value) {
     return Quantities.figure(effect.metric(), value);
   }
 
-  /** The change that was found, such as {@code -18.2 %}. */
+  /** Formats the estimated change, such as {@code -18.2 %}. */
   public static String effect(Effect effect) {
     return Quantities.change(effect.effectPercent());
   }
 
-  /** Both ends of its interval, such as {@code -21.0 to -15.3 %}; empty if there is no effect. */
+  /** Formats the interval, such as {@code -21.0 to -15.3 %}; empty if there is no estimate. */
   public static String interval(Effect effect) {
     if (effect.effectPercent() == null) {
       return "";

@@ -6,12 +6,14 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Explanations of cells, numbered as they are first needed, and what no line had room for. */
+/**
+ * The footnotes of a table, numbered by first use, and the names of the columns that did not fit.
+ */
 final class Footnotes {
   private final List<String> texts = new ArrayList<>();
   private final Set<String> withoutRoom = new LinkedHashSet<>();
 
-  /** Others that go on from here, and leave these as they are. */
+  /** Returns an independent copy that continues the numbering. */
   Footnotes copy() {
     Footnotes copy = new Footnotes();
     copy.texts.addAll(texts);
@@ -26,12 +28,12 @@ final class Footnotes {
     return withoutRoom;
   }
 
-  /** What to print where there is no number. */
+  /** Returns "n/a" with a footnote that gives the reason. */
   String notAvailable(String why) {
     return noted("n/a", why);
   }
 
-  /** The text with a note of that explanation. */
+  /** Returns the text with the number of a footnote that gives the reason. */
   String noted(String text, String why) {
     if (!texts.contains(why)) {
       texts.add(why);

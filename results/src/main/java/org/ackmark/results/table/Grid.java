@@ -6,8 +6,9 @@ import java.util.stream.IntStream;
 import org.ackmark.results.table.Columns.Column;
 
 /**
- * Cells in columns as wide as their widest cell. As many gaps as fit are two wide, from the left;
- * if the lines are too long even without, the first column's names are cut.
+ * Lays out cells in columns as wide as their widest cell. Gaps are two spaces wide, from the left,
+ * as far as the line allows. If the line is too long even with narrow gaps, the names in the first
+ * column are truncated.
  */
 final class Grid {
   private static final int LEAST_NAME = 8;
@@ -40,7 +41,7 @@ final class Grid {
     return fits;
   }
 
-  /** Whether they are so even with no name cut. */
+  /** Returns whether the lines fit without truncating a name. */
   boolean fitsWhole() {
     return whole;
   }
@@ -55,7 +56,7 @@ final class Grid {
         line(columns.stream().map(Column::head).toList()));
   }
 
-  /** The lines above its rows, after that margin: the heads, but for empty lines, and a rule. */
+  /** Returns the non-blank heading lines and a rule, each after the margin. */
   List<String> top(String margin) {
     List<String> lines = new ArrayList<>();
     head().stream()
@@ -69,7 +70,7 @@ final class Grid {
     return rows.stream().map(this::line).toList();
   }
 
-  /** A row whose cells from that column on give way to a line with a word in it. */
+  /** Returns a row whose cells from column {@code from} on are replaced by a rule with a reason. */
   String struck(int row, int from, String why) {
     int start = Math.min(from, wideGaps) + from + IntStream.of(widths).limit(from).sum();
     String kept = body().get(row);

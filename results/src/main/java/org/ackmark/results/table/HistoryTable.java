@@ -19,8 +19,8 @@ import org.ackmark.results.summary.Phrases;
 import org.ackmark.results.summary.Work;
 
 /**
- * Runs in the order of time for the terminal: a table for each series, a dotted line where its
- * level changes, and what was noted beside the runs. Immutable.
+ * Renders a history for a terminal: a table for each series, a dotted line at each change point,
+ * and annotations beside the runs. Immutable.
  */
 public final class HistoryTable {
   private static final DateTimeFormatter TIME =
@@ -42,7 +42,7 @@ public final class HistoryTable {
     this.style = style;
   }
 
-  /** The history as lines, each ended. */
+  /** Returns the history as text, with a final line end. */
   public static String render(History history, TableStyle style) {
     return String.join("\n", new HistoryTable(history, style).lines()) + "\n";
   }
@@ -169,7 +169,7 @@ public final class HistoryTable {
     return change.p() < LEAST_P ? "p < 1e-6" : String.format(Locale.ROOT, "p %.1g", change.p());
   }
 
-  /** Runs that are left out for the same reason stand together. */
+  /** Lists the runs that were left out, grouped by reason. */
   private List<String> leftOut() {
     List<String> lines = new ArrayList<>();
     Groups.by(

@@ -23,8 +23,8 @@ import org.ackmark.results.crash.CrashedLog;
 import org.ackmark.results.crash.FailingState;
 
 /**
- * What logs lost when they crashed, for the terminal: beside what each may lose, and above the
- * controls without which it would prove nothing. Immutable.
+ * Renders crash results for a terminal: each log's measured and allowed loss, followed by the
+ * controls that validate them. Immutable.
  */
 public final class LossTable {
   private static final int TERM_WIDTH = 10;
@@ -38,7 +38,7 @@ public final class LossTable {
     this.style = style;
   }
 
-  /** The table as lines, each ended. */
+  /** Returns the table as text, with a final line end. */
   public static String render(CrashResult result, TableStyle style) {
     return result.rows().isEmpty() ? "Nothing crashed.\n" : new LossTable(result, style).text();
   }
@@ -71,7 +71,7 @@ public final class LossTable {
     return Quantities.count(states, "crash state");
   }
 
-  /** Each promise that was broken, and how to see it again; then what no row tells of. */
+  /** Lists each broken promise with its replay command, then the failures that belong to no row. */
   private List<String> broken() {
     List<String> lines = new ArrayList<>();
     List<FailingState> others = new ArrayList<>(result.failures());
@@ -183,7 +183,7 @@ public final class LossTable {
     lines.addAll(Wrapping.definition(term, TERM_WIDTH, meaning, style.width()));
   }
 
-  /** Logs down, crashes across: what each lost, and below how hard it was tried. */
+  /** A grid with a row for each log and a column for each crash, ending in the sample sizes. */
   private static final class LossGrid {
     private static final int MARK_WIDTH = 2;
 
@@ -219,7 +219,7 @@ public final class LossTable {
               .toList();
     }
 
-    /** As many kinds of crash beside each other as a line holds, the others below them. */
+    /** Puts as many kinds of crash side by side as fit in a line, and the others below. */
     List<String> lines() {
       List<String> lines = new ArrayList<>();
       List<Crash> some = new ArrayList<>();
@@ -239,7 +239,7 @@ public final class LossTable {
 
     private record Line(
         String name, String allowed, Optional<Observation> cost, Function<Crash, String> cell) {
-      /** Returns a figure of what commits cost; nothing below the logs. */
+      /** Returns a metric of the commit cost; empty for the lines below the logs. */
       String figure(Function<Observation, String> text) {
         return cost.map(text).orElse("");
       }
@@ -268,7 +268,7 @@ public final class LossTable {
       return columns.grid(MARK_WIDTH, style);
     }
 
-    /** Adds a column if a recovery did not end in time: its data may all be there. */
+    /** Adds a column if a recovery timed out, since its data may still be intact. */
     private void addLate(Columns<Line> columns, List<Crash> some) {
       Map<String, Long> states = new HashMap<>();
       long limitNs = 0;
@@ -306,7 +306,7 @@ public final class LossTable {
       return new Line(name, "each", Optional.empty(), crash -> least(crash, count));
     }
 
-    /** How hard the log that was tried least was tried. */
+    /** Returns the smallest sample size of any log for this crash. */
     private String least(Crash crash, ToLongFunction<CrashOutcome> count) {
       OptionalLong least =
           rows.stream()

@@ -11,7 +11,7 @@ import org.ackmark.results.crash.CrashVerdict;
 import org.ackmark.results.crash.CrashedLog;
 import org.ackmark.results.systems.SettingLoss;
 
-/** What a log lost and what it may lose, in a word or two. Pure. */
+/** Describes a log's measured and allowed loss in a word or two. Pure. */
 public final class LossWords {
   public static final String MEANING =
       "What a loss of power took in the worst case tried, from the oldest lost commit to the"
@@ -25,37 +25,39 @@ public final class LossWords {
           + " disk. bounded: it lost commits, but kept its scaled-down limit of bytes; its limit of"
           + " time was not tested.";
 
-  /** Where a simulated log lost commits within its limit. Its bytes would understate the loss. */
+  /**
+   * Shown if a simulated log lost commits within its limit. Its bytes would understate the loss.
+   */
   public static final String BOUNDED = "bounded";
 
-  /** Where more was lost than was promised: it stands out without colour too. */
+  /** Shown if more was lost than promised. Capitals stand out without colour. */
   public static final String BROKEN = "BROKEN";
 
-  /** Where nothing was lost in as many crashes as {@link CrashOutcome#isTelling} asks for. */
+  /** Shown if nothing was lost in as many crashes as {@link CrashOutcome#isTelling} requires. */
   public static final String NONE = SettingLoss.NONE;
 
   /**
-   * Where nothing limits the loss, and its amount would only tell how often the test made the log
-   * sync.
+   * Shown if nothing limits the loss, so that its amount only reflects how often the test made the
+   * log sync.
    */
   public static final String UNBOUNDED = SettingLoss.UNBOUNDED;
 
-  /** Where the amount would only tell how long the run was. */
+  /** Shown if the amount only reflects the length of the run. */
   public static final String ALL_OF_RUN = "all of run";
 
   static final String ALL_OF_RUN_MEANING =
       "At least 3/4 of what a run had committed. No limit showed: a longer run may lose more.";
 
-  /** Where nothing was lost in too few crashes to say so. */
+  /** Shown if nothing was lost, but in too few crashes to be conclusive. */
   public static final String TOO_FEW = SettingLoss.TOO_FEW;
 
   private LossWords() {}
 
   /**
-   * What the worst state lost: a time, or bytes where there is none. An amount that depends on the
-   * length of the test is not shown, because it would rank logs by chance.
+   * Returns the loss of the worst state as a time, or in bytes if there is no time. An amount that
+   * depends on the length of the test is not shown, because it would rank logs by chance.
    *
-   * @throws IllegalArgumentException if the row does not tell it
+   * @throws IllegalArgumentException if the row has no verdict
    */
   public static String lost(CrashRow row) {
     return switch (row.verdict()) {
@@ -68,9 +70,9 @@ public final class LossWords {
   }
 
   /**
-   * What the worst state lost, and of how many: {@code nothing in 51 crash states}.
+   * Returns the worst loss and the number of states: {@code nothing in 51 crash states}.
    *
-   * @throws IllegalArgumentException if the row does not tell it
+   * @throws IllegalArgumentException if the row has no verdict
    */
   public static String found(CrashRow row) {
     String simulated = row.crashClass() == CrashClass.SIMULATED ? "simulated " : "";
@@ -100,7 +102,7 @@ public final class LossWords {
         && !row.outcome().lostNothing();
   }
 
-  /** Returns whether it lost commits without a limit, in a test that tells no more than that. */
+  /** Returns whether the log lost commits without a limit, in a test that cannot size the loss. */
   static boolean isUnbounded(CrashRow row) {
     return row.verdict() == CrashVerdict.NO_PROMISE
         && !row.outcome().lostNothing()
@@ -112,7 +114,7 @@ public final class LossWords {
     return !isUnbounded(row) && !row.outcome().lostAWholeRun();
   }
 
-  /** One lost record has no beginning and end that lie apart. */
+  /** Formats the worst loss. A single lost record spans no time, so it is given in bytes. */
   private static String amount(CrashOutcome outcome) {
     if (outcome.lostNothing()) {
       return outcome.isTelling() ? NONE : TOO_FEW;
@@ -126,7 +128,7 @@ public final class LossWords {
         : Quantities.size(outcome.lostBytes().max());
   }
 
-  /** What it may lose when the power fails. */
+  /** Returns the loss that the log allows itself in a power failure. */
   public static String allowed(CrashedLog log) {
     if (log.guarantee() == Guarantee.POWER_LOSS) {
       return "nothing";

@@ -7,14 +7,14 @@ import org.ackmark.results.machines.Machines;
 import org.ackmark.results.machines.RankedDisk;
 
 /**
- * Many disks as tables for the terminal: how each did, then why, then what it is. Columns for which
- * a line has no room stand below, beside the names of the hosts again. Disks that were measured in
- * other ways stand apart. Immutable.
+ * Renders ranked disks for a terminal: results, then their causes, then the hardware. Columns that
+ * do not fit continue in a table below, which repeats the hosts. Disks that were measured
+ * differently get separate tables. Immutable.
  */
 public final class MachinesTable {
   private static final int MARGIN = 2;
 
-  /** Where another subject begins: how the disk did, why, and what it is. */
+  /** The columns that start a new table: the causes, and the hardware. */
   private static final Set<DiskColumn> BEGINS = Set.of(DiskColumn.LOGS, DiskColumn.FILE_SYSTEM);
 
   private final TableStyle style;
@@ -23,7 +23,7 @@ public final class MachinesTable {
     this.style = style;
   }
 
-  /** The table as lines, each ended. */
+  /** Returns the tables as text, with a final line end. */
   public static String render(Machines machines, TableStyle style) {
     MachinesTable table = new MachinesTable(style);
     List<String> lines = new ArrayList<>();

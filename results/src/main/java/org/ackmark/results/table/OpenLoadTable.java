@@ -8,7 +8,7 @@ import org.ackmark.results.Status;
 import org.ackmark.results.summary.Groups;
 import org.ackmark.results.summary.Summary;
 
-/** Several logs under the same open load, each measured several times; the lowest p99 first. */
+/** Renders several logs under the same open load, each measured several times, lowest p99 first. */
 public final class OpenLoadTable {
   private static final String P50 = "responseP50Ns";
   private static final String P99 = "responseP99Ns";
@@ -49,7 +49,7 @@ public final class OpenLoadTable {
     return ns == null ? Quantities.NONE : Quantities.time(ns);
   }
 
-  /** Returns a table for a terminal; nothing without observations. */
+  /** Returns a table for a terminal; empty if there are no observations. */
   public static String render(List<Observation> observations, long perSecond, TableStyle style) {
     if (observations.isEmpty()) {
       return "";

@@ -3,7 +3,7 @@ package org.ackmark.results.table;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Builds text for a terminal, wrapped to its width. For one thread. */
+/** Builds text for a terminal, wrapped to its width. Not thread-safe. */
 public final class Paragraphs {
   private final TableStyle style;
   private final List<String> lines = new ArrayList<>();
@@ -17,7 +17,7 @@ public final class Paragraphs {
     lines.add(style.printable(text));
   }
 
-  /** Adds a paragraph; one that fits in a line keeps its gaps. */
+  /** Adds a paragraph; one that fits in a line keeps its spacing. */
   public void paragraph(String text) {
     if (text.length() <= style.width()) {
       line(text);

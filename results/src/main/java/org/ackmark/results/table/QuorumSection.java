@@ -15,9 +15,9 @@ import org.ackmark.results.summary.Phrases;
 import org.ackmark.results.summary.Summary;
 import org.ackmark.results.summary.Work;
 
-/** One kind of work on several replicas: N, R and W down, levels across. */
+/** The table of one replicated workload: a row for each N, R and W, and columns for each level. */
 final class QuorumSection {
-  /** The weakest first: reading on shows what more safety costs. */
+  /** Weakest first, so that reading from left to right shows the cost of more safety. */
   private static final List<String> LEVELS = List.of("RECEIVED", "WRITTEN", "SYNCED");
 
   private static final int MARK_WIDTH = 2;
@@ -57,7 +57,7 @@ final class QuorumSection {
             Section.medians(summaries));
   }
 
-  /** What a row is about; no arm is an empty one. */
+  /** The key of a row; {@code arm} is empty in a run without arms. */
   private record Row(
       String protocol,
       int replicas,
@@ -87,7 +87,7 @@ final class QuorumSection {
     return replication(summary).level();
   }
 
-  /** What all rows have there; empty if they differ. */
+  /** Returns the value that all rows share; empty if they differ. */
   private String shared(Function<Row, String> part) {
     List<String> all = rows.keySet().stream().map(part).distinct().toList();
     return all.size() == 1 ? all.getFirst() : "";
@@ -113,7 +113,7 @@ final class QuorumSection {
 
   private record Part(List<String> levels, Grid grid) {}
 
-  /** All levels beside each other if a line holds them, else as many as it holds. */
+  /** Splits the levels into as few tables as fit the line width. */
   private List<Part> parts() {
     List<String> levels = LEVELS.stream().filter(this::measured).toList();
     if (oneLevelEach()) {
@@ -144,7 +144,7 @@ final class QuorumSection {
     return new Part(levels, columns(levels).grid(MARK_WIDTH, style));
   }
 
-  /** A rule wherever the number of replicas changes. */
+  /** Adds the rows, with a rule wherever the number of replicas changes. */
   private void addBody(List<String> lines, Part part) {
     List<String> body = part.grid.body();
     int replicas = 0;
@@ -189,7 +189,7 @@ final class QuorumSection {
     return columns;
   }
 
-  /** Where no row has more than one level, levels need no columns each, and syncs find room. */
+  /** Adds one set of columns for rows that have one level each, which leaves room for syncs. */
   private void addOnlyLevel(Columns<Row> columns, List<String> levels) {
     if (levels.size() > 1) {
       columns.text("level", row -> level(only(row)));
@@ -253,7 +253,7 @@ final class QuorumSection {
     return summary.metrics().get(QuorumWords.PREDICTED_P50_NS);
   }
 
-  /** A cell that stays empty where nothing was measured. */
+  /** Returns a cell that is empty if the point was not measured. */
   private Function<Row, String> cell(
       Function<Row, Summary> measured,
       Function<Summary, Number> figure,

@@ -7,19 +7,19 @@ import org.ackmark.results.Fault;
 import org.ackmark.results.Replication;
 import org.ackmark.results.summary.Summary;
 
-/** What the columns of a table of quorums mean. */
+/** The legend of a table of quorums. */
 final class QuorumWords {
-  /** The metric of a summary that holds what half of its commits should take. */
+  /** The name of the metric that holds the predicted median commit time. */
   static final String PREDICTED_P50_NS = "predictedP50Ns";
 
   private QuorumWords() {}
 
-  /** Whether reads of that point leave replicas for later. */
+  /** Returns whether the point uses hedged reads. */
   static boolean hedged(Summary summary) {
     return summary.point().params().value(Replication.HEDGING).isPresent();
   }
 
-  /** In the order in which they are read; some only where a table shows them. */
+  /** Returns the terms in reading order; some appear only if the table shows them. */
   static SequencedMap<String, String> terms(List<Summary> summaries) {
     SequencedMap<String, String> terms = new LinkedHashMap<>();
     terms.put(

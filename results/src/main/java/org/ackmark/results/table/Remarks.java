@@ -11,19 +11,19 @@ import org.ackmark.results.summary.Groups;
 import org.ackmark.results.summary.Summary;
 import org.ackmark.results.summary.WriteAmplification;
 
-/** What is to be said of points that did not run as intended, or write too much, one line each. */
+/** The remarks on points that did not run as intended or write too much, one line each. */
 final class Remarks {
-  /** Of more than this many, of whom the same is to be said, it is said once. */
+  /** A remark that applies to more variants than this is given once, with their number. */
   private static final int MOST_NAMED = 3;
 
   private Remarks() {}
 
-  /** The remarks as they stand below a table, after an empty line; nothing if there are none. */
+  /** Returns the remarks for below a table, after a blank line; empty if there are none. */
   static List<String> below(List<Summary> summaries, TableStyle style) {
     return below(summaries, style, false);
   }
 
-  /** Returns the remarks; if brief, without limits and blocks that enter no figure. */
+  /** Returns the remarks; if {@code brief}, without limits and excluded blocks. */
   static List<String> below(List<Summary> summaries, TableStyle style, boolean brief) {
     List<String> lines = new ArrayList<>(marked(summaries, style));
     lines.addAll(amplified(summaries, style));
@@ -102,7 +102,7 @@ final class Remarks {
 
   private static List<String> fewerBlocks(List<Summary> summaries, TableStyle style) {
     List<String> lines = new ArrayList<>();
-    List<Summary> fewerBlocks = // which bear no mark, since they rest on undisturbed blocks
+    List<Summary> fewerBlocks = // unmarked, since only undisturbed blocks were used
         summaries.stream()
             .filter(summary -> summary.mark() == Status.OK)
             .filter(summary -> summary.used() < summary.observations())
@@ -120,14 +120,14 @@ final class Remarks {
     return lines;
   }
 
-  /** The same often holds for several numbers of writers. */
+  /** A remark, which often applies to several numbers of writers. */
   private record Remark(String mark, String name, String guarantee, String fate, String reasons) {
     String text(List<String> writers) {
       return "%s %s (%s; writers %s) %s: %s"
           .formatted(mark, name, guarantee, String.join(", ", writers), fate, reasons);
     }
 
-    /** What is said, without of whom. */
+    /** Returns the remark without its subject. */
     Remark unnamed() {
       return new Remark(mark, "", "", fate, reasons);
     }
@@ -146,7 +146,7 @@ final class Remarks {
         String.join("; ", summary.reasons()));
   }
 
-  /** The variant, its quorum, and which arm of a run that compares several. */
+  /** Returns the variant with its quorum and, in a run with arms, its arm. */
   private static String name(Summary summary) {
     String variant = summary.point().variant();
     String quorum = Replication.labelOf(summary.point());

@@ -21,14 +21,14 @@ import org.ackmark.results.summary.Summary;
 import org.ackmark.results.summary.Work;
 
 /**
- * A run as one table for the terminal.
+ * Renders a run as one table for a terminal.
  *
- * <p>The strongest guarantee comes first, because that is what one pays for; rows of different
- * guarantees stand apart and are never ranked against each other. Within a guarantee rows are
- * ordered by load, that is by writers, and for one load the fastest comes first. What was measured
- * on several replicas has a row for each N, R and W, and its levels beside each other. What was
- * skipped, failed, disturbed or missed its rate is named below with its reason. A log that loses
- * more than it promises is struck out: its figures are no cost of anything. Immutable.
+ * <p>The strongest guarantee comes first, because the guarantee is what one pays for. Rows of
+ * different guarantees are kept apart and never ranked against each other. Within a guarantee, rows
+ * are ordered by the number of writers, then fastest first. Replicated points get a row for each N,
+ * R and W, with their levels side by side. Points that were skipped, failed, were disturbed or
+ * missed their rate are listed below with the reason. A log that loses more than it promises is
+ * struck out, since its results are meaningless. Immutable.
  */
 public final class ResultTable {
   private final List<Summary> summaries;
@@ -44,12 +44,12 @@ public final class ResultTable {
     this.brief = brief;
   }
 
-  /** The table of those observations, brought together over their blocks. */
+  /** Returns the table of the observations, aggregated over their blocks. */
   public static ResultTable of(List<Observation> observations) {
     return of(observations, Losses.unknown());
   }
 
-  /** The same, with what is known of the logs' losses. */
+  /** Returns the table with a column for the logs' known losses. */
   public static ResultTable of(List<Observation> observations, Losses losses) {
     return new ResultTable(Summary.of(observations), DiskSpread.of(observations), losses, false);
   }
@@ -59,7 +59,7 @@ public final class ResultTable {
     return new ResultTable(summaries, Optional.empty(), losses, true);
   }
 
-  /** The table as lines, each ended. */
+  /** Returns the table as text, with a final line end. */
   public String render(TableStyle style) {
     if (summaries.isEmpty()) {
       return "No observations.\n";
@@ -92,7 +92,7 @@ public final class ResultTable {
         : new Section(work, rows, losses, style, footnotes, brief).lines();
   }
 
-  /** An empty line is enough where there is nothing between two. */
+  /** Joins the lines and collapses consecutive blank ones. */
   private static String text(List<String> lines) {
     StringBuilder text = new StringBuilder();
     String before = "";
@@ -105,11 +105,11 @@ public final class ResultTable {
     return text.toString();
   }
 
-  /** What the columns and the guarantees of a table mean, for those who read the first one. */
+  /** Explains the columns and guarantees of a table to a first-time reader. */
   private static final class Legend {
     private static final int LEAST_TERM_WIDTH = 13;
 
-    /** The figures of a run that tables of quorums have too. */
+    /** The metric columns that tables of quorums also have. */
     private static final Set<String> OF_QUORUMS = Set.of(Pace.COMMITS, Pace.GETS, "p50", "p99");
 
     private Legend() {}
@@ -122,7 +122,7 @@ public final class ResultTable {
       return Wrapping.lines(reading + " The report and --verbose explain more.", width, 2);
     }
 
-    /** Only what the table shows. */
+    /** Explains only the terms that the table shows. */
     static List<String> lines(
         List<Summary> summaries, Losses losses, Set<String> withoutRoom, int width) {
       Map<String, String> terms = new LinkedHashMap<>();

@@ -13,15 +13,15 @@ import org.ackmark.results.summary.Pace;
 import org.ackmark.results.summary.Summary;
 
 /**
- * A column of figures in the main table of a run. Terminal, page, legend and glossary take their
- * columns and explanations from these lists, so a new column is added here and nowhere else.
+ * A metric column in the main table of a run. Terminal, report, legend and glossary take their
+ * columns and explanations from the lists here, so a new column is added here and nowhere else.
  *
- * @param above first line of its head on a terminal, often empty
- * @param always whether it is shown where no row has a value, to say why
- * @param meaning what it says, for those who read their first table
- * @param value of a row; null where it is not known
- * @param words how a value is written
- * @param whyNot why a row has no value
+ * @param above first line of its heading on a terminal, often empty
+ * @param always whether it is shown even if no row has a value, with a footnote that says why
+ * @param meaning its explanation in the legend
+ * @param value returns a row's value; null if it is unknown
+ * @param words formats a value
+ * @param whyNot returns why a row has no value
  */
 public record RunFigure(
     String above,
@@ -32,7 +32,7 @@ public record RunFigure(
     Function<Number, String> words,
     Function<Summary, String> whyNot) {
 
-  /** These stay where a line is too short; of the others, the last go first. */
+  /** These columns are kept on a narrow terminal; the others are dropped from the right. */
   private static final Set<String> NEEDED = Set.of(Pace.COMMITS, Pace.GETS, Quantile.P99.label());
 
   private static final List<RunFigure> ALL =
@@ -129,14 +129,14 @@ public record RunFigure(
         .toList();
   }
 
-  /** Returns the columns of a page, which has room for what the kernel counted. */
+  /** Returns the columns of a report, which also has room for the kernel's counters. */
   public static List<RunFigure> ofPage(List<Summary> rows) {
     Stream<RunFigure> counted =
         Stream.of(DEVICE_BYTES, CPU_TIME).filter(figure -> rows.stream().anyMatch(figure::known));
     return Stream.concat(of(rows).stream(), counted).toList();
   }
 
-  /** Returns the names of the columns that a short line can do without, the least needed first. */
+  /** Returns the names of the columns that a narrow terminal may drop, least important first. */
   static List<String> leastNeeded() {
     List<String> names = new ArrayList<>(ALL.reversed().stream().map(RunFigure::name).toList());
     names.removeAll(NEEDED);

@@ -10,7 +10,7 @@ import org.ackmark.results.summary.Groups;
 import org.ackmark.results.summary.Summary;
 import org.ackmark.results.summary.Work;
 
-/** The rows of one kind of work: only they can stand below each other. */
+/** The table of one workload. Only rows of the same workload are comparable. */
 final class Section {
   private final String title;
   private final List<Summary> summaries;
@@ -34,7 +34,7 @@ final class Section {
     this.title = String.join(style.dot(), work.titled(style.dot()), medians(summaries));
   }
 
-  /** What is struck out competes with nothing, and stands below all that makes its promise. */
+  /** Sorts logs that are struck out below all others of their guarantee. */
   private static Comparator<Summary> order(Losses losses) {
     return Comparator.comparing((Summary s) -> s.point().guarantee(), Comparator.reverseOrder())
         .thenComparing(s -> losses.broken(s.point().variant()).isPresent())
@@ -97,7 +97,7 @@ final class Section {
     return lines;
   }
 
-  /** Its figures are not shown: they would be compared. */
+  /** Strikes out a row and hides its values, so that nobody compares them. */
   private String struck(Cells.Table table, int row) {
     return style.warning(
         "x " + table.grid().struck(row, table.figuresFrom(), "loses more than it promises"));
@@ -108,7 +108,7 @@ final class Section {
     return summary.mark() == Status.OK ? line : style.warning(line);
   }
 
-  /** How many blocks the figures come from, in words. */
+  /** Describes the number of blocks behind the values. */
   static String medians(List<Summary> summaries) {
     int blocks = summaries.stream().mapToInt(Summary::used).max().orElse(0);
     return blocks == 1 ? "one block" : "medians of " + blocks + " blocks";

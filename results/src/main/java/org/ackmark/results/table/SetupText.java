@@ -9,11 +9,11 @@ import org.ackmark.results.systems.MeasuredSetting;
 import org.ackmark.results.systems.SettingCost;
 import org.ackmark.results.systems.Setup;
 
-/** Says how the figures of a row in the table of systems came about. Pure. */
+/** Describes how a row of the table of systems was measured. Pure. */
 final class SetupText {
   private SetupText() {}
 
-  /** Returns some sentences, which name the columns if these were not all measured alike. */
+  /** Returns the description, which names the columns if they were not all measured alike. */
   static String of(MeasuredSetting row) {
     Map<String, List<String>> columns = new LinkedHashMap<>();
     row.costs().forEach(cost -> add(columns, cost.version(), cost.setup(), "commits/s"));

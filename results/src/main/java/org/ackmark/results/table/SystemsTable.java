@@ -14,9 +14,7 @@ import org.ackmark.results.systems.MeasuredSetting;
 import org.ackmark.results.systems.SettingCost;
 import org.ackmark.results.systems.SettingLoss;
 
-/**
- * What storage systems cost and lose with their settings, for the terminal and as Markdown. Pure.
- */
+/** Renders the costs and losses of storage systems, for a terminal and as Markdown. Pure. */
 public final class SystemsTable {
   private static final List<String> FILE_SYSTEMS = List.of("ext4", "xfs", "btrfs");
   private static final int MARK_WIDTH = 2;
@@ -35,14 +33,14 @@ public final class SystemsTable {
     this.style = style;
   }
 
-  /** Returns the table as lines, each ended. */
+  /** Returns the table as text, with a final line end. */
   public static String render(List<MeasuredSetting> settings, TableStyle style) {
     return settings.isEmpty()
         ? "Nothing is measured yet.\n"
         : new SystemsTable(settings, style).text();
   }
 
-  /** Returns only what some logs lost, by their names; nothing if there is no log. */
+  /** Returns a table of only the losses of the named logs; empty if there are none. */
   public static String losses(Map<String, MeasuredSetting> logs, TableStyle style) {
     if (logs.isEmpty()) {
       return "";
@@ -183,7 +181,7 @@ public final class SystemsTable {
   private static String lost(SettingLoss loss) {
     String words = loss.words();
     return switch (words) {
-      case SettingLoss.ALL_OF_THE_RUN -> LossWords.ALL_OF_RUN; // three must fit beside each other
+      case SettingLoss.ALL_OF_THE_RUN -> LossWords.ALL_OF_RUN; // three must fit side by side
       case SettingLoss.TOO_FEW, SettingLoss.UNBOUNDED -> words;
       default -> words + (loss.isFull() ? "" : UNFINISHED);
     };
@@ -198,7 +196,7 @@ public final class SystemsTable {
     }
   }
 
-  /** Returns such losses setting by setting, in the order of the columns. */
+  /** Returns the losses beyond the documented ones, by setting and in column order. */
   private static List<List<SettingLoss>> beyondDocumented(List<MeasuredSetting> settings) {
     return settings.stream()
         .map(setting -> inOrder(setting).filter(SettingLoss::isBeyondDocumented).toList())

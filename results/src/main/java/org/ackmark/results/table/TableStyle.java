@@ -3,11 +3,11 @@ package org.ackmark.results.table;
 import java.util.List;
 
 /**
- * What the terminal can show.
+ * The capabilities of a terminal.
  *
  * @param colour whether ANSI escapes may be written; they carry no meaning of their own
  * @param unicode whether characters beyond ASCII may be written
- * @param width columns that a line may take
+ * @param width the maximum line length
  */
 public record TableStyle(boolean colour, boolean unicode, int width) {
   private static final int DEFAULT_WIDTH = 100;
@@ -19,22 +19,22 @@ public record TableStyle(boolean colour, boolean unicode, int width) {
     }
   }
 
-  /** Without colour: for files and pipes. */
+  /** Returns a style without colour, for files and pipes. */
   public static TableStyle plain() {
     return new TableStyle(false, true, DEFAULT_WIDTH);
   }
 
-  /** In lines of that many columns, as far as that is enough for a table. */
+  /** Returns a copy with the given width, but no less than a table needs. */
   public TableStyle withWidth(int columns) {
     return new TableStyle(colour, unicode, Math.max(LEAST_WIDTH, columns));
   }
 
-  /** In ASCII only: for a terminal that is not in UTF-8. */
+  /** Returns a copy limited to ASCII, for a terminal that does not use UTF-8. */
   public TableStyle ascii() {
     return new TableStyle(colour, false, width);
   }
 
-  /** Text as this terminal can show it. */
+  /** Replaces the symbols that this terminal cannot show. */
   public String shown(String text) {
     return unicode ? text : text.replace('µ', 'u').replace('×', 'x').replace('÷', '/');
   }
@@ -60,18 +60,18 @@ public record TableStyle(boolean colour, boolean unicode, int width) {
     return unicode ? "…" : "~";
   }
 
-  /** Text from a file, harmless to a terminal: no control characters, nothing it cannot show. */
+  /** Sanitizes text from a file: replaces control characters and those the terminal cannot show. */
   public String printable(String text) {
     String visible = shown(text.replaceAll("\\p{Cntrl}", " "));
     return unicode ? visible : visible.replaceAll("[^\\x20-\\x7e]", "?");
   }
 
-  /** Printable text in lines that are no longer than the width, those after the first indented. */
+  /** Sanitizes text and wraps it to the width, indenting all lines but the first. */
   public List<String> wrapped(String text, int indent) {
     return Wrapping.lines(printable(text), width, indent);
   }
 
-  /** Text that stands out, where there are escapes for it. */
+  /** Returns the text in bold, if ANSI escapes are allowed. */
   public String strong(String text) {
     return colour ? "\u001b[1m" + text + "\u001b[0m" : text;
   }

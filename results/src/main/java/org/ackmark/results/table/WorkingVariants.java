@@ -15,15 +15,15 @@ import org.ackmark.results.Status;
 import org.ackmark.results.summary.Summary;
 
 /**
- * A run whose profile claims no figures, as text for the terminal: which variants work here, and
- * why the others do not. Pure.
+ * Renders a run whose profile reports no measurements: which variants work on this machine, and why
+ * the others do not. Pure.
  */
 public final class WorkingVariants {
   private static final int TERM_WIDTH = 13;
 
   private WorkingVariants() {}
 
-  /** The text as lines, each ended. */
+  /** Returns the text, with a final line end. */
   public static String render(List<Observation> observations, TableStyle style) {
     List<Summary> all = Summary.of(observations);
     List<Summary> broken = all.stream().filter(summary -> !works(summary)).toList();
@@ -57,7 +57,7 @@ public final class WorkingVariants {
         : working + " of " + all + " variants work here. An acknowledged write survives:";
   }
 
-  /** The strongest guarantee first. */
+  /** Groups the names by guarantee, strongest first. */
   private static Map<Guarantee, Set<String>> byGuarantee(List<Summary> working) {
     Map<Guarantee, Set<String>> names = new TreeMap<>(Comparator.reverseOrder());
     for (Summary summary : working) {

@@ -3,13 +3,13 @@ package org.ackmark.results.table;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Text in lines of a width, those after the first indented. */
+/** Wraps text to a width. */
 public final class Wrapping {
   private static final int GAP = 2;
 
   private Wrapping() {}
 
-  /** A word that is longer than a line is broken. */
+  /** Wraps text, indenting all lines but the first. A word longer than a line is split. */
   public static List<String> lines(String text, int width, int indent) {
     List<String> lines = new ArrayList<>();
     StringBuilder line = new StringBuilder();
@@ -25,13 +25,13 @@ public final class Wrapping {
     return lines;
   }
 
-  /** A term in a column of its own, and its meaning beside it. */
+  /** Returns a term in its own column, with its meaning wrapped beside it. */
   static List<String> definition(String term, int termWidth, String meaning, int width) {
     String gap = " ".repeat(GAP);
     return beside(gap + term + " ".repeat(termWidth - term.length()) + gap, meaning, width);
   }
 
-  /** A text whose first line begins so, and whose others are indented by as much. */
+  /** Wraps text after a prefix, indenting the following lines by the prefix's length. */
   public static List<String> beside(String begin, String text, int width) {
     List<String> lines = new ArrayList<>();
     for (String line : lines(text, width - begin.length(), 0)) {

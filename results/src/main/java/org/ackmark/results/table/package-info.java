@@ -1,6 +1,5 @@
 /**
- * Results as text for a terminal: one table that a person understands without a manual, 100 columns
- * wide, readable without colour. Depends on the packages of the records, of the summary and of
- * latency, of the comparison, of the history and of machines.
+ * Renders results as tables for a terminal. Each table is self-explanatory and readable without
+ * colour.
  */
 package org.ackmark.results.table;

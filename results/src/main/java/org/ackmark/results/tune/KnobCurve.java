@@ -7,7 +7,7 @@ import org.ackmark.results.Checks;
  * The response times that short trials found for the values of one knob. Immutable.
  *
  * @param knob its name in a profile, such as {@code maxDelay}, or {@code variant}
- * @param setting what the points have in common, such as {@code group}
+ * @param setting the setting that the points share, such as {@code group}
  * @param ratePerSecond the rate of the trials
  * @param points in rising order if the values are numbers
  */
@@ -24,9 +24,9 @@ public record KnobCurve(String knob, String setting, long ratePerSecond, List<Po
   /**
    * One value of the knob.
    *
-   * @param label the value as people write it
-   * @param value the value, in nanoseconds for a time; absent if it is no number
-   * @param held whether at least one trial held the rate
+   * @param label the value in human-readable form
+   * @param value the value, in nanoseconds for a time; absent if it is not a number
+   * @param sustained whether at least one trial sustained the rate
    * @param chosen whether this is the best setting of the run
    */
   public record Point(

@@ -12,21 +12,21 @@ import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.tune.TunedSetting.Place;
 
 /**
- * What a search for a setting was asked, and what it found: the content of {@code tune.json}.
- * Immutable.
+ * The requirement and the result of a tuning run: the content of {@code tune.json}. Immutable.
  *
- * @param requirement all that was asked, as it can be asked again
- * @param bounds of response times, such as {@code p99<2ms}; absent for none
- * @param p99LimitNs the one of the 99th percentile; absent for none
- * @param ratePerSecond that was to be held; absent if the highest was sought
- * @param mostLostNs the time whose writes may be lost; absent for no bound
- * @param mostLostBytes the same in bytes
- * @param crash in which, to follow "when"
- * @param settle what would settle it where the outcome is open; absent elsewhere
- * @param notes what else is worth knowing, a sentence each; absent in files of earlier versions
- * @param settings all that were looked at, the best first
+ * @param requirement the whole requirement, in a form that can be given again
+ * @param bounds the response time bounds, such as {@code p99<2ms}; absent if there are none
+ * @param p99LimitNs the bound on the 99th percentile; absent if there is none
+ * @param ratePerSecond the rate to sustain; absent if the highest rate was sought
+ * @param mostLostNs the maximum time span of lost writes; absent if unbounded
+ * @param mostLostBytes the maximum number of lost bytes; absent if unbounded
+ * @param crash the kind of crash, as a clause that can follow "when"
+ * @param settle how to settle an inconclusive outcome; absent for other outcomes
+ * @param notes further remarks, one sentence each; absent in files of earlier versions
+ * @param settings all settings that were considered, best first
  * @param curves response times against each knob; absent in files of earlier versions
- * @param skippedKnobs the knobs that can't matter here, each with the reason; absent likewise
+ * @param skippedKnobs the knobs that are irrelevant here, each with the reason; absent in files of
+ *     earlier versions
  */
 public record TuneResult(
     String requirement,
@@ -76,19 +76,19 @@ public record TuneResult(
         skippedKnobs);
   }
 
-  /** Writes it: replaced as a whole, synced. */
+  /** Replaces the run's {@code tune.json} atomically and syncs it. */
   public void write(RunDirectory directory) {
     directory.write(FILE, this);
   }
 
-  /** Reads it; empty if the run has none. */
+  /** Reads the run's {@code tune.json}; empty if it has none. */
   public static Optional<TuneResult> read(RunDirectory directory) {
     return directory.exists(FILE)
         ? Optional.of(directory.object(FILE, TuneResult.class))
         : Optional.empty();
   }
 
-  /** The recommended setting, or the one that comes nearest. */
+  /** Returns the recommended setting, or the one that comes nearest. */
   public TunedSetting best() {
     return settings.getFirst();
   }
@@ -106,12 +106,12 @@ public record TuneResult(
         .toList();
   }
 
-  /** What a looser requirement would buy, if that was measured. */
+  /** Returns the setting that a looser requirement would allow, if it was measured. */
   public Optional<TunedSetting> looser() {
     return at(Place.LOOSER).filter(setting -> setting.p99Ns() != null).findFirst();
   }
 
-  /** Whether a setting may lose no more than was allowed. */
+  /** Returns whether a setting's loss bounds are within the requirement. */
   public boolean allows(TunedSetting setting) {
     return within(setting.mayLoseNs(), mostLostNs) && within(setting.mayLoseBytes(), mostLostBytes);
   }

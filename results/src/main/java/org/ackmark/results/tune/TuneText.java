@@ -10,7 +10,7 @@ import org.ackmark.results.table.TableStyle;
 import org.ackmark.results.table.Wrapping;
 import org.ackmark.results.tune.TunedSetting.Place;
 
-/** A search for a setting for a terminal: the answer first, then why no other. Pure. */
+/** Renders a tuning result for a terminal: the answer first, then why the others lost. Pure. */
 public final class TuneText {
   private static final int INDENT = 4;
   private static final String GAP = "  ";
@@ -31,7 +31,7 @@ public final class TuneText {
             .skip(1)
             .filter(setting -> setting.place() != Place.LOOSER)
             .toList();
-    Map<String, String> named = new LinkedHashMap<>(); // by reason: many have the same
+    Map<String, String> named = new LinkedHashMap<>(); // by reason, which many share
     others.forEach(other ->
         named.merge(words.reason(other), name(other), (before, more) -> before + ", " + more));
     if (!named.isEmpty()) {
@@ -66,7 +66,7 @@ public final class TuneText {
     return setting.setting() + (setting.place() == Place.RUNNER_UP ? ", runner-up" : "") + use;
   }
 
-  /** Names and reason side by side; below each other where the names are too long for that. */
+  /** Returns names and reason side by side, or one above the other if the names are too long. */
   private static List<String> other(String names, String reason, int column, TableStyle style) {
     String shown = style.printable(names);
     List<String> lines = new ArrayList<>();

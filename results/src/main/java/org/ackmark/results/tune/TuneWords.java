@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import org.ackmark.results.Quantities;
 
-/** A search for a setting in sentences, the same on a terminal and on a page. Immutable. */
+/** Words a tuning result in sentences that terminal and report share. Immutable. */
 public final class TuneWords {
   private static final String NOTHING = "nothing";
 
@@ -50,7 +50,7 @@ public final class TuneWords {
     };
   }
 
-  /** What else is worth knowing, a sentence each. */
+  /** Returns further remarks, one sentence each. */
   public List<String> remarks() {
     List<String> remarks = new ArrayList<>(result.notes());
     if (result.settle() != null) {
@@ -68,7 +68,7 @@ public final class TuneWords {
     return remarks;
   }
 
-  /** Why that setting is not the answer; what it did, where figures say so. */
+  /** Returns why a setting was not chosen, or its measurements if those are the reason. */
   public String reason(TunedSetting setting) {
     if (setting.reason() == null) {
       return figures(setting);
@@ -78,7 +78,7 @@ public final class TuneWords {
         : setting.reason() + ": p99 " + Quantities.time(setting.p99Ns());
   }
 
-  /** What may be lost within both bounds; null is none. */
+  /** Describes the loss that both bounds allow; a null bound is unlimited. */
   public String loss(Long ns, Long bytes) {
     if (ns == null && bytes == null) {
       return "any number of writes";

@@ -7,24 +7,26 @@ import org.ackmark.results.Checks;
 import org.ackmark.results.Labelled;
 
 /**
- * A setting that was looked at in a search for one. Immutable.
+ * A setting that a tuning run considered. Immutable.
  *
- * @param setting for people, such as {@code async (maxLag 10ms)}
+ * @param setting its display name, such as {@code async (maxLag 10ms)}
  * @param inUse whether it is the one in use today
  * @param options every option of the log, by name
- * @param reason why it is not recommended; absent where the figures say so
- * @param ratePerSecond at which it was loaded; absent if it was not
- * @param p99Ns 99 in 100 records were acknowledged so long after they were due; absent if unknown
- * @param p99LowNs where that lies, with 90 % confidence; absent if it was not verified
- * @param p99HighNs the other end
- * @param blocks loads that this rests on, each in a process of its own
- * @param disturbedBlocks loads that don't count because the machine was not as usual
- * @param marginPercent by how much it stays below the bound that it comes nearest to; negative
- *     above it; absent without a bound
- * @param mayLoseNs the time whose writes a crash may take, as it promises; absent for no bound
- * @param mayLoseBytes the same in bytes
- * @param lossKnown how that is known: promised, simulated, or measured on a file system
- * @param promiseBroken whether crashes took more than it promises; the reason says what
+ * @param reason why it is not recommended; absent if its measurements are the reason
+ * @param ratePerSecond the rate at which it was loaded; absent if it was not
+ * @param p99Ns the 99th percentile of the response time; absent if unknown
+ * @param p99LowNs the lower end of the 90 % confidence interval of p99; absent if it was not
+ *     verified
+ * @param p99HighNs the upper end of that interval
+ * @param blocks the number of loads behind these values, each in its own process
+ * @param disturbedBlocks the number of loads excluded because the machine was disturbed
+ * @param marginPercent its distance below the tightest bound; negative if above it; absent without
+ *     a bound
+ * @param mayLoseNs the promised maximum time span of lost writes; absent if unbounded
+ * @param mayLoseBytes the promised maximum number of lost bytes; absent if unbounded
+ * @param lossKnown the evidence for those bounds: promised, simulated, or measured on a file system
+ * @param promiseBroken whether it lost more than promised in a crash; {@code reason} has the
+ *     details
  * @param replication how it is replicated, such as {@code log-3-2-2-synced} with N, R, W and the
  *     level; absent for a single log
  */
@@ -50,12 +52,12 @@ public record TunedSetting(
   public enum Place implements Labelled {
     /** It meets the requirement, and none is better. */
     RECOMMENDED("recommended"),
-    /** It comes nearest, but surely or perhaps it does not meet the requirement. */
+    /** It comes nearest, but was not shown to meet the requirement. */
     NEAREST("comes nearest"),
-    /** It was verified beside the best. */
+    /** It was verified along with the best. */
     RUNNER_UP("runner-up"),
     RULED_OUT(""),
-    /** It may lose more than is allowed: what a looser requirement would buy. */
+    /** It may lose more than is allowed, and shows the gain from a looser requirement. */
     LOOSER("may lose more than was allowed");
 
     private final String words;
@@ -64,7 +66,7 @@ public record TunedSetting(
       this.words = words;
     }
 
-    /** For people; empty where a reason says it all. */
+    /** Returns its display text; empty if the setting's reason is enough. */
     public String inWords() {
       return words;
     }

@@ -1,5 +1,2 @@
-/**
- * What a search for a setting found: the records, their file {@code tune.json}, and their words.
- * Depends on the records, the files, and the style of the tables.
- */
+/** The result of a tuning run: its records, the file {@code tune.json}, and its text. */
 package org.ackmark.results.tune;
