@@ -26,9 +26,9 @@ public final class Checks {
   }
 
   /** Rejects a value below {@code min}; null is allowed. */
-  public static void atLeast(long least, String name, Number value) {
-    if (value != null && value.longValue() < least) {
-      throw new IllegalArgumentException(name + "=" + value + ", must be at least " + least);
+  public static void atLeast(long min, String name, Number value) {
+    if (value != null && value.longValue() < min) {
+      throw new IllegalArgumentException(name + "=" + value + ", must be at least " + min);
     }
   }
 
@@ -43,11 +43,11 @@ public final class Checks {
   }
 
   /** Rejects fewer than {@code min} values, and any value that is not finite. */
-  public static void values(String name, double[] values, int least) {
+  public static void values(String name, double[] values, int min) {
     if (values == null) {
       throw new IllegalArgumentException(name + "=null");
     }
-    atLeast(least, name + ".length", values.length);
+    atLeast(min, name + ".length", values.length);
     for (int i = 0; i < values.length; i++) {
       finite(name + "[" + i + "]", values[i]);
     }
@@ -60,11 +60,10 @@ public final class Checks {
     }
   }
 
-  public static void between(String name, Number value, Number least, Number most) {
-    if (!(value.doubleValue() >= least.doubleValue()
-        && value.doubleValue() <= most.doubleValue())) {
+  public static void between(String name, Number value, Number min, Number max) {
+    if (!(value.doubleValue() >= min.doubleValue() && value.doubleValue() <= max.doubleValue())) {
       throw new IllegalArgumentException(
-          name + "=" + value + ", must be from " + least + " to " + most);
+          name + "=" + value + ", must be from " + min + " to " + max);
     }
   }
 

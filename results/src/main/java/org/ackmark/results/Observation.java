@@ -65,7 +65,7 @@ public record Observation(
     knobs = knobs == null ? Parameters.none() : knobs;
     metrics = checked(metrics);
     checkReasons(status, reason, skipped);
-    checkFigures(status, durationNs, cost.commits() != null || !metrics.isEmpty());
+    checkMeasurements(status, durationNs, cost.commits() != null || !metrics.isEmpty());
   }
 
   public static ObservationBuilder of(Point point, int block, int position) {
@@ -125,13 +125,13 @@ public record Observation(
     }
   }
 
-  private static void checkFigures(Status status, long durationNs, boolean figures) {
-    boolean needsFigures = status != Status.FAILED && status != Status.SKIPPED;
-    if (needsFigures && (!figures || durationNs == 0)) {
+  private static void checkMeasurements(Status status, long durationNs, boolean measured) {
+    boolean needsMeasurements = status != Status.FAILED && status != Status.SKIPPED;
+    if (needsMeasurements && (!measured || durationNs == 0)) {
       throw new IllegalArgumentException(
           "status " + status.label() + " without commits, metrics or durationNs");
     }
-    if (status == Status.SKIPPED && figures) {
+    if (status == Status.SKIPPED && measured) {
       throw new IllegalArgumentException("status skipped with figures");
     }
   }

@@ -14,7 +14,7 @@ public final class Quantities {
   /** Stands for a value that is not known. */
   public static final String NONE = "n/a";
 
-  private static final double LEAST_RATIO = 0.001;
+  private static final double MIN_RATIO = 0.001;
 
   private static final List<Unit> TIMES =
       List.of(
@@ -42,7 +42,7 @@ public final class Quantities {
   }
 
   /** Formats the value of a metric with the unit in its name, such as {@code p99Ns}. */
-  public static String figure(String metric, Number value) {
+  public static String metricValue(String metric, Number value) {
     if (metric.endsWith("Ns")) {
       return time(value);
     }
@@ -136,8 +136,8 @@ public final class Quantities {
     if (value == 0) {
       return "0";
     }
-    return value < LEAST_RATIO
-        ? "<" + LEAST_RATIO
+    return value < MIN_RATIO
+        ? "<" + MIN_RATIO
         : String.format(Locale.ROOT, value < 0.0995 ? "%.3f" : "%.2f", value);
   }
 

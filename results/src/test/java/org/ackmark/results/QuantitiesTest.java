@@ -82,7 +82,7 @@ class QuantitiesTest {
     "syncsPerCommit, 0.0156, 0.016"
   })
   void shouldTakeTheUnitFromTheNameOfAMetric(String metric, double value, String text) {
-    assertEquals(text, Quantities.figure(metric, value));
+    assertEquals(text, Quantities.metricValue(metric, value));
   }
 
   @Test
@@ -90,7 +90,7 @@ class QuantitiesTest {
     assertEquals(Quantities.NONE, Quantities.time(null));
     assertEquals(Quantities.NONE, Quantities.rate(null));
     assertEquals(Quantities.NONE, Quantities.ratio(null));
-    assertEquals(Quantities.NONE, Quantities.figure("bytesPerSecond", null));
+    assertEquals(Quantities.NONE, Quantities.metricValue("bytesPerSecond", null));
   }
 
   @Test

@@ -12,7 +12,7 @@ import java.util.List;
  */
 public record Answer(String need, List<Pick> picks, String remark) {
   /** The recommended log for one load. */
-  public record Pick(String variant, String figures) {}
+  public record Pick(String variant, String performance) {}
 
   public Answer {
     picks = List.copyOf(picks);
@@ -26,7 +26,7 @@ public record Answer(String need, List<Pick> picks, String remark) {
     List<String> lines = new ArrayList<>(List.of(need + ", take"));
     for (Pick pick : picks) {
       String end = lines.size() < picks.size() ? ";" : ".";
-      lines.add(pick.variant + ": " + pick.figures + end);
+      lines.add(pick.variant + ": " + pick.performance + end);
     }
     if (!remark.isEmpty()) {
       lines.add(remark);

@@ -23,10 +23,10 @@ import org.ackmark.results.table.LossWords;
 /** Chooses among the logs of one run and words the choice. Immutable. */
 final class Choices {
   /** More promises would make the answer too long; the table shows them all. */
-  private static final int MOST_PROMISES = 4;
+  private static final int MAX_PROMISES = 4;
 
   /** Further names are only counted. */
-  private static final int MOST_NAMED = 3;
+  private static final int MAX_NAMED = 3;
 
   private static final MathContext DIGITS = new MathContext(3); // the fourth digit is noise
 
@@ -73,7 +73,7 @@ final class Choices {
 
   /** Returns whether a log keeps its promise and its results are valid. */
   private boolean counts(Contender contender) {
-    return contender.sound()
+    return contender.valid()
         && losses.broken(contender.variant()).isEmpty()
         && contender.guarantee() != Guarantee.NOTHING;
   }
@@ -95,7 +95,7 @@ final class Choices {
         .map(this::promise)
         .distinct()
         .sorted(AnswerPromise.ORDER)
-        .limit(MOST_PROMISES)
+        .limit(MAX_PROMISES)
         .toList();
   }
 
@@ -138,7 +138,7 @@ final class Choices {
     }
     List<Answer.Pick> picks =
         choices.stream()
-            .map(choice -> new Answer.Pick(choice.taken.variant(), figures(choice)))
+            .map(choice -> new Answer.Pick(choice.taken.variant(), performance(choice)))
             .toList();
     String lost =
         choices.stream()
@@ -149,7 +149,7 @@ final class Choices {
     return new Answer(need, picks, losses.results().isEmpty() ? "" : lost + ".");
   }
 
-  private String figures(Choice choice) {
+  private String performance(Choice choice) {
     Long p99Ns = choice.taken.summary().latency().p99Ns();
     return "%s commits/s with %s%s%s"
         .formatted(
@@ -166,7 +166,7 @@ final class Choices {
 
   private static String named(List<Contender> contenders) {
     List<String> names = contenders.stream().map(Contender::variant).distinct().toList();
-    return Phrases.first(names.size() <= MOST_NAMED ? MOST_NAMED : MOST_NAMED - 1, ", ", names);
+    return Phrases.first(names.size() <= MAX_NAMED ? MAX_NAMED : MAX_NAMED - 1, ", ", names);
   }
 
   /** Describes a log's measured loss in the kind of crash that the promise covers. */
@@ -174,9 +174,10 @@ final class Choices {
     boolean ofPower = promise.survives() == Guarantee.POWER_LOSS || promise.statesWindow();
     CrashClass crash =
         promise.survives() == Guarantee.OS_CRASH ? CrashClass.KERNEL : CrashClass.KILL;
-    return (ofPower ? losses.of(variant) : told(variant, crash))
+    return (ofPower ? losses.of(variant) : conclusiveRow(variant, crash))
         .map(row -> "%s lost %s".formatted(variant, LossWords.found(row)))
-        .or(() -> told(variant, CrashClass.SIMULATED).flatMap(row -> simulated(row, crash)))
+        .or(() ->
+            conclusiveRow(variant, CrashClass.SIMULATED).flatMap(row -> simulated(row, crash)))
         .orElse("what " + variant + " loses was not measured");
   }
 
@@ -195,7 +196,7 @@ final class Choices {
         : Optional.empty();
   }
 
-  private Optional<CrashRow> told(String variant, CrashClass crash) {
+  private Optional<CrashRow> conclusiveRow(String variant, CrashClass crash) {
     return losses.results().stream()
         .flatMap(result -> result.rows().stream())
         .filter(row -> row.log().variant().equals(variant))
@@ -204,10 +205,10 @@ final class Choices {
   }
 
   private Optional<String> leftOut() {
-    List<Contender> doubtful = contenders.stream().filter(c -> !c.sound()).toList();
-    return doubtful.isEmpty()
+    List<Contender> unreliable = contenders.stream().filter(c -> !c.valid()).toList();
+    return unreliable.isEmpty()
         ? Optional.empty()
-        : Optional.of("Left out, because it was disturbed or failed: " + named(doubtful) + ".");
+        : Optional.of("Left out, because it was disturbed or failed: " + named(unreliable) + ".");
   }
 
   /**

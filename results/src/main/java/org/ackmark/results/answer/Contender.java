@@ -39,7 +39,7 @@ public record Contender(Summary summary, List<Observation> all) {
             .map(all -> new Contender(Summary.of(all).getFirst(), all))
             .toList();
     return Groups.by(contenders, contender -> Work.of(contender.summary)).values().stream()
-        .reduce((most, next) -> next.size() > most.size() ? next : most)
+        .reduce((largest, next) -> next.size() > largest.size() ? next : largest)
         .orElse(List.of());
   }
 
@@ -56,7 +56,7 @@ public record Contender(Summary summary, List<Observation> all) {
   }
 
   /** Returns whether its results are valid: no block failed, and all used blocks are valid. */
-  public boolean sound() {
+  public boolean valid() {
     return Pace.of(summary) != null && summary.trusted();
   }
 

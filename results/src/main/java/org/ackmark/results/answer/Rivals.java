@@ -56,7 +56,7 @@ public final class Rivals {
   /** An Ackmark variant and the fastest of its rivals. */
   private record Pair(Contender other, Contender own, List<Contender> rivals) {
     String times() {
-      boolean repeated = !own.once() && !other.once() && other.sound();
+      boolean repeated = !own.once() && !other.once() && other.valid();
       boolean clear = repeated && (own.leads(other) || other.leads(own));
       return (clear ? "" : UNCLEAR) + Quantities.ratio(own.perSecond() / other.perSecond());
     }
@@ -89,7 +89,7 @@ public final class Rivals {
   static Rivals of(List<Observation> observations, Set<String> others, Losses losses) {
     List<Pair> pairs = new ArrayList<>();
     for (List<Contender> all : Groups.by(Contender.of(observations), Contender::load).values()) {
-      List<Contender> sound = all.stream().filter(Contender::sound).toList();
+      List<Contender> valid = all.stream().filter(Contender::valid).toList();
       List<Contender> rivals =
           all.stream()
               .filter(each -> others.contains(each.variant()) && Pace.of(each.summary()) != null)
@@ -98,7 +98,7 @@ public final class Rivals {
       rivals.stream()
           .max(Comparator.comparing(Contender::guarantee).thenComparing(pace))
           .ifPresent(other ->
-              sound.stream()
+              valid.stream()
                   .filter(own -> !others.contains(own.variant()))
                   .filter(own -> losses.broken(own.variant()).isEmpty())
                   .filter(own -> own.guarantee().compareTo(other.guarantee()) >= 0)

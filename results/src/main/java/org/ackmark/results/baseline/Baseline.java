@@ -15,10 +15,10 @@ import org.ackmark.results.files.StoredRun;
  */
 public record Baseline(String name, String fingerprint, String profileHash, List<StoredRun> runs) {
   /** The minimum number of runs for estimating the spread between sessions. */
-  public static final int LEAST_RUNS = 3;
+  public static final int MIN_RUNS = 3;
 
   /** The minimum number of distinct days, since neighbours and thermal states change by the day. */
-  public static final int LEAST_DAYS = 2;
+  public static final int MIN_DAYS = 2;
 
   /** The lifetime of a baseline after its last run, since machines are patched, moved and worn. */
   public static final Duration EXPIRY = Duration.ofDays(90);
@@ -37,7 +37,7 @@ public record Baseline(String name, String fingerprint, String profileHash, List
   }
 
   public State state(Instant now) {
-    if (runs.size() < LEAST_RUNS || days(runs) < LEAST_DAYS) {
+    if (runs.size() < MIN_RUNS || days(runs) < MIN_DAYS) {
       return State.FORMING;
     }
     return last().plus(EXPIRY).isBefore(now) ? State.EXPIRED : State.VALID;
@@ -47,7 +47,7 @@ public record Baseline(String name, String fingerprint, String profileHash, List
     return switch (state(now)) {
       case FORMING ->
           "%s is forming: %s of %s runs, on %s of %s days; promote more runs"
-              .formatted(name, runs.size(), LEAST_RUNS, days(runs), LEAST_DAYS);
+              .formatted(name, runs.size(), MIN_RUNS, days(runs), MIN_DAYS);
       case VALID -> "%s is valid: %s runs on %s days".formatted(name, runs.size(), days(runs));
       case EXPIRED ->
           "%s has expired: its last run is of %s, more than %s days ago; promote new runs"

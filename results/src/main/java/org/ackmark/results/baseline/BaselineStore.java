@@ -35,7 +35,7 @@ public final class BaselineStore {
   /** Copies a run into a baseline; rejects one that is incomplete, failed or already there. */
   public Path promote(StoredRun run, String name) {
     requireName(name);
-    requireSound(run);
+    requireValid(run);
     Path target = folder(run.environment().fingerprint(), run.profileHash(), name);
     Path copy = target.resolve(run.run().id());
     if (Files.exists(copy)) {
@@ -101,16 +101,16 @@ public final class BaselineStore {
     }
   }
 
-  private static void requireSound(StoredRun run) {
+  private static void requireValid(StoredRun run) {
     if (run.run().status() != RunStatus.COMPLETE || run.torn()) {
       throw new ResultsException(run.path(), "is not complete: no baseline is made of it");
     }
-    long sound = run.observations().stream().filter(o -> o.status() == Status.OK).count();
-    if (2 * sound < run.observations().size()) {
+    long valid = run.observations().stream().filter(o -> o.status() == Status.OK).count();
+    if (2 * valid < run.observations().size()) {
       throw new ResultsException(
           run.path(),
           "only %s of %s observations ran as intended: no baseline is made of it"
-              .formatted(sound, run.observations().size()));
+              .formatted(valid, run.observations().size()));
     }
   }
 }

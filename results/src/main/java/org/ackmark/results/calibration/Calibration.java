@@ -63,13 +63,13 @@ public record Calibration(
       double powerOf20Percent,
       double powerOf10Percent) {
     /** Below this power, a 20 % change is missed more often than it is detected. */
-    private static final double LEAST_POWER = 0.5;
+    private static final double MIN_POWER = 0.5;
 
     /**
      * Returns whether it can detect a build that is 20 % slower, which is the purpose of a gate.
      */
     public boolean usable() {
-      return powerOf20Percent >= LEAST_POWER;
+      return powerOf20Percent >= MIN_POWER;
     }
   }
 

@@ -35,8 +35,8 @@ public final class Calibrator {
   /** The default lower limit of a margin. */
   public static final double FLOOR_PERCENT = 3;
 
-  static final int LEAST_BLOCKS = 12;
-  static final int MOST_BLOCKS = 24;
+  static final int MIN_BLOCKS = 12;
+  static final int MAX_BLOCKS = 24;
 
   /** The target probability of detecting a 20 % change. */
   public static final double ENOUGH = 0.95;
@@ -95,10 +95,10 @@ public final class Calibrator {
   }
 
   private int blocksFor(double sd) {
-    return Stream.iterate(LEAST_BLOCKS, n -> n < MOST_BLOCKS, n -> n + 1)
+    return Stream.iterate(MIN_BLOCKS, n -> n < MAX_BLOCKS, n -> n + 1)
         .filter(n -> power(sd, n, FIFTH, margin(sd, n)) >= ENOUGH)
         .findFirst()
-        .orElse(MOST_BLOCKS);
+        .orElse(MAX_BLOCKS);
   }
 
   double margin(double sd, int blocks) {

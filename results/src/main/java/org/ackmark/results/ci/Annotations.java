@@ -10,7 +10,7 @@ import org.ackmark.results.compare.Outcome;
  * silently drops all but ten annotations of a kind per step.
  */
 public final class Annotations {
-  private static final int MOST_OF_A_KIND = 5;
+  private static final int MAX_PER_KIND = 5;
 
   private Annotations() {}
 
@@ -22,7 +22,7 @@ public final class Annotations {
     for (String kind : List.of("error", "warning")) {
       JudgedEffect.worstFirst(result.comparisons()).stream()
           .filter(judged -> kind(judged.outcome()).equals(kind))
-          .limit(MOST_OF_A_KIND)
+          .limit(MAX_PER_KIND)
           .forEach(judged -> lines.append(command(kind, judged.title(), judged.sentence())));
     }
     return lines.toString();

@@ -66,7 +66,7 @@ record JudgedEffect(Comparison comparison, Effect effect) {
     if (effect.effectPercent() == null) {
       return effect.metric() + ": " + (remark().isEmpty() ? "not measured" : remark());
     }
-    String figures =
+    String estimate =
         "%s %s, interval %s, margin %s, %s samples, %s in the base, %s in the candidate"
             .formatted(
                 effect.metric(),
@@ -76,7 +76,7 @@ record JudgedEffect(Comparison comparison, Effect effect) {
                 effect.samples(),
                 EffectCells.value(effect, effect.base()),
                 EffectCells.value(effect, effect.candidate()));
-    return remark().isEmpty() ? figures : figures + "; " + remark();
+    return remark().isEmpty() ? estimate : estimate + "; " + remark();
   }
 
   private boolean vetoed() {

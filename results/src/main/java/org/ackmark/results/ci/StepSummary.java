@@ -17,8 +17,8 @@ public final class StepSummary {
   /** The size limit of one step's summary; GitHub allows 1,024 KiB. */
   public static final int MOST_BYTES = 1_000_000;
 
-  private static final int MOST_ROWS_SHOWN = 20;
-  private static final int MOST_NOTES = 20;
+  private static final int MAX_ROWS_SHOWN = 20;
+  private static final int MAX_NOTES = 20;
   private static final String TABLE_HEAD =
       """
 
@@ -33,14 +33,14 @@ public final class StepSummary {
   /**
    * Returns the summary in at most {@code maxBytes} of UTF-8; empty if not even the verdict fits.
    */
-  public static String render(GateResult result, int mostBytes) {
+  public static String render(GateResult result, int maxBytes) {
     List<String> parts = parts(result);
     String whole = String.join("", parts);
-    if (bytes(whole) <= mostBytes) {
+    if (bytes(whole) <= maxBytes) {
       return whole;
     }
     StringBuilder text = new StringBuilder();
-    int left = mostBytes - bytes(FOLDED_END + CUT);
+    int left = maxBytes - bytes(FOLDED_END + CUT);
     for (String part : parts) {
       left -= bytes(part);
       if (left < 0) {
@@ -61,15 +61,15 @@ public final class StepSummary {
     parts.add(head(result));
     List<JudgedEffect> judged = JudgedEffect.worstFirst(result.comparisons());
     for (int i = 0; i < judged.size(); i++) {
-      if (i == MOST_ROWS_SHOWN) {
+      if (i == MAX_ROWS_SHOWN) {
         parts.add("\n<details><summary>" + (judged.size() - i) + " more</summary>\n");
       }
-      if (i == 0 || i == MOST_ROWS_SHOWN) {
+      if (i == 0 || i == MAX_ROWS_SHOWN) {
         parts.add(TABLE_HEAD);
       }
       parts.add(row(judged.get(i)));
     }
-    if (judged.size() > MOST_ROWS_SHOWN) {
+    if (judged.size() > MAX_ROWS_SHOWN) {
       parts.add(FOLDED_END);
     }
     parts.addAll(notes(result.comparisons()));
@@ -128,7 +128,7 @@ public final class StepSummary {
     lines.add("\n");
     notes.stream()
         .distinct()
-        .limit(MOST_NOTES)
+        .limit(MAX_NOTES)
         .forEach(note -> lines.add("- " + Markdown.escaped(note) + "\n"));
     return notes.isEmpty() ? List.of() : lines;
   }

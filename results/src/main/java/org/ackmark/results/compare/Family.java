@@ -13,7 +13,7 @@ import org.ackmark.results.stats.SignFlip;
  * as one family by Holm's method. Pure.
  */
 final class Family {
-  private static final int MOST_SAMPLES = 400;
+  private static final int MAX_SAMPLES = 400;
 
   private final boolean paired;
 
@@ -31,16 +31,16 @@ final class Family {
   }
 
   private Effect judged(LogEffect e, double pAdjusted, int family) {
-    Verdict figures =
+    Verdict estimated =
         Judgement.of(
             e.interval(),
             pAdjusted,
             e.margin().log(),
             Rules.STANDARD.alpha(),
             e.metric().higherIsBetter());
-    boolean hidden = figures == Verdict.SAME && e.margin().blind();
-    Verdict verdict = e.gaps().allowed(hidden ? Verdict.INCONCLUSIVE : figures);
-    if (e.samples() == 0 || figures != Verdict.INCONCLUSIVE && !hidden) {
+    boolean hidden = estimated == Verdict.SAME && e.margin().blind();
+    Verdict verdict = e.gaps().allowed(hidden ? Verdict.INCONCLUSIVE : estimated);
+    if (e.samples() == 0 || estimated != Verdict.INCONCLUSIVE && !hidden) {
       return effect(e, true, pAdjusted, verdict, null, e.note());
     }
     boolean chance = beyond(e);
@@ -55,7 +55,7 @@ final class Family {
   }
 
   /** Returns the minimum number of blocks that can detect a change among this many metrics. */
-  int leastBlocks(int family) {
+  int minBlocks(int family) {
     int blocks = 1;
     while (Holm.largestFamily(SignFlip.smallestPValue(blocks), Rules.STANDARD.alpha()) < family) {
       blocks++;
@@ -145,17 +145,17 @@ final class Family {
 
   /** Returns the number of further samples needed for an effect of this size to be significant. */
   private Integer moreAgainstChance(LogEffect e, int family) {
-    int least = paired ? leastBlocks(family) : 1;
-    return more(e, Math.abs(e.center()), 1 - Rules.STANDARD.alpha() / family, least);
+    int min = paired ? minBlocks(family) : 1;
+    return more(e, Math.abs(e.center()), 1 - Rules.STANDARD.alpha() / family, min);
   }
 
-  private Integer more(LogEffect e, double distance, double confidence, int least) {
+  private Integer more(LogEffect e, double distance, double confidence, int min) {
     if (e.sd() == 0 || distance == 0) {
       return null;
     }
     int enough =
-        Power.blocksFor(spread(e), distance, 0, confidence, Rules.STANDARD.power(), MOST_SAMPLES);
-    return enough >= MOST_SAMPLES ? null : Math.max(1, Math.max(least, enough) - e.samples());
+        Power.blocksFor(spread(e), distance, 0, confidence, Rules.STANDARD.power(), MAX_SAMPLES);
+    return enough >= MAX_SAMPLES ? null : Math.max(1, Math.max(min, enough) - e.samples());
   }
 
   /** Converts a log ratio to a percentage; null if it is unbounded. */

@@ -15,9 +15,9 @@ import org.ackmark.results.environment.NetworkInterface;
  */
 final class MinorFacts {
   /** A smaller relative change is unlikely to explain a changed result. */
-  private static final double LEAST_SHARE = 0.1;
+  private static final double MIN_SHARE = 0.1;
 
-  private static final double LEAST_LOAD = 0.5;
+  private static final double MIN_LOAD = 0.5;
 
   private MinorFacts() {}
 
@@ -63,8 +63,8 @@ final class MinorFacts {
   static boolean far(String fact, double before, double after) {
     double change = Math.abs(after - before);
     return fact.endsWith("loadAverage")
-        ? change >= LEAST_LOAD
-        : change >= LEAST_SHARE * Math.max(before, after) && change > 0;
+        ? change >= MIN_LOAD
+        : change >= MIN_SHARE * Math.max(before, after) && change > 0;
   }
 
   private static List<String> links(List<NetworkInterface> interfaces) {

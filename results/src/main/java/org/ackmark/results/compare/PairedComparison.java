@@ -197,7 +197,7 @@ public final class PairedComparison {
           smallest,
           size,
           Rules.STANDARD.alpha() / size,
-          family.leastBlocks(size));
+          family.minBlocks(size));
     }
     return null;
   }
@@ -227,7 +227,7 @@ public final class PairedComparison {
     private final TreeMap<Integer, List<Observation>> all = new TreeMap<>();
     private final TreeMap<Integer, List<Observation>> kept = new TreeMap<>();
 
-    private final Map<Measured, TreeMap<Integer, Observation>> sound = new HashMap<>();
+    private final Map<Measured, TreeMap<Integer, Observation>> valid = new HashMap<>();
 
     record Pair(Observation base, Observation candidate) {}
 
@@ -249,7 +249,7 @@ public final class PairedComparison {
       inBlock.stream()
           .filter(o -> o.status() == Status.OK)
           .forEach(o ->
-              sound
+              valid
                   .computeIfAbsent(new Measured(o.point(), o.arm()), _ -> new TreeMap<>())
                   .putIfAbsent(block, o));
     }
@@ -271,9 +271,9 @@ public final class PairedComparison {
 
     /** Returns a pair for each block in which both arms have a valid observation. */
     List<Pair> pairs(Point point, String base, String candidate) {
-      Map<Integer, Observation> others = sound(point, candidate);
+      Map<Integer, Observation> others = valid(point, candidate);
       List<Pair> pairs = new ArrayList<>();
-      sound(point, base)
+      valid(point, base)
           .forEach((block, one) -> {
             if (others.containsKey(block)) {
               pairs.add(new Pair(one, others.get(block)));
@@ -283,8 +283,8 @@ public final class PairedComparison {
     }
 
     /** Returns the valid observations by block. */
-    private Map<Integer, Observation> sound(Point point, String arm) {
-      return sound.getOrDefault(new Measured(point, arm), new TreeMap<>());
+    private Map<Integer, Observation> valid(Point point, String arm) {
+      return valid.getOrDefault(new Measured(point, arm), new TreeMap<>());
     }
   }
 }

@@ -169,7 +169,7 @@ public final class SessionComparison {
   private LogEffect bySession(Point point, Metric metric) {
     double[] before = baseValues.sessions(point, metric);
     double[] after = candidateValues.sessions(point, metric);
-    return effect(point, metric, before, after, Baseline.LEAST_RUNS, this::betweenSessions);
+    return effect(point, metric, before, after, Baseline.MIN_RUNS, this::betweenSessions);
   }
 
   private Estimate betweenSessions(double[] before, double[] after) {
@@ -201,7 +201,7 @@ public final class SessionComparison {
     return why != null
         ? why
         : "%s runs of the base have a %s, %s must"
-            .formatted(before.length, metric.label(), Baseline.LEAST_RUNS);
+            .formatted(before.length, metric.label(), Baseline.MIN_RUNS);
   }
 
   private LogEffect effect(
@@ -209,11 +209,11 @@ public final class SessionComparison {
       Metric metric,
       double[] before,
       double[] after,
-      int leastBefore,
+      int minBefore,
       BiFunction<double[], double[], Estimate> estimator) {
     Gaps gaps = gaps(point);
     Margin margin = margins.of(point, metric);
-    if (before.length < leastBefore || after.length == 0) {
+    if (before.length < minBefore || after.length == 0) {
       String why = gaps.complete() ? missing(point, metric, before, after) : null;
       return LogEffect.none(point, metric, before, after, margin, why, gaps);
     }
@@ -258,14 +258,14 @@ public final class SessionComparison {
         .map(reason -> reason + " (compare --across environment shows what differs)")
         .forEach(reasons::add);
     long days = Baseline.days(base);
-    if (base.size() < Baseline.LEAST_RUNS || days < Baseline.LEAST_DAYS) {
+    if (base.size() < Baseline.MIN_RUNS || days < Baseline.MIN_DAYS) {
       reasons.add(
           "the base has %s of %s; a verdict can be given from %s runs of %s days on, which show how much runs differ anyway"
               .formatted(
                   Quantities.count(base.size(), "run"),
                   Quantities.count(days, "day"),
-                  Baseline.LEAST_RUNS,
-                  Baseline.LEAST_DAYS));
+                  Baseline.MIN_RUNS,
+                  Baseline.MIN_DAYS));
     }
     Stream.concat(base.stream(), candidate.stream())
         .filter(r -> r.run().status() == RunStatus.INTERRUPTED)

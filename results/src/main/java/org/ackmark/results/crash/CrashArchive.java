@@ -51,14 +51,14 @@ public record CrashArchive(List<CrashResult> results, List<String> leftOut) {
    * log has in the run.
    */
   public List<CrashResult> of(List<LogInRun> logs) {
-    Set<Told> told = new HashSet<>();
+    Set<Key> seen = new HashSet<>();
     List<CrashResult> found = new ArrayList<>();
     for (CrashResult result : results) {
       List<CrashResult.Shown> shown = new ArrayList<>();
       for (CrashRow row : result.rows()) {
         logs.stream()
-            .filter(log -> log.toldBy(row))
-            .filter(log -> told.add(new Told(log, row.crashClass(), row.fileSystem())))
+            .filter(log -> log.isCoveredBy(row))
+            .filter(log -> seen.add(new Key(log, row.crashClass(), row.fileSystem())))
             .forEach(log -> shown.add(new CrashResult.Shown(row, log.label())));
       }
       if (!shown.isEmpty()) {
@@ -68,5 +68,5 @@ public record CrashArchive(List<CrashResult> results, List<String> leftOut) {
     return found;
   }
 
-  private record Told(LogInRun log, CrashClass crashClass, String fileSystem) {}
+  private record Key(LogInRun log, CrashClass crashClass, String fileSystem) {}
 }

@@ -17,7 +17,7 @@ public record LogInRun(String label, CrashedLog log, String fileSystem) {
     Checks.text("fileSystem", fileSystem);
   }
 
-  boolean toldBy(CrashRow row) {
+  boolean isCoveredBy(CrashRow row) {
     boolean here = row.crashClass() == CrashClass.SIMULATED || row.fileSystem().equals(fileSystem);
     return here && row.told() && row.log().equals(log);
   }

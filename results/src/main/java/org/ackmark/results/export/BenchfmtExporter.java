@@ -42,9 +42,9 @@ final class BenchfmtExporter {
     Map<String, String> units = new TreeMap<>();
     for (ExportedRun run : runs) {
       for (Observation observation : run.observations()) {
-        for (Figure figure : Figure.of(observation).keySet()) {
-          String better = figure.higherIsBetter() ? "higher" : "lower";
-          units.put(unit(figure), " better=" + better + "\n");
+        for (ExportMetric metric : ExportMetric.of(observation).keySet()) {
+          String better = metric.higherIsBetter() ? "higher" : "lower";
+          units.put(unit(metric), " better=" + better + "\n");
         }
       }
     }
@@ -80,17 +80,17 @@ final class BenchfmtExporter {
     StringBuilder line = new StringBuilder(PointName.benchfmt(observation.point()));
     line.append(' ').append(operations);
     line.append(' ').append(headline.nsPerOperation()).append(" ns/op");
-    Figure.of(observation)
+    ExportMetric.of(observation)
         .forEach(
-            (figure, value) -> line.append(' ').append(value).append(' ').append(unit(figure)));
+            (metric, value) -> line.append(' ').append(value).append(' ').append(unit(metric)));
     return line.append('\n').toString();
   }
 
-  private static String unit(Figure figure) {
-    String own = OWN_UNITS.get(figure.field());
+  private static String unit(ExportMetric metric) {
+    String own = OWN_UNITS.get(metric.field());
     if (own != null) {
       return own;
     }
-    return figure.per().isEmpty() ? figure.counted() : figure.counted() + "/" + figure.per();
+    return metric.per().isEmpty() ? metric.counted() : metric.counted() + "/" + metric.per();
   }
 }

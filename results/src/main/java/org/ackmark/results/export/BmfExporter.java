@@ -7,7 +7,7 @@ import org.ackmark.results.json.JsonText;
 
 /**
  * Bencher Metric Format: for each point its measures, each the median of the blocks with its
- * interval (https://bencher.dev/docs/reference/bencher-metric-format/).
+ * interval (https://bencher.dev/docs/reference/bencher-measure-format/).
  *
  * <p>Bencher's own measures are used where they mean the same: {@code throughput} is commits or
  * operations per second, {@code latency} the median service time in nanoseconds, or the time of
@@ -27,28 +27,28 @@ final class BmfExporter {
   }
 
   private static Map<String, Object> measures(PointSeries series) {
-    Figure headline = Headline.of(series.observations().getFirst()).orElseThrow().figure();
+    ExportMetric headline = Headline.of(series.observations().getFirst()).orElseThrow().metric();
     Map<String, Object> measures = new LinkedHashMap<>();
-    for (Figure figure : series.figures()) {
-      measures.put(name(figure, headline), metric(series.median(figure)));
+    for (ExportMetric metric : series.metrics()) {
+      measures.put(name(metric, headline), measure(series.median(metric)));
     }
     return measures;
   }
 
-  private static String name(Figure figure, Figure headline) {
-    if (figure.equals(headline)) {
+  private static String name(ExportMetric metric, ExportMetric headline) {
+    if (metric.equals(headline)) {
       return headline.rate() ? "throughput" : "latency";
     }
-    return headline.rate() && figure.equals(Figure.P50_NS) ? "latency" : figure.dashed();
+    return headline.rate() && metric.equals(ExportMetric.P50_NS) ? "latency" : metric.dashed();
   }
 
-  private static Map<String, Double> metric(MedianInterval interval) {
-    Map<String, Double> metric = new LinkedHashMap<>();
-    metric.put("value", interval.median());
+  private static Map<String, Double> measure(MedianInterval interval) {
+    Map<String, Double> measure = new LinkedHashMap<>();
+    measure.put("value", interval.median());
     if (interval.hasSpread()) {
-      metric.put("lower_value", interval.low());
-      metric.put("upper_value", interval.high());
+      measure.put("lower_value", interval.low());
+      measure.put("upper_value", interval.high());
     }
-    return metric;
+    return measure;
   }
 }

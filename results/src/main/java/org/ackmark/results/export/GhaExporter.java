@@ -25,9 +25,9 @@ final class GhaExporter {
     List<Map<String, Object>> bigger = new ArrayList<>();
     List<Map<String, Object>> smaller = new ArrayList<>();
     for (PointSeries series : run.points()) {
-      Figure headline = Headline.of(series.observations().getFirst()).orElseThrow().figure();
+      ExportMetric headline = Headline.of(series.observations().getFirst()).orElseThrow().metric();
       (headline.rate() ? bigger : smaller).add(entry(run, series, headline));
-      for (Figure time : List.of(Figure.P50_NS, Figure.P99_NS)) {
+      for (ExportMetric time : List.of(ExportMetric.P50_NS, ExportMetric.P99_NS)) {
         if (series.has(time)) {
           smaller.add(entry(run, series, time));
         }
@@ -45,11 +45,12 @@ final class GhaExporter {
         : new Document(name, JsonText.pretty(entries));
   }
 
-  private static Map<String, Object> entry(ExportedRun run, PointSeries series, Figure figure) {
-    MedianInterval interval = series.median(figure);
+  private static Map<String, Object> entry(
+      ExportedRun run, PointSeries series, ExportMetric metric) {
+    MedianInterval interval = series.median(metric);
     Map<String, Object> entry = new LinkedHashMap<>();
-    entry.put("name", PointName.of(series.point()) + "/" + figure.field());
-    entry.put("unit", figure.time() ? "ns" : figure.counted() + "/" + figure.per());
+    entry.put("name", PointName.of(series.point()) + "/" + metric.field());
+    entry.put("unit", metric.time() ? "ns" : metric.counted() + "/" + metric.per());
     entry.put("value", interval.median());
     if (interval.hasSpread()) {
       entry.put("range", range(interval));

@@ -8,23 +8,23 @@ import org.ackmark.results.Observation;
  * The main metric of an observation: its commits per second or, for work without commits, its time
  * or else its rate.
  */
-record Headline(Figure figure, double value) {
+record Headline(ExportMetric metric, double value) {
   private static final double NS_PER_SECOND = 1e9;
 
   /** Returns the main metric; empty if there is neither a rate nor a time. */
   static Optional<Headline> of(Observation observation) {
     if (observation.cost().commitsPerSecond() != null) {
       return Optional.of(
-          new Headline(Figure.COMMITS_PER_SECOND, observation.cost().commitsPerSecond()));
+          new Headline(ExportMetric.COMMITS_PER_SECOND, observation.cost().commitsPerSecond()));
     }
     return first(observation, false).or(() -> first(observation, true));
   }
 
   private static Optional<Headline> first(Observation observation, boolean rate) {
     for (Map.Entry<String, Double> metric : observation.metrics().entrySet()) {
-      Optional<Figure> figure = Figure.ofMetric(metric.getKey());
-      if (figure.isPresent() && figure.get().rate() == rate && metric.getValue() > 0) {
-        return Optional.of(new Headline(figure.get(), metric.getValue()));
+      Optional<ExportMetric> known = ExportMetric.ofMetric(metric.getKey());
+      if (known.isPresent() && known.get().rate() == rate && metric.getValue() > 0) {
+        return Optional.of(new Headline(known.get(), metric.getValue()));
       }
     }
     return Optional.empty();
@@ -32,11 +32,11 @@ record Headline(Figure figure, double value) {
 
   /** Returns the number of operations in the duration; 1 if the metric is a time. */
   long operations(long durationNs) {
-    return figure.rate() ? Math.max(1, Math.round(value * durationNs / NS_PER_SECOND)) : 1;
+    return metric.rate() ? Math.max(1, Math.round(value * durationNs / NS_PER_SECOND)) : 1;
   }
 
   /** Returns time divided by operations. With many writers, this is not the latency of one. */
   double nsPerOperation() {
-    return figure.rate() ? NS_PER_SECOND / value : value;
+    return metric.rate() ? NS_PER_SECOND / value : value;
   }
 }

@@ -35,7 +35,7 @@ final class JmhExporter {
   }
 
   private static ObjectNode result(ExportedRun run, PointSeries series) {
-    Figure headline = headline(series);
+    ExportMetric headline = headline(series);
     Point point = series.point();
     ObjectNode result = JsonNodeFactory.instance.objectNode();
     result.put("jmhVersion", "ackmark " + run.run().toolVersion());
@@ -59,8 +59,8 @@ final class JmhExporter {
     return NAME_PREFIX + PointName.className(point) + "." + point.benchmark();
   }
 
-  private static Figure headline(PointSeries series) {
-    return Headline.of(series.observations().getFirst()).orElseThrow().figure();
+  private static ExportMetric headline(PointSeries series) {
+    return Headline.of(series.observations().getFirst()).orElseThrow().metric();
   }
 
   private static void putJvm(ObjectNode result, Jdk jdk) {
@@ -94,22 +94,22 @@ final class JmhExporter {
     return params;
   }
 
-  private static double[] primaryValues(PointSeries series, Figure headline) {
+  private static double[] primaryValues(PointSeries series, ExportMetric headline) {
     double[] values = series.values(headline);
     return headline.rate()
         ? values
         : Arrays.stream(values).map(value -> value / NS_PER_US).toArray();
   }
 
-  private static String primaryUnit(Figure headline) {
+  private static String primaryUnit(ExportMetric headline) {
     return headline.rate() ? "ops/s" : "us/op";
   }
 
-  private static ObjectNode secondary(PointSeries series, Figure headline) {
+  private static ObjectNode secondary(PointSeries series, ExportMetric headline) {
     ObjectNode secondary = JsonNodeFactory.instance.objectNode();
-    for (Figure figure : series.figures()) {
-      if (!figure.equals(headline)) {
-        secondary.set(figure.field(), metric(series.values(figure), unit(figure)));
+    for (ExportMetric metric : series.metrics()) {
+      if (!metric.equals(headline)) {
+        secondary.set(metric.field(), metric(series.values(metric), unit(metric)));
       }
     }
     return secondary;
@@ -118,12 +118,12 @@ final class JmhExporter {
   /**
    * Returns the unit as JMH's own results have it: {@code ns}, {@code syncs/op}, {@code bytes/op}.
    */
-  private static String unit(Figure figure) {
-    if (figure.time() || figure.per().isEmpty()) {
-      return figure.time() ? "ns" : "ratio";
+  private static String unit(ExportMetric metric) {
+    if (metric.time() || metric.per().isEmpty()) {
+      return metric.time() ? "ns" : "ratio";
     }
-    String counted = figure.counted().substring(figure.counted().lastIndexOf('-') + 1);
-    return (counted + "/" + figure.per()).toLowerCase(Locale.ROOT);
+    String counted = metric.counted().substring(metric.counted().lastIndexOf('-') + 1);
+    return (counted + "/" + metric.per()).toLowerCase(Locale.ROOT);
   }
 
   private static ObjectNode metric(double[] values, String unit) {

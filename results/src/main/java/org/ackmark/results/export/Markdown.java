@@ -3,7 +3,7 @@ package org.ackmark.results.export;
 /** Escapes text for GitHub Markdown, also for use in a table cell. */
 public final class Markdown {
   /** Longer text is unreadable in a cell. */
-  private static final int MOST_LETTERS = 500;
+  private static final int MAX_LENGTH = 500;
 
   private static final String MEANINGFUL = "\\`*_[]|~$#@!";
 
@@ -12,10 +12,8 @@ public final class Markdown {
   /** Escapes Markdown syntax and truncates overlong text. */
   public static String escaped(String text) {
     StringBuilder escaped = new StringBuilder();
-    text.codePoints().limit(MOST_LETTERS).forEach(c -> append(escaped, c));
-    return text.codePointCount(0, text.length()) > MOST_LETTERS
-        ? escaped + "…"
-        : escaped.toString();
+    text.codePoints().limit(MAX_LENGTH).forEach(c -> append(escaped, c));
+    return text.codePointCount(0, text.length()) > MAX_LENGTH ? escaped + "…" : escaped.toString();
   }
 
   private static void append(StringBuilder escaped, int c) {

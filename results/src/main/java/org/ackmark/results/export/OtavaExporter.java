@@ -47,9 +47,9 @@ final class OtavaExporter {
     row.put("version", run.run().toolVersion());
     row.put("fingerprint", run.environment().fingerprint());
     for (PointSeries series : run.points()) {
-      for (Figure figure : series.figures()) {
-        String column = PointName.of(series.point()) + "/" + figure.field();
-        row.put(column, Double.toString(series.median(figure).median()));
+      for (ExportMetric metric : series.metrics()) {
+        String column = PointName.of(series.point()) + "/" + metric.field();
+        row.put(column, Double.toString(series.median(metric).median()));
       }
     }
     return row;

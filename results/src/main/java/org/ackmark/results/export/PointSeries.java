@@ -14,19 +14,19 @@ record PointSeries(Point point, List<Observation> observations) {
         .toList();
   }
 
-  List<Figure> figures() {
-    return Figure.common(observations);
+  List<ExportMetric> metrics() {
+    return ExportMetric.common(observations);
   }
 
-  boolean has(Figure figure) {
-    return figures().contains(figure);
+  boolean has(ExportMetric metric) {
+    return metrics().contains(metric);
   }
 
-  double[] values(Figure figure) {
-    return observations.stream().mapToDouble(o -> Figure.of(o).get(figure)).toArray();
+  double[] values(ExportMetric metric) {
+    return observations.stream().mapToDouble(o -> ExportMetric.of(o).get(metric)).toArray();
   }
 
-  MedianInterval median(Figure figure) {
-    return MedianInterval.of(values(figure));
+  MedianInterval median(ExportMetric metric) {
+    return MedianInterval.of(values(metric));
   }
 }

@@ -16,7 +16,7 @@ import org.ackmark.results.Status;
  * @param leftOut the number of the arm's other observations, by reason
  */
 public record Selection(List<Observation> observations, Map<String, Integer> leftOut) {
-  private static final String WITHOUT_FIGURE = "without a figure";
+  private static final String WITHOUT_METRIC = "without a figure";
 
   public Selection {
     observations = List.copyOf(observations);
@@ -35,14 +35,15 @@ public record Selection(List<Observation> observations, Map<String, Integer> lef
    * Selects from a run.
    *
    * @param arm the arm; null for a run without arms
-   * @param includeDoubtful whether to include observations that were disturbed or missed their rate
+   * @param includeUnreliable whether to include observations that were disturbed or missed their
+   *     rate
    */
-  public static Selection of(List<Observation> all, String arm, boolean includeDoubtful) {
+  public static Selection of(List<Observation> all, String arm, boolean includeUnreliable) {
     List<Observation> fit = new ArrayList<>();
     Map<String, Integer> leftOut = new TreeMap<>();
     for (Observation observation : all) {
       if (Objects.equals(observation.arm(), arm)) {
-        String flaw = flaw(observation, includeDoubtful);
+        String flaw = flaw(observation, includeUnreliable);
         if (flaw == null) {
           fit.add(observation);
         } else {
@@ -65,12 +66,12 @@ public record Selection(List<Observation> observations, Map<String, Integer> lef
         || leftOut.containsKey(Status.MISSED.label());
   }
 
-  private static String flaw(Observation observation, boolean includeDoubtful) {
+  private static String flaw(Observation observation, boolean includeUnreliable) {
     Status status = observation.status();
-    boolean doubtful = status == Status.DISTURBED || status == Status.MISSED;
-    if (status != Status.OK && !(doubtful && includeDoubtful)) {
+    boolean unreliable = status == Status.DISTURBED || status == Status.MISSED;
+    if (status != Status.OK && !(unreliable && includeUnreliable)) {
       return status.label();
     }
-    return Headline.of(observation).isPresent() ? null : WITHOUT_FIGURE;
+    return Headline.of(observation).isPresent() ? null : WITHOUT_METRIC;
   }
 }

@@ -14,7 +14,7 @@ import org.ackmark.results.ResultsException;
  */
 public record FoundRun(String name, Path folder) {
   /** Runs copied from a server may be in results/runs below the named folder. */
-  private static final int MOST_LEVELS = 4;
+  private static final int MAX_LEVELS = 4;
 
   /**
    * Returns the run in a folder, or all benchmark runs below it, sorted by name. A run nested in
@@ -27,7 +27,7 @@ public record FoundRun(String name, Path folder) {
       throw new ResultsException(folder, "no such folder or archive");
     }
     List<FoundRun> runs =
-        below(folder, MOST_LEVELS)
+        below(folder, MAX_LEVELS)
             .filter(run -> !StoredRun.ofCrashesOnly(run))
             .map(FoundRun::of)
             .toList();

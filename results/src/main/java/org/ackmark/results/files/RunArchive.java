@@ -35,7 +35,7 @@ public final class RunArchive implements AutoCloseable {
           RunDirectory.OBSERVATIONS);
 
   /** A run takes a few MiB, so an archive that unpacks to this size holds something else. */
-  private static final long MOST_BYTES = 1L << 30;
+  private static final long MAX_BYTES = 1L << 30;
 
   private static final int MAGIC_BYTES = 6;
 
@@ -160,7 +160,7 @@ public final class RunArchive implements AutoCloseable {
       byte[] buffer = new byte[1 << 16];
       for (int count = content.read(buffer); count >= 0; count = content.read(buffer)) {
         bytes += count;
-        if (bytes > MOST_BYTES) {
+        if (bytes > MAX_BYTES) {
           throw new ResultsException(archive, "holds more than 1 GiB of results: unpack it first");
         }
         out.write(buffer, 0, count);

@@ -48,7 +48,7 @@ public final class RunDirectory {
   private static final String JMH = "jmh.json";
 
   /** The maximum number of runs that start in the same second. */
-  private static final int MOST_ATTEMPTS = 100;
+  private static final int MAX_ATTEMPTS = 100;
 
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
@@ -81,7 +81,7 @@ public final class RunDirectory {
       Path runs, Instant startedAt, String profileName, Redactor redactor) {
     try {
       Files.createDirectories(runs);
-      for (int attempt = 1; attempt <= MOST_ATTEMPTS; attempt++) {
+      for (int attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {
         Path path = runs.resolve(name(startedAt, profileName, attempt));
         try {
           return new RunDirectory(Files.createDirectory(path), redactor, SchemaVersion.CURRENT);
@@ -92,7 +92,7 @@ public final class RunDirectory {
     } catch (IOException e) {
       throw ResultsException.unwritable(runs, e);
     }
-    throw new ResultsException(runs, MOST_ATTEMPTS + " runs began in the same second");
+    throw new ResultsException(runs, MAX_ATTEMPTS + " runs began in the same second");
   }
 
   /** Creates the directory at the given path; rejects one that is not empty. */

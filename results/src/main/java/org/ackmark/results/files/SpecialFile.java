@@ -17,7 +17,7 @@ import java.nio.file.Path;
  * holds open ({@code /dev/stdout}). It is written to and never replaced.
  */
 final class SpecialFile {
-  private static final int MOST_LINKS = 40; // as many as Linux follows
+  private static final int MAX_LINKS = 40; // as many as Linux follows
   private static final Path PROCESSES = Path.of("/proc");
   private static final Path OWN = Path.of("/proc/self/fd");
   private static final int TYPE = 0170000; // the file type bits of a mode: inode(7)
@@ -31,7 +31,7 @@ final class SpecialFile {
   static Path targetOf(Path file) throws IOException {
     Path target = file;
     for (int links = 0; Files.isSymbolicLink(target) && !isOpenFile(target); links++) {
-      if (links == MOST_LINKS) {
+      if (links == MAX_LINKS) {
         throw new FileSystemLoopException(file.toString());
       }
       target = target.resolveSibling(Files.readSymbolicLink(target));

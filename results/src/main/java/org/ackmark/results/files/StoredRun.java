@@ -83,8 +83,10 @@ public record StoredRun(
 
   /** Returns why the run failed although none of its observations did; null otherwise. */
   public String failedAsAWhole() {
-    boolean told = observations.stream().anyMatch(o -> o.status() == Status.FAILED);
-    return run.status() == RunStatus.FAILED && !told ? "the run failed: " + run.reason() : null;
+    boolean explained = observations.stream().anyMatch(o -> o.status() == Status.FAILED);
+    return run.status() == RunStatus.FAILED && !explained
+        ? "the run failed: " + run.reason()
+        : null;
   }
 
   public String profileHash() {

@@ -19,7 +19,7 @@ final class TarStream extends InputStream {
   private static final int PREFIX = 345;
   private static final int NAME_BYTES = 100;
   private static final int PREFIX_BYTES = 155;
-  private static final int MOST_NAME_BYTES = 1 << 20; // a corrupt length must not exhaust the heap
+  private static final int MAX_NAME_BYTES = 1 << 20; // a corrupt length must not exhaust the heap
 
   private final InputStream in;
   private long left;
@@ -43,11 +43,11 @@ final class TarStream extends InputStream {
       if (header.length == 0 || Arrays.equals(header, new byte[BLOCK])) {
         return null;
       }
-      requireSound(header);
+      requireValid(header);
       left = number(header, SIZE, 12);
       padding = (int) (-left & (BLOCK - 1));
       switch (header[TYPE]) {
-        case 'L' -> longName = text(content(), 0, MOST_NAME_BYTES);
+        case 'L' -> longName = text(content(), 0, MAX_NAME_BYTES);
         case 'x' -> longName = path(content());
         case '0', 0 -> {
           return longName == null ? name(header) : longName;
@@ -82,7 +82,7 @@ final class TarStream extends InputStream {
   }
 
   private byte[] content() throws IOException {
-    if (left > MOST_NAME_BYTES) {
+    if (left > MAX_NAME_BYTES) {
       throw notTar();
     }
     return readAllBytes();
@@ -91,7 +91,7 @@ final class TarStream extends InputStream {
   /**
    * Verifies the checksum: the sum of all header bytes, with the checksum field taken as spaces.
    */
-  private static void requireSound(byte[] header) throws IOException {
+  private static void requireValid(byte[] header) throws IOException {
     if (header.length < BLOCK) {
       throw notTar();
     }

@@ -139,7 +139,7 @@ final class HistoryReader {
         run.git() == null ? null : run.git().commit(),
         value,
         summary.used(),
-        summary.doubtful(),
+        summary.unreliable(),
         note(run, summary),
         List.of());
   }
@@ -148,7 +148,7 @@ final class HistoryReader {
    * Returns the caveat for a session, or null. The points that a failed run did measure are used.
    */
   private static String note(Run run, Summary summary) {
-    if (summary.doubtful()) {
+    if (summary.unreliable()) {
       return String.join("; ", summary.reasons());
     }
     return run.status() == RunStatus.FAILED ? "the run failed: " + run.reason() : null;

@@ -39,12 +39,12 @@ public record Series(
   }
 
   /** Returns the valid sessions, which are the ones searched for changes. */
-  public List<Session> sound() {
+  public List<Session> validSessions() {
     return sessions.stream().filter(session -> !session.doubtful()).toList();
   }
 
   public boolean enough() {
-    return sound().size() >= LEAST_RUNS;
+    return validSessions().size() >= LEAST_RUNS;
   }
 
   /** Returns a copy with the change points above a relative size: 0.05 is 5 %. */
@@ -52,12 +52,12 @@ public record Series(
     if (!enough()) {
       return this;
     }
-    List<Session> sound = sound();
-    double[] values = sound.stream().mapToDouble(Session::value).toArray();
+    List<Session> valid = validSessions();
+    double[] values = valid.stream().mapToDouble(Session::value).toArray();
     List<Change> found =
         ChangePoints.of(values, ChangePoints.WINDOW, ChangePoints.MAX_P_VALUE, minMagnitude)
             .stream()
-            .map(point -> change(sound, point))
+            .map(point -> change(valid, point))
             .toList();
     return with(sessions, found, annotations);
   }
@@ -76,11 +76,11 @@ public record Series(
     return with(annotated, changes, left);
   }
 
-  private Change change(List<Session> sound, ChangePoint point) {
+  private Change change(List<Session> valid, ChangePoint point) {
     double percent = point.changePercent();
     return new Change(
-        sound.get(point.index() - 1).run(),
-        sound.get(point.index()).run(),
+        valid.get(point.index() - 1).run(),
+        valid.get(point.index()).run(),
         percent,
         point.meanBefore(),
         point.meanAfter(),

@@ -15,7 +15,7 @@ public final class JmhScore {
   private static final double CONFIDENCE = 0.999;
 
   /** With two values JMH gives no error either: the interval would span everything. */
-  private static final int LEAST_VALUES_FOR_ERROR = 3;
+  private static final int MIN_VALUES_FOR_ERROR = 3;
 
   private static final double[] PERCENTILES = {
     0, 50, 90, 95, 99, 99.9, 99.99, 99.999, 99.9999, 100
@@ -47,7 +47,7 @@ public final class JmhScore {
 
   double error() {
     int count = sorted.length;
-    return count < LEAST_VALUES_FOR_ERROR
+    return count < MIN_VALUES_FOR_ERROR
         ? Double.NaN
         : TDistribution.of(count - 1).inverseSurvivalProbability((1 - CONFIDENCE) / 2)
             * deviation()

@@ -22,10 +22,10 @@ public final class JsonReader {
    * The size limit of a JSON file or of one line: a hundred times the usual size. The parsed value
    * may take twenty times as much memory.
    */
-  static final long MOST_BYTES = 32L << 20;
+  static final long MAX_BYTES = 32L << 20;
 
   /** The size limit of a file with one value per line: about 250,000 observations. */
-  static final long MOST_BYTES_OF_LINES = 256L << 20;
+  static final long MAX_BYTES_OF_LINES = 256L << 20;
 
   private final boolean strict;
 
@@ -41,7 +41,7 @@ public final class JsonReader {
   }
 
   public static JsonNode tree(Path file) {
-    byte[] text = bytes(file, MOST_BYTES);
+    byte[] text = bytes(file, MAX_BYTES);
     if (text.length == 0) {
       throw new ResultsException(file, "empty");
     }
@@ -50,12 +50,12 @@ public final class JsonReader {
   }
 
   public <T> T object(Path file, Class<T> type) {
-    return value(file, 0, bytes(file, MOST_BYTES), type, KnownFields.of(type));
+    return value(file, 0, bytes(file, MAX_BYTES), type, KnownFields.of(type));
   }
 
   public <T> List<T> list(Path file, Class<T> type) {
     Object[] values =
-        (Object[]) value(file, 0, bytes(file, MOST_BYTES), type.arrayType(), KnownFields.of(type));
+        (Object[]) value(file, 0, bytes(file, MAX_BYTES), type.arrayType(), KnownFields.of(type));
     if (Arrays.asList(values).contains(null)) {
       throw new ResultsException(file, "an element of the list is null");
     }
@@ -67,7 +67,7 @@ public final class JsonReader {
    * crash; it is skipped and reported.
    */
   public <T> Lines<T> lines(Path file, Class<T> type) {
-    byte[] text = bytes(file, MOST_BYTES_OF_LINES);
+    byte[] text = bytes(file, MAX_BYTES_OF_LINES);
     KnownFields known = KnownFields.of(type);
     List<T> values = new ArrayList<>();
     int line = 0;
@@ -88,8 +88,8 @@ public final class JsonReader {
   }
 
   private <T> T value(Path file, int firstLine, byte[] text, Class<T> type, KnownFields known) {
-    if (text.length > MOST_BYTES) {
-      throw tooLarge(file, firstLine + 1, text.length, MOST_BYTES);
+    if (text.length > MAX_BYTES) {
+      throw tooLarge(file, firstLine + 1, text.length, MAX_BYTES);
     }
     try {
       if (strict) {
@@ -129,10 +129,10 @@ public final class JsonReader {
    * @throws ResultsException if it can't be read or exceeds the size limit
    */
   public static byte[] textOf(Path file) {
-    return bytes(file, MOST_BYTES_OF_LINES);
+    return bytes(file, MAX_BYTES_OF_LINES);
   }
 
-  private static ResultsException tooLarge(Path file, int line, long size, long most) {
+  private static ResultsException tooLarge(Path file, int line, long size, long max) {
     return new ResultsException(
         file,
         line,
@@ -140,14 +140,14 @@ public final class JsonReader {
             Locale.ROOT,
             "%,d MiB are too much for a file of a run: %,d MiB are the most",
             size >> 20,
-            most >> 20));
+            max >> 20));
   }
 
-  private static byte[] bytes(Path file, long most) {
+  private static byte[] bytes(Path file, long max) {
     try {
       long size = Files.size(file);
-      if (size > most) {
-        throw tooLarge(file, 0, size, most);
+      if (size > max) {
+        throw tooLarge(file, 0, size, max);
       }
       return Files.readAllBytes(file);
     } catch (IOException e) {

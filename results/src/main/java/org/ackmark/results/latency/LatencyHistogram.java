@@ -84,8 +84,7 @@ public final class LatencyHistogram {
   }
 
   /**
-   * Returns a quantile; empty if fewer than {@link Quantile#LEAST_EXCEEDANCES} values lie beyond
-   * it.
+   * Returns a quantile; empty if fewer than {@link Quantile#MIN_EXCEEDANCES} values lie beyond it.
    */
   public OptionalLong quantileNs(Quantile quantile) {
     return count() < quantile.leastCount()

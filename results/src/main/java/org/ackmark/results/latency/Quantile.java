@@ -9,7 +9,7 @@ public enum Quantile {
   P999("p99.9", 999);
 
   /** With fewer values beyond it, a quantile is dominated by chance. */
-  public static final int LEAST_EXCEEDANCES = 10;
+  public static final int MIN_EXCEEDANCES = 10;
 
   private final String label;
   private final int perMille;
@@ -25,7 +25,7 @@ public enum Quantile {
 
   /** Returns the minimum sample size for reporting this quantile. */
   public long leastCount() {
-    return LEAST_EXCEEDANCES * 1000L / (1000 - perMille);
+    return MIN_EXCEEDANCES * 1000L / (1000 - perMille);
   }
 
   double percentile() {

@@ -8,13 +8,13 @@ import org.ackmark.results.crash.CrashRow;
  *
  * @param loss its loss in crash tests; null if the run has no record of any
  */
-public record DurableLog(Contender figures, CrashRow loss) {
+public record DurableLog(Contender contender, CrashRow loss) {
   public String variant() {
-    return figures.summary().point().variant();
+    return contender.summary().point().variant();
   }
 
   /** Returns the median of the acknowledged commits per second over its blocks. */
   public double commitsPerSecond() {
-    return figures.perSecond();
+    return contender.perSecond();
   }
 }

@@ -37,7 +37,7 @@ public record Machines(List<Group> groups) {
     private static boolean leads(MeasuredDisk first, MeasuredDisk other) {
       return !keepsData(other)
           || other.log() == null
-          || first.log().figures().leads(other.log().figures());
+          || first.log().contender().leads(other.log().contender());
     }
   }
 
@@ -64,7 +64,7 @@ public record Machines(List<Group> groups) {
 
   private static boolean isNewest(MeasuredDisk disk, List<MeasuredDisk> disks) {
     return disks.stream()
-        .filter(disk::isOfTheSameDisk)
+        .filter(disk::isSameDisk)
         .noneMatch(other -> other.run().startedAt().isAfter(disk.run().startedAt()));
   }
 
@@ -118,7 +118,7 @@ public record Machines(List<Group> groups) {
       return "fastest";
     }
     long percent = Math.round(100 * own.commitsPerSecond() / best.commitsPerSecond());
-    return best.figures().leads(own.figures())
+    return best.contender().leads(own.contender())
         ? (percent == 0 ? "<1" : percent) + " % of fastest"
         : "as fast";
   }
@@ -134,7 +134,7 @@ public record Machines(List<Group> groups) {
   /** Returns the most frequent text, or the first of several equally frequent ones. */
   private static String mostFrequent(List<String> texts) {
     return Groups.by(texts, text -> text).values().stream()
-        .reduce((most, next) -> next.size() > most.size() ? next : most)
+        .reduce((largest, next) -> next.size() > largest.size() ? next : largest)
         .map(List::getFirst)
         .orElse("");
   }

@@ -58,7 +58,7 @@ public record MeasuredDisk(
   private static final int SYNC_BYTES = 4096;
 
   /** The doctor's threshold: below it, syncs return before the device has flushed its cache. */
-  private static final double LEAST_FLUSHES_PER_SYNC = 0.9;
+  private static final double MIN_FLUSHES_PER_SYNC = 0.9;
 
   public MeasuredDisk {
     remarks = List.copyOf(remarks);
@@ -108,7 +108,7 @@ public record MeasuredDisk(
   }
 
   /** Returns whether both have the same host name, method, fingerprint and devices. */
-  boolean isOfTheSameDisk(MeasuredDisk other) {
+  boolean isSameDisk(MeasuredDisk other) {
     return host.equals(other.host)
         && method.equals(other.method)
         && fingerprint.equals(other.fingerprint)
@@ -122,7 +122,7 @@ public record MeasuredDisk(
   /** Returns whether syncs return before the device has flushed its volatile cache. */
   boolean ignoresFlushes() {
     return deviceFlushesPerSync != null
-        && deviceFlushesPerSync < LEAST_FLUSHES_PER_SYNC
+        && deviceFlushesPerSync < MIN_FLUSHES_PER_SYNC
         && device() != null
         && "write back".equals(device().writeCache());
   }
@@ -164,8 +164,8 @@ public record MeasuredDisk(
    * Returns the median. A probe without the value ranks highest, since it lacks the value because
    * its syncs were slow. Returns null if such a probe is the median.
    */
-  private static <T, V extends Comparable<V>> V middle(List<T> probes, Function<T, V> figure) {
-    List<V> present = probes.stream().map(figure).filter(Objects::nonNull).sorted().toList();
+  private static <T, V extends Comparable<V>> V middle(List<T> probes, Function<T, V> field) {
+    List<V> present = probes.stream().map(field).filter(Objects::nonNull).sorted().toList();
     int middle = probes.size() / 2;
     return middle < present.size() ? present.get(middle) : null;
   }
@@ -188,7 +188,7 @@ public record MeasuredDisk(
         .filter(log -> log.summary().point().guarantee() == Guarantee.POWER_LOSS)
         .filter(log -> log.summary().point().writers() == writers)
         .filter(log -> Pace.of(log.summary()) != null && !broken(log, losses))
-        .max(Comparator.comparing(Contender::sound).thenComparingDouble(Contender::perSecond))
+        .max(Comparator.comparing(Contender::valid).thenComparingDouble(Contender::perSecond))
         .map(log -> new DurableLog(log, losses.of(log.summary().point().variant()).orElse(null)))
         .orElse(null);
   }
@@ -213,8 +213,8 @@ public record MeasuredDisk(
         .map(log -> log.summary().point().variant())
         .distinct()
         .forEach(variant -> remarks.add(variant + " lost acknowledged data and is left out"));
-    addDoubt(remarks, one, "1 writer");
-    addDoubt(remarks, many, MANY + " writers");
+    addIfUnreliable(remarks, one, "1 writer");
+    addIfUnreliable(remarks, many, MANY + " writers");
     return remarks;
   }
 
@@ -222,11 +222,11 @@ public record MeasuredDisk(
     return arm.handicap() == null ? "" : ", slowed on purpose by " + arm.handicap();
   }
 
-  private static void addDoubt(List<String> remarks, DurableLog log, String load) {
-    if (log != null && !log.figures().sound()) {
+  private static void addIfUnreliable(List<String> remarks, DurableLog log, String load) {
+    if (log != null && !log.contender().valid()) {
       remarks.add(
           "%s with %s was %s in some or all blocks"
-              .formatted(log.variant(), load, log.figures().summary().worst().label()));
+              .formatted(log.variant(), load, log.contender().summary().worst().label()));
     }
   }
 }

@@ -24,7 +24,7 @@ public record Price(String text, double amount, String unit) {
   private static final Pattern FORM =
       Pattern.compile("([^\\d-]*)(\\d{1,12}(?:[.,]\\d{1,2})?)(\\D*)");
 
-  private static final int MOST_BYTES = 1 << 20;
+  private static final int MAX_BYTES = 1 << 20;
 
   /**
    * Reads a file of {@code host: price} lines. Empty lines and lines that start with # are ignored.
@@ -60,8 +60,8 @@ public record Price(String text, double amount, String unit) {
 
   private static String text(Path file) {
     try (InputStream in = Files.newInputStream(file)) {
-      byte[] bytes = in.readNBytes(MOST_BYTES);
-      if (bytes.length == MOST_BYTES) {
+      byte[] bytes = in.readNBytes(MAX_BYTES);
+      if (bytes.length == MAX_BYTES) {
         throw new ResultsException(file, "is too large for a list of prices");
       }
       return new String(bytes, StandardCharsets.UTF_8).replace("\ufeff", "");

@@ -56,7 +56,7 @@ final class AnswerSection {
       part.add(
           Element.of("dd")
               .add(Html.text("strong", pick.variant()))
-              .text(" " + Words.unbroken(pick.figures())));
+              .text(" " + Words.unbroken(pick.performance())));
     }
     return answer.remark().isEmpty() ? part : part.add(Html.text("dd", "quiet", answer.remark()));
   }

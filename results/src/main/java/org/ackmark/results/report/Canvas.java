@@ -130,10 +130,9 @@ public final class Canvas {
   /** Draws the x axis: vertical grid lines, the tick labels that fit, and the axis name. */
   public void axisBelow(Frame frame, Scale scale, DoubleFunction<String> words, String name) {
     double widest =
-        Math.max(
-            Labels.width(words.apply(scale.least())), Labels.width(words.apply(scale.greatest())));
-    int most = Math.max(4, (int) (frame.width() / (widest + 2 * LINE)));
-    axisBelow(frame, scale, scale.ticks(most), words, name);
+        Math.max(Labels.width(words.apply(scale.min())), Labels.width(words.apply(scale.max())));
+    int maxCount = Math.max(4, (int) (frame.width() / (widest + 2 * LINE)));
+    axisBelow(frame, scale, scale.ticks(maxCount), words, name);
   }
 
   public void axisBelow(

@@ -27,7 +27,7 @@ final class CostChart extends Chart<CostChart.Row> {
   private static final double SHARED = 0.95;
 
   /** Further rows appear only in the table. */
-  private static final int MOST_ROWS = 60;
+  private static final int MAX_ROWS = 60;
 
   private record Bars(String title, Function<Row, Double> value) {}
 
@@ -105,10 +105,10 @@ final class CostChart extends Chart<CostChart.Row> {
 
   @Override
   public String remark(List<Row> rows, List<Row> all) {
-    return rows.size() <= MOST_ROWS
+    return rows.size() <= MAX_ROWS
         ? ""
         : "Drawn are the first %s of %s; the numbers are complete."
-            .formatted(MOST_ROWS, rows.size());
+            .formatted(MAX_ROWS, rows.size());
   }
 
   @Override
@@ -124,7 +124,7 @@ final class CostChart extends Chart<CostChart.Row> {
 
   @Override
   public void draw(List<Row> all, List<Row> ofAllRuns, Canvas canvas) {
-    List<Row> rows = all.subList(0, Math.min(MOST_ROWS, all.size()));
+    List<Row> rows = all.subList(0, Math.min(MAX_ROWS, all.size()));
     Lanes<Row> lanes = new Lanes<>(Lanes.bands(rows, Row::load), false);
     List<Bars> kinds =
         KINDS.stream()

@@ -15,7 +15,7 @@ import org.ackmark.results.latency.Timing;
 public record Course(
     Observation observation, Timing timing, double beginSeconds, List<Interval> intervals) {
   /** Fewer intervals do not show a course. */
-  public static final int LEAST_INTERVALS = 5;
+  public static final int MIN_INTERVALS = 5;
 
   /** The number of latency classes per factor of ten. */
   public static final int CLASSES_PER_DECADE = 8;

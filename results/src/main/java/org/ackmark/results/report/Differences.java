@@ -50,14 +50,14 @@ final class Differences {
     SortedMap<String, String> b = facts(right.run());
     TreeSet<String> names = new TreeSet<>(a.keySet());
     names.addAll(b.keySet());
-    List<String> told = new ArrayList<>();
+    List<String> listed = new ArrayList<>();
     for (String name : names) {
       String before = a.getOrDefault(name, UNKNOWN);
       String after = b.getOrDefault(name, UNKNOWN);
-      boolean within = told.stream().anyMatch(above -> name.startsWith(above + "."));
+      boolean within = listed.stream().anyMatch(above -> name.startsWith(above + "."));
       if (!before.equals(after) && !within) {
         rows.add(List.of(name, before, after));
-        told.add(name);
+        listed.add(name);
       }
     }
     return rows;

@@ -9,7 +9,7 @@ import org.ackmark.results.latency.Quantile;
 
 /**
  * The latency distribution of one point, from the median as far into the tail as the samples allow:
- * each step has at least {@link Quantile#LEAST_EXCEEDANCES} values beyond it. Immutable.
+ * each step has at least {@link Quantile#MIN_EXCEEDANCES} values beyond it. Immutable.
  *
  * @param steps from the shortest to the longest
  */
@@ -27,7 +27,7 @@ public record Distribution(long count, long maxNs, List<Step> steps) {
 
   /** Returns the distribution of a histogram; empty if it has too few samples for two steps. */
   static Optional<Distribution> of(LatencyHistogram histogram) {
-    double furthest = (double) histogram.count() / Quantile.LEAST_EXCEEDANCES;
+    double furthest = (double) histogram.count() / Quantile.MIN_EXCEEDANCES;
     List<Step> steps = new ArrayList<>();
     for (double oneIn = MEDIAN; oneIn <= furthest; oneIn = next(oneIn)) {
       steps.add(new Step(oneIn, Math.max(1, histogram.nsOfShare(1 - 1 / oneIn))));

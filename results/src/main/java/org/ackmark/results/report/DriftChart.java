@@ -18,46 +18,46 @@ import org.ackmark.results.table.Columns;
 /** Draws the device's drift: its probes before, between and after the blocks. */
 final class DriftChart extends Chart<DriftChart.Data> {
   /** The largest ratio between probes that counts as stable; a quiet disk varies this much. */
-  private static final double STILL = 1.1;
+  private static final double STABLE = 1.1;
 
   private static final double HEIGHT = 270;
   private static final double NAMES = 66;
 
   /** Two probes show no trend, so the message is enough. */
-  private static final int LEAST_LOOKS = 3;
+  private static final int MIN_PROBES = 3;
 
   /**
    * The probes of a run.
    *
-   * @param looks the probes, all of the same method
+   * @param probes the probes, all of the same method
    * @param disturbed the disturbed blocks, counted from 0
    */
-  record Data(List<ProbePoint> looks, Set<Integer> disturbed, int blocks) {
+  record Data(List<ProbePoint> probes, Set<Integer> disturbed, int blocks) {
     String method() {
-      return looks.getFirst().method() + " of " + Quantities.size(looks.getFirst().sizeBytes());
+      return probes.getFirst().method() + " of " + Quantities.size(probes.getFirst().sizeBytes());
     }
 
-    String place(ProbePoint look) {
-      return look.block() >= blocks ? "at the end" : "before block " + (look.block() + 1);
+    String place(ProbePoint probe) {
+      return probe.block() >= blocks ? "at the end" : "before block " + (probe.block() + 1);
     }
 
     void draw(Plot plot, String name, int index, String dash, Function<ProbePoint, Double> ns) {
       List<Spot> spots =
-          looks.stream()
-              .filter(look -> ns.apply(look) != null)
-              .map(look -> {
-                String time = Quantities.time(ns.apply(look));
-                String tooltip = name + " " + place(look) + ": " + time;
-                return new Spot(look.block(), ns.apply(look), false, tooltip);
+          probes.stream()
+              .filter(probe -> ns.apply(probe) != null)
+              .map(probe -> {
+                String time = Quantities.time(ns.apply(probe));
+                String tooltip = name + " " + place(probe) + ": " + time;
+                return new Spot(probe.block(), ns.apply(probe), false, tooltip);
               })
               .toList();
       plot.line(name, new SeriesStyle(index), dash, spots);
     }
 
-    String fate(ProbePoint look) {
-      return look.block() >= blocks
+    String fate(ProbePoint probe) {
+      return probe.block() >= blocks
           ? Quantities.NONE
-          : disturbed.contains(look.block()) ? "disturbed" : "ok";
+          : disturbed.contains(probe.block()) ? "disturbed" : "ok";
     }
   }
 
@@ -77,7 +77,7 @@ final class DriftChart extends Chart<DriftChart.Data> {
       return List.of();
     }
     ProbePoint first = placed.getFirst();
-    List<ProbePoint> looks =
+    List<ProbePoint> probes =
         placed.stream()
             .filter(p -> p.method().equals(first.method()))
             .filter(p -> p.sizeBytes() == first.sizeBytes())
@@ -88,7 +88,7 @@ final class DriftChart extends Chart<DriftChart.Data> {
             .filter(o -> o.status() == Status.DISTURBED)
             .map(Observation::block)
             .collect(Collectors.toCollection(TreeSet::new));
-    return List.of(new Data(looks, disturbed, run.blocks()));
+    return List.of(new Data(probes, disturbed, run.blocks()));
   }
 
   /** Returns the median time of the writes, or their mean if there were too few. */
@@ -106,48 +106,48 @@ final class DriftChart extends Chart<DriftChart.Data> {
   public String message(List<Data> panels) {
     Data data = panels.getFirst();
     DoubleSummaryStatistics medians =
-        data.looks.stream().mapToDouble(DriftChart::p50Ns).summaryStatistics();
-    double least = medians.getMin();
-    double greatest = medians.getMax();
-    if (data.looks.size() == 1) {
+        data.probes.stream().mapToDouble(DriftChart::p50Ns).summaryStatistics();
+    double min = medians.getMin();
+    double max = medians.getMax();
+    if (data.probes.size() == 1) {
       return "The device took %s for one %s; it was looked at once"
-          .formatted(Quantities.time(least), data.method());
+          .formatted(Quantities.time(min), data.method());
     }
-    if (greatest / least < STILL) {
+    if (max / min < STABLE) {
       return String.format(
           Locale.ROOT,
           "The device held still: one %s took %s, give or take %.0f %%",
           data.method(),
-          Quantities.time((least + greatest) / 2),
-          Math.max(1, 50 * (greatest / least - 1)));
+          Quantities.time((min + max) / 2),
+          Math.max(1, 50 * (max / min - 1)));
     }
     return "The device did not hold still: one %s took between %s and %s"
-        .formatted(data.method(), Quantities.time(least), Quantities.time(greatest));
+        .formatted(data.method(), Quantities.time(min), Quantities.time(max));
   }
 
   @Override
   public boolean drawable(List<Data> panels) {
-    return panels.getFirst().looks.size() >= LEAST_LOOKS;
+    return panels.getFirst().probes.size() >= MIN_PROBES;
   }
 
   @Override
   public Columns<ProbePoint> numbers(Data data) {
-    return Columns.of(data.looks)
+    return Columns.of(data.probes)
         .text("probe", data::place)
-        .number("p50", look -> Quantities.time(p50Ns(look)))
-        .number("p99", look -> Quantities.time(p99Ns(look)))
+        .number("p50", probe -> Quantities.time(p50Ns(probe)))
+        .number("p99", probe -> Quantities.time(p99Ns(probe)))
         .text("block after it", data::fate);
   }
 
   @Override
   public void draw(List<Data> panels, List<Data> ofAllRuns, Canvas canvas) {
-    int most = ofAllRuns.stream().mapToInt(Data::blocks).max().orElse(1);
-    LinearScale blocks = new LinearScale(0, Math.max(1, most));
+    int maxBlocks = ofAllRuns.stream().mapToInt(Data::blocks).max().orElse(1);
+    LinearScale blocks = new LinearScale(0, Math.max(1, maxBlocks));
     LogScale times =
         LogScale.around(
             ofAllRuns.stream()
-                .flatMap(data -> data.looks.stream())
-                .flatMap(look -> Stream.of(p50Ns(look), p99Ns(look))));
+                .flatMap(data -> data.probes.stream())
+                .flatMap(probe -> Stream.of(p50Ns(probe), p99Ns(probe))));
     for (Data data : panels) {
       Plot plot = new Plot(canvas, canvas.strip(HEIGHT), "", "", NAMES, blocks, times);
       Frame frame = plot.frame();

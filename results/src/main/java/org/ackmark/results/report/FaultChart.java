@@ -21,7 +21,7 @@ import org.ackmark.results.table.Columns;
 
 /** Draws throughput and latency while a replica is slow, down or returning. */
 final class FaultChart extends Chart<FaultChart.Panel> {
-  private static final int MOST_PANELS = 12;
+  private static final int MAX_PANELS = 12;
 
   private static final double HEIGHT = 274;
   private static final double UPPER = 186;
@@ -57,13 +57,13 @@ final class FaultChart extends Chart<FaultChart.Panel> {
     }
 
     /** Returns whether it has throughput before the fault and intervals during it. */
-    boolean told() {
+    boolean hasComparablePhases() {
       return perSecond(Phase.BEFORE) > 0 && in(Phase.DURING).findAny().isPresent();
     }
 
     /** Returns the share of the earlier throughput that remained during the fault; 1 if unknown. */
     double left() {
-      return told() ? perSecond(Phase.DURING) / perSecond(Phase.BEFORE) : 1;
+      return hasComparablePhases() ? perSecond(Phase.DURING) / perSecond(Phase.BEFORE) : 1;
     }
 
     double silenceSeconds() {
@@ -101,13 +101,13 @@ final class FaultChart extends Chart<FaultChart.Panel> {
 
   @Override
   public List<Panel> shown(List<Panel> all) {
-    List<Panel> told = told(all);
-    List<Panel> worst = told.stream().sorted(WORST_FIRST).limit(MOST_PANELS).toList();
-    return told.stream().filter(worst::contains).toList();
+    List<Panel> recorded = withCourses(all);
+    List<Panel> worst = recorded.stream().sorted(WORST_FIRST).limit(MAX_PANELS).toList();
+    return recorded.stream().filter(worst::contains).toList();
   }
 
   /** Returns the panels that have a course and a start time for their fault. */
-  private static List<Panel> told(List<Panel> all) {
+  private static List<Panel> withCourses(List<Panel> all) {
     return all.stream().filter(panel -> !panel.courses.isEmpty()).toList();
   }
 
@@ -126,18 +126,20 @@ final class FaultChart extends Chart<FaultChart.Panel> {
         panels.stream()
             .filter(panel -> panel.fault.equals(worst.fault))
             .max(WORST_FIRST)
-            .filter(panel -> panel.told() && panel.left() >= KEPT && worst.left() < KEPT);
+            .filter(panel ->
+                panel.hasComparablePhases() && panel.left() >= KEPT && worst.left() < KEPT);
     return "With %s, %s %s%s"
         .formatted(
             worst.fault.words(),
-            best.map(panel -> told(worst, panel)).orElse(worst.name()),
+            best.map(panel -> distinctName(worst, panel)).orElse(worst.name()),
             fate(worst),
-            best.map(panel -> "; %s kept %s".formatted(told(panel, worst), panel.percentLeft()))
+            best.map(panel ->
+                    "; %s kept %s".formatted(distinctName(panel, worst), panel.percentLeft()))
                 .orElse(""));
   }
 
   /** Names a panel by its quorum, with further details if the other has the same quorum. */
-  private static String told(Panel panel, Panel other) {
+  private static String distinctName(Panel panel, Panel other) {
     return panel.name().equals(other.name()) && !panel.apart.isEmpty()
         ? "%s (%s)".formatted(panel.name(), panel.apart)
         : panel.name();
@@ -146,7 +148,7 @@ final class FaultChart extends Chart<FaultChart.Panel> {
   private static String fate(Panel panel) {
     double silence = panel.silenceSeconds();
     String throughput =
-        !panel.told()
+        !panel.hasComparablePhases()
             ? "throughput before or during it is not known"
             : "throughput "
                 + (panel.left() < KEPT ? "fell to " : "stayed at ")
@@ -158,13 +160,13 @@ final class FaultChart extends Chart<FaultChart.Panel> {
 
   @Override
   public String remark(List<Panel> shown, List<Panel> all) {
-    List<Panel> told = told(all);
-    String untold =
-        told.size() == all.size()
+    List<Panel> recorded = withCourses(all);
+    String unrecorded =
+        recorded.size() == all.size()
             ? ""
             : "Of %s no course was recorded."
-                .formatted(Quantities.count(all.size() - told.size(), "point"));
-    return Phrases.joined(" ", shownOnly(shown, "that suffered most", told), untold);
+                .formatted(Quantities.count(all.size() - recorded.size(), "point"));
+    return Phrases.joined(" ", shownOnly(shown, "that suffered most", recorded), unrecorded);
   }
 
   private record Line(int block, String seconds, double perSecond, String p99) {}
@@ -311,7 +313,7 @@ final class FaultChart extends Chart<FaultChart.Panel> {
                 Quantities.rate(FaultCourse.perSecond(course.in(Phase.DURING))),
                 panel.unit,
                 Course.seconds(course.silenceSeconds()));
-    String dashed = course.doubtful() ? " dashed" : "";
+    String dashed = course.unreliable() ? " dashed" : "";
     canvas.path("line thin c0" + dashed, steps).tooltip(tooltip);
     if (!silent.empty()) {
       canvas.path("silent", silent);

@@ -14,11 +14,11 @@ import org.ackmark.results.report.Course.Interval;
  * The course of one observation around its fault, in seconds from the start of the fault. Periods
  * without acknowledgements become slices with a count of 0. Immutable.
  *
- * @param doubtful whether it did not run as intended
+ * @param unreliable whether it did not run as intended
  * @param slices in order, without gaps
  * @param overSeconds when the fault ended; infinite if it lasted to the end
  */
-record FaultCourse(int block, boolean doubtful, List<Interval> slices, double overSeconds) {
+record FaultCourse(int block, boolean unreliable, List<Interval> slices, double overSeconds) {
   private static final double NS = 1e9;
 
   /** A gap shorter than this share of an interval is a seam between intervals, not a stall. */

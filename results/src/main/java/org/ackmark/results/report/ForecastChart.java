@@ -15,13 +15,13 @@ import org.ackmark.results.table.Columns;
 /** Draws measured commit times against those predicted from each node alone. */
 final class ForecastChart extends Chart<ForecastChart.Group> {
   /** A time within this factor of its prediction counts as predicted. */
-  private static final double AS_FORESEEN = 1.1;
+  private static final double AS_PREDICTED = 1.1;
 
   private static final double KEY = 34;
   private static final double NAMES = 130;
   private static final double SPLIT = 70;
   private static final double GAP = 24;
-  private static final double FIGURES = 160;
+  private static final double FACTORS = 160;
   private static final double BAR = 6;
   private static final double MARK = 4;
   private static final double STEP = 13;
@@ -66,7 +66,7 @@ final class ForecastChart extends Chart<ForecastChart.Group> {
       return metric("syncP50Ns");
     }
 
-    boolean doubtful() {
+    boolean unreliable() {
       return point.summary().worst() != Status.OK;
     }
 
@@ -78,7 +78,7 @@ final class ForecastChart extends Chart<ForecastChart.Group> {
       return Quorums.reads(quorum) + quorum.writeQuorum() + " of " + quorum.replicas();
     }
 
-    String figures() {
+    String factors() {
       return pairs().stream()
           .map(pair -> pair.name + " " + pair.times())
           .collect(Collectors.joining(", "));
@@ -114,7 +114,7 @@ final class ForecastChart extends Chart<ForecastChart.Group> {
   @Override
   public List<Group> panels(RunView run) {
     List<Measured> known =
-        run.leftAlone().stream()
+        run.withoutFaults().stream()
             .filter(point -> point.replicated() && new Row(point, Quorums.of(point)).p50().known())
             .toList();
     return Quorums.groups(known).entrySet().stream()
@@ -127,33 +127,33 @@ final class ForecastChart extends Chart<ForecastChart.Group> {
   @Override
   public String message(List<Group> groups) {
     Comparator<Row> byFactor = Comparator.comparingDouble(row -> row.p50().factor());
-    Row most = rows(groups).max(byFactor).orElseThrow();
-    Row least = rows(groups).min(byFactor).orElseThrow();
-    double greatest = most.p50().factor();
-    double smallest = least.p50().factor();
-    if (greatest < AS_FORESEEN) {
-      return smallest > 1 / AS_FORESEEN
+    Row worst = rows(groups).max(byFactor).orElseThrow();
+    Row best = rows(groups).min(byFactor).orElseThrow();
+    double greatest = worst.p50().factor();
+    double smallest = best.p50().factor();
+    if (greatest < AS_PREDICTED) {
+      return smallest > 1 / AS_PREDICTED
           ? "Half of the commits took what the nodes alone take, within 10 %: hardly any queue"
           : String.format(
               Locale.ROOT,
               "No queue: half of the commits took as little as %.0f %% of what the nodes alone take"
                   + " (%s)",
               100 * smallest,
-              least.label());
+              best.label());
     }
     String times =
         Stream.of(smallest, greatest)
             .map(Quantities::times)
             .distinct()
             .collect(Collectors.joining(" to "));
-    String where = rows(groups).count() == 1 ? "" : " (most: " + most.label() + ")";
+    String where = rows(groups).count() == 1 ? "" : " (most: " + worst.label() + ")";
     return "Half of the commits took %s times what the nodes alone take%s: the rest is queueing"
         .formatted(times, where);
   }
 
   @Override
   public String remark(List<Group> groups, List<Group> all) {
-    return rows(groups).anyMatch(Row::doubtful) ? "~ did not all run as intended." : "";
+    return rows(groups).anyMatch(Row::unreliable) ? "~ did not all run as intended." : "";
   }
 
   @Override
@@ -189,16 +189,16 @@ final class ForecastChart extends Chart<ForecastChart.Group> {
       Frame place = canvas.strip(lanes.panelHeight());
       Frame bands = place.between(Lanes.HEAD, Lanes.AXIS);
       Frame shares = bands.within(canvas.broad() ? NAMES : Lanes.INSET, 0);
-      Frame frame = shares.within(SPLIT + GAP, canvas.broad() ? FIGURES : Lanes.INSET);
+      Frame frame = shares.within(SPLIT + GAP, canvas.broad() ? FACTORS : Lanes.INSET);
       lanes.grounds(canvas, bands);
       canvas.title(place, group.title);
       canvas.axisBelow(frame, times, Quantities::exactTime, "submit to acknowledgement");
       lanes.names(canvas, bands);
       for (Lane<Row> lane : lanes.rows(bands)) {
         Row row = lane.row();
-        String level = (row.doubtful() ? "~ " : "") + row.quorum.level();
+        String level = (row.unreliable() ? "~ " : "") + row.quorum.level();
         canvas.text("label inband", Lanes.INSET, lane.words(), level);
-        canvas.textBefore("value inband", place.width() - Lanes.INSET, lane.words(), row.figures());
+        canvas.textBefore("value inband", place.width() - Lanes.INSET, lane.words(), row.factors());
         split(row, shares.left(), lane.y(), canvas);
         double y = lane.y() - STEP / 2;
         for (Pair pair : row.pairs()) {
@@ -214,8 +214,8 @@ final class ForecastChart extends Chart<ForecastChart.Group> {
     double x = 5;
     for (String name : List.of("p50", "p99")) {
       String words = name + (canvas.broad() ? " predicted, measured" : "");
-      look(name).mark(canvas, x, 10, MARK, true);
-      look(name).mark(canvas, x + 12, 10, MARK, false);
+      style(name).mark(canvas, x, 10, MARK, true);
+      style(name).mark(canvas, x + 12, 10, MARK, false);
       canvas.text("quiet", x + 22, 14, words);
       x += 44 + Labels.width(words);
     }
@@ -246,20 +246,21 @@ final class ForecastChart extends Chart<ForecastChart.Group> {
     return canvas.box("sync", x + network, y - BAR / 2, width - network, BAR);
   }
 
-  private static SeriesStyle look(String quantile) {
+  private static SeriesStyle style(String quantile) {
     return new SeriesStyle(quantile.equals("p50") ? 0 : 1);
   }
 
   /** Draws a prediction, the measured value, and the line between them. */
   private static void draw(
       Row row, Pair pair, double y, Frame frame, LogScale times, Canvas canvas) {
-    SeriesStyle look = look(pair.name);
+    SeriesStyle style = style(pair.name);
     double predicted = frame.x(times, pair.predictedNs);
     double measured = frame.x(times, pair.measuredNs);
     String between = pair.factor() >= 1 ? "queued " : "line thin dashed ";
-    canvas.line(between + look.colour(), predicted, y, measured, y);
-    look.mark(canvas, predicted, y, MARK, true);
-    look.mark(canvas, measured, y, MARK, false)
+    canvas.line(between + style.colour(), predicted, y, measured, y);
+    style.mark(canvas, predicted, y, MARK, true);
+    style
+        .mark(canvas, measured, y, MARK, false)
         .tooltip(
             "%s %s: %s, predicted %s, %s"
                 .formatted(

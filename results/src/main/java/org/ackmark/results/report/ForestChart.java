@@ -17,10 +17,10 @@ import org.ackmark.results.table.Columns;
 
 /** Draws a forest plot of a comparison: the effects, their intervals and the margin. */
 final class ForestChart extends Chart<ForestChart.Panel> {
-  private static final double MOST_IN_PERCENT = 200;
+  private static final double MAX_AS_PERCENT = 200;
 
   /** An interval beyond this percentage is drawn to the edge. */
-  private static final double MOST_PERCENT = 100;
+  private static final double MAX_PERCENT = 100;
 
   private static final double NAMES = 330;
   private static final double VERDICTS = 240;
@@ -77,7 +77,7 @@ final class ForestChart extends Chart<ForestChart.Panel> {
 
   /** Formats a change as a percentage or, if it is large, as a factor. */
   static String percent(double percent) {
-    return percent >= MOST_IN_PERCENT
+    return percent >= MAX_AS_PERCENT
         ? Quantities.times(1 + percent / 100) + " times as much"
         : Quantities.change(percent);
   }
@@ -184,8 +184,9 @@ final class ForestChart extends Chart<ForestChart.Panel> {
     return Columns.of(panel.rows)
         .text("point", Row::name)
         .text("metric", row -> row.effect.metric())
-        .number("base", row -> Quantities.figure(row.effect.metric(), row.effect.base()))
-        .number("candidate", row -> Quantities.figure(row.effect.metric(), row.effect.candidate()))
+        .number("base", row -> Quantities.metricValue(row.effect.metric(), row.effect.base()))
+        .number(
+            "candidate", row -> Quantities.metricValue(row.effect.metric(), row.effect.candidate()))
         .number("effect", Row::percent)
         .text("95 % interval", Row::interval)
         .number("margin", row -> "±" + Quantities.percent(row.effect.marginPercent()))
@@ -200,10 +201,10 @@ final class ForestChart extends Chart<ForestChart.Panel> {
         rows(ofAllRuns)
             .flatMapToDouble(ForestChart::extent)
             .map(Math::abs)
-            .filter(percent -> percent <= MOST_PERCENT)
+            .filter(percent -> percent <= MAX_PERCENT)
             .max()
-            .orElse(MOST_PERCENT);
-    double edge = LinearScale.upTo(Math.max(1, furthest)).greatest();
+            .orElse(MAX_PERCENT);
+    double edge = LinearScale.upTo(Math.max(1, furthest)).max();
     LinearScale scale = new LinearScale(-edge, edge);
     for (Panel panel : panels) {
       Lanes<Row> lanes = new Lanes<>(List.of(new Band<>("", panel.rows)), !canvas.broad());
@@ -273,13 +274,13 @@ final class ForestChart extends Chart<ForestChart.Panel> {
 
   private static void words(Row row, double y, Canvas canvas) {
     String cssClass = row.effect.primary() && !row.control ? "label verdictword" : "label";
-    String figure = row.percent() + " " + row.verdict();
-    double room = canvas.broad() ? NAMES - 16 : canvas.width() / BOLD - Labels.width(figure) - 8;
+    String result = row.percent() + " " + row.verdict();
+    double room = canvas.broad() ? NAMES - 16 : canvas.width() / BOLD - Labels.width(result) - 8;
     canvas.text(cssClass, 0, y, Labels.fitted(row.name + ", " + row.effect.metric(), room));
     if (canvas.broad()) {
-      canvas.text(cssClass, canvas.width() - VERDICTS + 16, y, figure);
+      canvas.text(cssClass, canvas.width() - VERDICTS + 16, y, result);
     } else {
-      canvas.textBefore(cssClass, canvas.width(), y, figure);
+      canvas.textBefore(cssClass, canvas.width(), y, result);
     }
   }
 }

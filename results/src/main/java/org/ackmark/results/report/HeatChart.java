@@ -15,7 +15,7 @@ import org.ackmark.results.table.Columns;
 /** Draws a heat map of latency over time; a stronger tone means more commits. */
 final class HeatChart extends Chart<HeatChart.Panel> {
   /** Only the points with the longest stalls are shown, since more panels would bury them. */
-  private static final int MOST_PANELS = 4;
+  private static final int MAX_PANELS = 4;
 
   /** A stall stands out if it is this many times the usual maximum of an interval. */
   private static final double STANDS_OUT = 5;
@@ -65,7 +65,7 @@ final class HeatChart extends Chart<HeatChart.Panel> {
 
   @Override
   public List<Panel> shown(List<Panel> all) {
-    return all.subList(0, Math.min(MOST_PANELS, all.size()));
+    return all.subList(0, Math.min(MAX_PANELS, all.size()));
   }
 
   private static Optional<Panel> worstBlock(Measured measured) {
@@ -152,7 +152,7 @@ final class HeatChart extends Chart<HeatChart.Panel> {
 
   /** Draws all cells of one tone as one path, which keeps files small. */
   private static void cells(List<Interval> intervals, Plot plot, Canvas canvas) {
-    long most =
+    long maxCount =
         intervals.stream()
             .flatMap(interval -> interval.classes().values().stream())
             .mapToLong(Long::longValue)
@@ -167,7 +167,7 @@ final class HeatChart extends Chart<HeatChart.Panel> {
             double top = plot.y(Course.lowerNs(timeClass + 1));
             double height = plot.y(Course.lowerNs(timeClass)) - top;
             tones
-                .computeIfAbsent(tone(count, most), _ -> new Outline())
+                .computeIfAbsent(tone(count, maxCount), _ -> new Outline())
                 .box(left, top, width, height);
           });
     }
@@ -175,8 +175,8 @@ final class HeatChart extends Chart<HeatChart.Panel> {
   }
 
   /** Returns the tone on a logarithmic scale, so that the few commits of the tail stay visible. */
-  private static int tone(long count, long most) {
-    double share = Math.log1p((double) count) / Math.log1p((double) most);
+  private static int tone(long count, long maxCount) {
+    double share = Math.log1p((double) count) / Math.log1p((double) maxCount);
     return Math.clamp((int) (share * TONES) + 1, 1, TONES);
   }
 }

@@ -120,7 +120,7 @@ final class KnobChart extends Chart<KnobChart.Panel> {
             .up(Quantities::exactTime)
             .across(ticks, panel::labelAt, curve.knob());
     Frame frame = plot.frame();
-    if (panel.limitNs() != null && panel.limitNs() <= times.greatest()) {
+    if (panel.limitNs() != null && panel.limitNs() <= times.max()) {
       double y = plot.y(panel.limitNs());
       canvas.line("interval dashed", frame.left(), y, frame.right(), y);
       canvas.text("quiet", frame.left() + 4, y - 5, "limit of p99");

@@ -21,11 +21,11 @@ public final class Labels {
 
   /** Returns the text, truncated with an ellipsis if it exceeds the width. */
   public static String fitted(String text, double width) {
-    int most = Math.max(2, (int) (width / CHARACTER));
+    int maxLength = Math.max(2, (int) (width / CHARACTER));
     int length = text.codePointCount(0, text.length());
-    return length <= most
+    return length <= maxLength
         ? text
-        : text.substring(0, text.offsetByCodePoints(0, most - 1)).stripTrailing() + "…";
+        : text.substring(0, text.offsetByCodePoints(0, maxLength - 1)).stripTrailing() + "…";
   }
 
   /**
@@ -38,15 +38,15 @@ public final class Labels {
     List<Integer> order =
         IntStream.range(0, count).boxed().sorted(Comparator.comparing(wished::get)).toList();
     double[] placed = new double[count];
-    double least = top;
+    double min = top;
     for (int index : order) {
-      placed[index] = Math.max(wished.get(index), least);
-      least = placed[index] + room;
+      placed[index] = Math.max(wished.get(index), min);
+      min = placed[index] + room;
     }
-    double greatest = bottom;
+    double max = bottom;
     for (int index : order.reversed()) {
-      placed[index] = Math.min(placed[index], greatest);
-      greatest = placed[index] - room;
+      placed[index] = Math.min(placed[index], max);
+      max = placed[index] - room;
     }
     List<Double> places = new ArrayList<>();
     for (double place : placed) {

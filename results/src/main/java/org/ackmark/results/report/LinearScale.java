@@ -4,12 +4,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** A linear scale. Its ticks are multiples of 1, 2 or 5 times a power of ten. */
-public record LinearScale(double least, double greatest) implements Scale {
+public record LinearScale(double min, double max) implements Scale {
   private static final int STEPS = 5;
 
   public LinearScale {
-    if (!(least < greatest) || !Double.isFinite(greatest - least)) {
-      throw new IllegalArgumentException("least=" + least + " greatest=" + greatest);
+    if (!(min < max) || !Double.isFinite(max - min)) {
+      throw new IllegalArgumentException("min=" + min + " max=" + max);
     }
   }
 
@@ -21,14 +21,14 @@ public record LinearScale(double least, double greatest) implements Scale {
 
   @Override
   public double place(double value) {
-    return Math.clamp((value - least) / (greatest - least), 0, 1);
+    return Math.clamp((value - min) / (max - min), 0, 1);
   }
 
   @Override
-  public List<Double> ticks(int most) {
-    double step = step(greatest - least, Math.max(1, most - 1));
+  public List<Double> ticks(int maxCount) {
+    double step = step(max - min, Math.max(1, maxCount - 1));
     List<Double> ticks = new ArrayList<>();
-    for (long i = (long) Math.ceil(least / step - 1e-9); i * step <= greatest + step * 1e-9; i++) {
+    for (long i = (long) Math.ceil(min / step - 1e-9); i * step <= max + step * 1e-9; i++) {
       ticks.add(i * step);
     }
     return ticks;

@@ -94,7 +94,7 @@ final class LoadChart extends Chart<LoadChart.Sweep> {
   @Override
   public List<Sweep> panels(RunView run) {
     List<Measured> offered =
-        run.leftAlone().stream()
+        run.withoutFaults().stream()
             .filter(point -> point.offered() && point.offeredPerSecond() > 0)
             .filter(point -> point.summary().measured())
             .sorted(Comparator.comparingDouble(Measured::offeredPerSecond))

@@ -9,15 +9,15 @@ import java.util.stream.Stream;
 /**
  * A logarithmic scale.
  *
- * @param least the value at position 0; above 0
+ * @param min the value at position 0; above 0
  */
-public record LogScale(double least, double greatest) implements Scale {
+public record LogScale(double min, double max) implements Scale {
   private static final List<int[]> FACTORS =
       List.of(new int[] {1, 2, 5}, new int[] {1, 3}, new int[] {1});
 
   public LogScale {
-    if (!(least > 0) || !(least < greatest) || !Double.isFinite(greatest)) {
-      throw new IllegalArgumentException("least=" + least + " greatest=" + greatest);
+    if (!(min > 0) || !(min < max) || !Double.isFinite(max)) {
+      throw new IllegalArgumentException("min=" + min + " max=" + max);
     }
   }
 
@@ -37,30 +37,30 @@ public record LogScale(double least, double greatest) implements Scale {
 
   @Override
   public double place(double value) {
-    double clamped = Math.clamp(value, least, greatest);
-    return (Math.log(clamped) - Math.log(least)) / (Math.log(greatest) - Math.log(least));
+    double clamped = Math.clamp(value, min, max);
+    return (Math.log(clamped) - Math.log(min)) / (Math.log(max) - Math.log(min));
   }
 
   /** Returns the decades, with values between them if there is room. */
   @Override
-  public List<Double> ticks(int most) {
+  public List<Double> ticks(int maxCount) {
     for (int[] factors : FACTORS) {
       List<Double> ticks = within(factors, 1);
-      if (ticks.size() <= most) {
+      if (ticks.size() <= maxCount) {
         return ticks;
       }
     }
     int decades = within(new int[] {1}, 1).size();
-    return within(new int[] {1}, (decades + most - 1) / most);
+    return within(new int[] {1}, (decades + maxCount - 1) / maxCount);
   }
 
   private List<Double> within(int[] factors, int everyDecade) {
     List<Double> ticks = new ArrayList<>();
-    int first = (int) Math.floor(Math.log10(least));
-    for (int power = first; power <= Math.log10(greatest) + 1e-9; power++) {
+    int first = (int) Math.floor(Math.log10(min));
+    for (int power = first; power <= Math.log10(max) + 1e-9; power++) {
       for (int factor : factors) {
         double tick = factor * Math.pow(10, power);
-        boolean inside = tick >= least * (1 - 1e-9) && tick <= greatest * (1 + 1e-9);
+        boolean inside = tick >= min * (1 - 1e-9) && tick <= max * (1 + 1e-9);
         if (inside && Math.floorMod(power, everyDecade) == 0) {
           ticks.add(tick);
         }

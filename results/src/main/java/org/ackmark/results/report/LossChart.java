@@ -79,7 +79,7 @@ final class LossChart extends Chart<LossChart.Data> {
     }
 
     /** Returns the load under which durability costs the most. */
-    String telling() {
+    String widestContrast() {
       return loads.stream().max(Comparator.comparingDouble(this::contrast)).orElseThrow();
     }
 
@@ -95,7 +95,7 @@ final class LossChart extends Chart<LossChart.Data> {
     /** Returns the fastest log of that kind under that load, among those with reliable results. */
     Optional<Row> best(Kind kind, String load) {
       return of(kind).stream()
-          .filter(row -> row.under(load).filter(cost -> !cost.doubtful()).isPresent())
+          .filter(row -> row.under(load).filter(cost -> !cost.unreliable()).isPresent())
           .min(Comparator.comparingDouble(row -> row.p99Ns(load)));
     }
   }
@@ -157,8 +157,8 @@ final class LossChart extends Chart<LossChart.Data> {
         .formatted(
             rows.stream().map(LossChart::disk).distinct().collect(Collectors.joining(", ")),
             kernels,
-            Quantities.count(least(rows, CrashOutcome::independentRuns), "recorded run"),
-            Quantities.count(least(rows, CrashOutcome::statesDistinct), "crash state"));
+            Quantities.count(min(rows, CrashOutcome::independentRuns), "recorded run"),
+            Quantities.count(min(rows, CrashOutcome::statesDistinct), "crash state"));
   }
 
   private static String disk(Row row) {
@@ -166,16 +166,16 @@ final class LossChart extends Chart<LossChart.Data> {
     return simulated ? "simulated disks" : row.loss.fileSystem();
   }
 
-  private static long least(List<Row> rows, ToLongFunction<CrashOutcome> count) {
+  private static long min(List<Row> rows, ToLongFunction<CrashOutcome> count) {
     return rows.stream().mapToLong(row -> count.applyAsLong(row.loss.outcome())).min().orElse(0);
   }
 
   @Override
   public String message(List<Data> panels) {
     Data data = panels.getFirst();
-    String prices = prices(data, data.telling());
+    String prices = prices(data, data.widestContrast());
     if (!prices.isEmpty()) {
-      return "With " + data.telling() + ", " + prices;
+      return "With " + data.widestContrast() + ", " + prices;
     }
     return data.rows.stream().allMatch(row -> row.kind() == Kind.BROKEN)
         ? "Every log loses more than it promises"
@@ -184,17 +184,17 @@ final class LossChart extends Chart<LossChart.Data> {
 
   private static String prices(Data data, String load) {
     StringJoiner prices = new StringJoiner(", ");
-    double least = Double.MAX_VALUE; // a weaker promise is named only if it is faster
+    double min = Double.MAX_VALUE; // a weaker promise is named only if it is faster
     for (Kind kind : List.of(Kind.NOTHING, Kind.BOUNDED, Kind.UNBOUNDED)) {
       Row row = data.best(kind, load).orElse(null);
-      if (row != null && row.p99Ns(load) < least) {
-        least = row.p99Ns(load);
+      if (row != null && row.p99Ns(load) < min) {
+        min = row.p99Ns(load);
         boolean first = prices.length() == 0;
         prices.add(
             "%s%s if %s may be%s (%s)"
                 .formatted(
                     first ? "the p99 of a commit is " : "",
-                    Quantities.time(least),
+                    Quantities.time(min),
                     allowed(row),
                     first ? " lost" : "",
                     row.name));

@@ -36,7 +36,7 @@ final class LossDrawing {
             rows.stream()
                 .flatMap(row ->
                     Stream.<Number>of(window(row.loss()), row.loss().log().statedWindowNs())));
-    loads = canvas.broad() ? data.ends() : List.of(data.telling());
+    loads = canvas.broad() ? data.ends() : List.of(data.widestContrast());
   }
 
   /** Returns the longest lost time span; 0 if there is none. */
@@ -108,10 +108,11 @@ final class LossDrawing {
     boolean broken = row.kind() == LossChart.Kind.BROKEN;
     boolean best = !broken && data.best(row.kind(), load).filter(row::equals).isPresent();
     double x = frame.x(times, cost.p99Ns());
-    SeriesStyle look = canvas.style(row.name());
+    SeriesStyle style = canvas.style(row.name());
     String text = Quantities.time(cost.p99Ns());
-    canvas.line("stem " + look.colour(), frame.left(), y, x, y);
-    look.mark(canvas, x, y, RADIUS, cost.doubtful() || broken)
+    canvas.line("stem " + style.colour(), frame.left(), y, x, y);
+    style
+        .mark(canvas, x, y, RADIUS, cost.unreliable() || broken)
         .tooltip(
             "%s, %s: p99 %s, %s commits/s"
                 .formatted(row.name(), load, text, Quantities.rate(cost.perSecond())));
@@ -125,7 +126,7 @@ final class LossDrawing {
 
   private void loss(LossChart.Row row, Frame frame, double y) {
     CrashRow loss = row.loss();
-    SeriesStyle look = canvas.style(row.name());
+    SeriesStyle style = canvas.style(row.name());
     boolean nothing = loss.outcome().lostNothing();
     String text =
         (nothing ? "nothing" : LossWords.lost(loss))
@@ -139,18 +140,19 @@ final class LossDrawing {
       x = frame.right() - ARROW; // the same for all, since the time only reflects the test
     }
     double end = x;
-    canvas.line("stem " + look.colour(), frame.left(), y, x, y);
+    canvas.line("stem " + style.colour(), frame.left(), y, x, y);
     if (row.kind() == LossChart.Kind.UNBOUNDED) {
       double tip = frame.right() - 2;
       Outline arrow =
           Outline.from(x, y).to(tip, y).jump(tip - 5, y - 4).to(tip, y).to(tip - 5, y + 4);
-      canvas.path("arrow " + look.colour(), arrow);
+      canvas.path("arrow " + style.colour(), arrow);
       end = nothing ? x : frame.right(); // puts the label before the mark
     } else if (loss.log().statedWindowNs() != null) {
       end = Math.max(x, timed(frame).x(windows, loss.log().statedWindowNs()));
       canvas.line("promise", end, y - 8, end, y + 8);
     }
-    look.mark(canvas, x, y, RADIUS, false)
+    style
+        .mark(canvas, x, y, RADIUS, false)
         .tooltip(
             "%s: lost %s, may lose %s".formatted(row.name(), text, LossWords.allowed(loss.log())));
     beside("quiet inband", frame, x, end, y, text);

@@ -90,7 +90,7 @@ public record Measured(
   }
 
   /** Returns whether its results are unreliable: none of its blocks was valid, or one failed. */
-  public boolean doubtful() {
+  public boolean unreliable() {
     return !summary.trusted();
   }
 

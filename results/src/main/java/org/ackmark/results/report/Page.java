@@ -15,7 +15,7 @@ import org.ackmark.results.Quantities;
 import org.ackmark.results.Run;
 import org.ackmark.results.Status;
 import org.ackmark.results.table.LossWords;
-import org.ackmark.results.table.RunFigure;
+import org.ackmark.results.table.MetricColumn;
 
 /** The whole page of one run, or of two side by side. Equal runs give an equal page. */
 public final class Page {
@@ -47,7 +47,7 @@ public final class Page {
   /** Returns the run's name and status, with a link to the details. */
   private static Element subtitle(RunView run) {
     return Html.text("p", "subtitle", run.run().id() + ": ")
-        .add(Html.link("#" + TrustSection.ID, new FigureNotes(run).word()));
+        .add(Html.link("#" + TrustSection.ID, new RunNotes(run).word()));
   }
 
   private List<Element> sections() {
@@ -55,9 +55,9 @@ public final class Page {
     if (runs.size() == 2) {
       sections.add(Differences.section(runs.getFirst(), runs.getLast()));
     }
-    boolean figures = runs.stream().allMatch(run -> run.run().claimsFigures());
+    boolean measured = runs.stream().allMatch(run -> run.run().claimsFigures());
     List<Element> shown = new ArrayList<>();
-    if (figures) {
+    if (measured) {
       if (runs.size() == 1) {
         RivalsSection.of(runs.getFirst()).ifPresent(shown::add);
       }
@@ -72,7 +72,7 @@ public final class Page {
     if (runs.size() == 1) {
       Marks.section(runs.getFirst()).ifPresent(sections::add);
     }
-    if (figures) {
+    if (measured) {
       sections.add(Glossary.section(runs));
     }
     return sections;
@@ -130,9 +130,9 @@ public final class Page {
       Html.fact(terms, "simulated", LossWords.SIMULATED_MEANING);
       Html.fact(
           terms, "writers", "How many writes wait for their acknowledgement at the same time.");
-      RunFigure.ofPage(
+      MetricColumn.ofPage(
               runs.stream().flatMap(run -> run.points().stream()).map(Measured::summary).toList())
-          .forEach(figure -> Html.fact(terms, figure.name(), figure.meaning()));
+          .forEach(column -> Html.fact(terms, column.name(), column.meaning()));
       Html.fact(
           terms,
           "response time",
@@ -225,7 +225,7 @@ public final class Page {
   /** Lists the observations that did not run as intended, grouped by reason. */
   private static final class Marks {
     /** More observations with one reason are counted instead of named. */
-    private static final int MOST_NAMED = 6;
+    private static final int MAX_NAMED = 6;
 
     private Marks() {}
 
@@ -265,7 +265,7 @@ public final class Page {
 
     private static Element item(Reason reason, List<String> names) {
       String all =
-          names.size() <= MOST_NAMED
+          names.size() <= MAX_NAMED
               ? names.stream().collect(Collectors.joining("; "))
               : names.size() + " observations";
       return Element.of("li")

@@ -13,8 +13,8 @@ import org.ackmark.results.table.Columns;
 /** Draws the cost of each guarantee: latency across, guarantees as bands, throughput as area. */
 final class ParetoChart extends Chart<ParetoChart.Panel> {
   private static final double INSET = 16;
-  private static final double MOST_RADIUS = 13;
-  private static final double LEAST_RADIUS = 3;
+  private static final double MAX_RADIUS = 13;
+  private static final double MIN_RADIUS = 3;
 
   /**
    * The variants under one load.
@@ -28,7 +28,7 @@ final class ParetoChart extends Chart<ParetoChart.Panel> {
       List<Measured> frontier = new ArrayList<>();
       for (Band<Measured> band : bands()) {
         band.rows().stream()
-            .filter(point -> !point.doubtful())
+            .filter(point -> !point.unreliable())
             .findFirst()
             .filter(best -> frontier.isEmpty() || best.p99Ns() < frontier.getLast().p99Ns())
             .ifPresent(frontier::add);
@@ -159,7 +159,7 @@ final class ParetoChart extends Chart<ParetoChart.Panel> {
           rows.forEach(lane -> {
             double x = frame.x(times, lane.row().p99Ns());
             double area = lane.row().perSecond() / greatest;
-            double radius = Math.max(LEAST_RADIUS, MOST_RADIUS * Math.sqrt(area));
+            double radius = Math.max(MIN_RADIUS, MAX_RADIUS * Math.sqrt(area));
             draw(lane, x, radius, frame, canvas);
           });
         });
@@ -171,7 +171,7 @@ final class ParetoChart extends Chart<ParetoChart.Panel> {
     String rate = Quantities.rate(point.perSecond());
     String cssClass = "mark bubble " + canvas.style(point.name()).colour();
     canvas
-        .circle(cssClass + (point.doubtful() ? " hollow" : ""), x, lane.y(), radius)
+        .circle(cssClass + (point.unreliable() ? " hollow" : ""), x, lane.y(), radius)
         .tooltip(
             "%s: p99 %s, %s commits/s, survives %s%s"
                 .formatted(
@@ -179,7 +179,7 @@ final class ParetoChart extends Chart<ParetoChart.Panel> {
                     Quantities.time(point.p99Ns()),
                     rate,
                     Words.survived(point.guarantee()),
-                    point.doubtful() ? "; did not run as intended" : ""));
+                    point.unreliable() ? "; did not run as intended" : ""));
     Lanes.beside(
         canvas, "label inband", frame, x - radius, x + radius, lane.y(), point.name(), rate + "/s");
   }

@@ -20,8 +20,8 @@ final class PercentileChart extends Chart<PercentileChart.Panel> {
   private static final List<Double> SHARES = List.of(1000.0, 100.0, 10.0);
 
   private static final double HEIGHT = 284;
-  private static final double LEAST_NAMES = 104;
-  private static final double MOST_NAMES = 190;
+  private static final double MIN_NAMES_WIDTH = 104;
+  private static final double MAX_NAMES_WIDTH = 190;
 
   record Curve(Measured point, Timing timing, Distribution distribution) {
     String name() {
@@ -46,7 +46,7 @@ final class PercentileChart extends Chart<PercentileChart.Panel> {
                 "%s, %s: %s %% within %s"
                     .formatted(
                         name(), timing.label(), nine(step.oneIn()), Quantities.time(step.ns()));
-            return new Spot(step.oneIn(), step.ns(), point.doubtful(), marked ? tooltip : null);
+            return new Spot(step.oneIn(), step.ns(), point.unreliable(), marked ? tooltip : null);
           })
           .toList();
     }
@@ -81,7 +81,7 @@ final class PercentileChart extends Chart<PercentileChart.Panel> {
     var groups = SharedLoad.groups(run.ofSingleLogs());
     groups.forEach((load, points) -> panels.addAll(panels(load.among(groups.keySet()), points)));
     List<Measured> held =
-        run.leftAlone().stream()
+        run.withoutFaults().stream()
             .filter(point -> point.offered() && point.summary().worst() == Status.OK)
             .toList();
     List<Measured> highestHeld =
@@ -114,19 +114,19 @@ final class PercentileChart extends Chart<PercentileChart.Panel> {
         panels.stream().map(Panel::guarantee).max(Comparator.naturalOrder()).orElseThrow();
     List<Curve> all =
         curves(panels).stream().filter(curve -> curve.point.guarantee() == strongest).toList();
-    List<Curve> sound = all.stream().filter(curve -> !curve.point.doubtful()).toList();
-    if (sound.isEmpty()) {
+    List<Curve> valid = all.stream().filter(curve -> !curve.point.unreliable()).toList();
+    if (valid.isEmpty()) {
       return "None of these times can be trusted";
     }
     return SHARES.stream()
-        .filter(oneIn -> sound.stream().allMatch(curve -> curve.ns(oneIn) != null))
+        .filter(oneIn -> valid.stream().allMatch(curve -> curve.ns(oneIn) != null))
         .findFirst()
         .map(oneIn ->
             "Of what %ssurvives %s, %s"
                 .formatted(
-                    sound.size() < all.size() ? "ran as intended and " : "",
+                    valid.size() < all.size() ? "ran as intended and " : "",
                     Words.survived(strongest),
-                    longest(sound, oneIn)))
+                    longest(valid, oneIn)))
         .orElse("There are too few commits to tell whose slow ones take longest");
   }
 
@@ -178,11 +178,11 @@ final class PercentileChart extends Chart<PercentileChart.Panel> {
     LogScale rarity = new LogScale(Distribution.MEDIAN, Math.max(100, rarest));
     LogScale times = LogScale.around(steps.stream().map(Distribution.Step::ns));
     List<Double> shares = new ArrayList<>(List.of(Distribution.MEDIAN));
-    for (double oneIn = 10; oneIn < rarity.greatest() * 1.001; oneIn *= 10) {
+    for (double oneIn = 10; oneIn < rarity.max() * 1.001; oneIn *= 10) {
       shares.add(oneIn);
     }
     int across = Math.max(2, Groups.by(panels, Panel::guarantee).size());
-    double names = canvas.broad() && across == 2 ? MOST_NAMES : LEAST_NAMES;
+    double names = canvas.broad() && across == 2 ? MAX_NAMES_WIDTH : MIN_NAMES_WIDTH;
     boolean twofold = anyFromIntendedStart(panels);
     for (List<Panel> row : Groups.by(panels, Panel::title).values()) {
       canvas.panels(

@@ -35,7 +35,7 @@ final class Plot {
    */
   record Spot(double x, double y, boolean hollow, String tooltip) {}
 
-  private record End(String name, SeriesStyle look, double x, double y) {}
+  private record End(String name, SeriesStyle style, double x, double y) {}
 
   /** Creates a plot below its title, with {@code names} pixels for the names on the right. */
   Plot(
@@ -98,19 +98,19 @@ final class Plot {
   }
 
   /** Draws a line with its marks; an empty name is not shown. */
-  void line(String name, SeriesStyle look, String dash, List<Spot> spots) {
+  void line(String name, SeriesStyle style, String dash, List<Spot> spots) {
     if (spots.isEmpty()) {
       return;
     }
     Outline path = new Outline();
     spots.forEach(spot -> path.through(x(spot.x), y(spot.y)));
-    canvas.path("line " + look.colour() + dash, path);
+    canvas.path("line " + style.colour() + dash, path);
     List<Spot> marked = spots.stream().filter(spot -> spot.tooltip != null).toList();
     double radius = marked.size() > MANY ? SMALL : BIG;
-    marked.forEach(
-        spot -> look.mark(canvas, x(spot.x), y(spot.y), radius, spot.hollow).tooltip(spot.tooltip));
+    marked.forEach(spot ->
+        style.mark(canvas, x(spot.x), y(spot.y), radius, spot.hollow).tooltip(spot.tooltip));
     if (!name.isEmpty()) {
-      ends.add(new End(name, look, x(spots.getLast().x), y(spots.getLast().y)));
+      ends.add(new End(name, style, x(spots.getLast().x), y(spots.getLast().y)));
     }
   }
 
@@ -127,7 +127,7 @@ final class Plot {
     for (int i = 0; i < named.size(); i++) {
       End end = named.get(i);
       Outline leader = Outline.from(end.x + 3, end.y).to(right, end.y).to(right + 9, places.get(i));
-      canvas.path("leader " + end.look.colour(), leader);
+      canvas.path("leader " + end.style.colour(), leader);
       String name = Labels.fitted(end.name, frame.right() + names - right - 14);
       canvas.text("label", right + 12, places.get(i) + 4, name);
     }

@@ -13,8 +13,8 @@ import org.ackmark.results.table.Columns;
 final class QuorumChart extends Chart<QuorumChart.Group> {
   /** One quorum and its operations per second. */
   record Cell(Replication quorum, double perSecond, Measured point) {
-    boolean sound() {
-      return !point.doubtful() && perSecond > 0;
+    boolean valid() {
+      return !point.unreliable() && perSecond > 0;
     }
 
     boolean reads() {
@@ -96,7 +96,7 @@ final class QuorumChart extends Chart<QuorumChart.Group> {
   @Override
   public List<Group> panels(RunView run) {
     List<Measured> points =
-        run.leftAlone().stream()
+        run.withoutFaults().stream()
             .filter(p -> !p.offered() && p.replicated() && Pace.of(p.summary()) != null)
             .toList();
     return Quorums.groups(points).entrySet().stream()
@@ -113,32 +113,32 @@ final class QuorumChart extends Chart<QuorumChart.Group> {
   /** Compares the smallest majority quorum with a single log, if both were measured alike. */
   @Override
   public String message(List<Group> groups) {
-    Group told =
+    Group chosen =
         groups.stream()
             .filter(group -> contest(group).isPresent())
             .findFirst()
             .orElse(groups.getFirst());
-    String among = groups.size() == 1 ? "" : " (" + told.title + ")";
-    return contest(told).orElseGet(() -> range(told)) + among;
+    String among = groups.size() == 1 ? "" : " (" + chosen.title + ")";
+    return contest(chosen).orElseGet(() -> range(chosen)) + among;
   }
 
   private static Optional<String> contest(Group group) {
     String level = group.levels().getLast();
-    List<Cell> sound = group.at(level).stream().filter(Cell::sound).toList();
+    List<Cell> valid = group.at(level).stream().filter(Cell::valid).toList();
     Optional<Cell> one =
-        sound.stream()
+        valid.stream()
             .filter(cell -> cell.quorum.replicas() == 1 && cell.answers().equals("W1"))
             .findFirst();
-    return sound.stream()
+    return valid.stream()
         .filter(cell -> one.isPresent() && cell.quorum.replicas() > 1)
         .filter(cell -> cell.quorum.writeQuorum() == cell.quorum.replicas() / 2 + 1)
         .min(Comparator.comparingInt(cell -> cell.quorum.replicas()))
-        .map(most ->
+        .map(majority ->
             "At %s, %s, %s %% of what one log does"
                 .formatted(
                     level,
-                    most.sentence(),
-                    Math.round(100 * most.perSecond / one.get().perSecond)));
+                    majority.sentence(),
+                    Math.round(100 * majority.perSecond / one.get().perSecond)));
   }
 
   /**
@@ -147,13 +147,13 @@ final class QuorumChart extends Chart<QuorumChart.Group> {
   private static String range(Group group) {
     String level = group.levels().getLast();
     Comparator<Cell> byRate = Comparator.comparingDouble(Cell::perSecond);
-    List<Cell> sound = group.at(level).stream().filter(Cell::sound).toList();
-    if (sound.isEmpty()) {
+    List<Cell> valid = group.at(level).stream().filter(Cell::valid).toList();
+    if (valid.isEmpty()) {
       return "None of the rates at %s can be trusted".formatted(level);
     }
-    Cell fastest = sound.stream().max(byRate).orElseThrow();
-    Cell slowest = sound.stream().min(byRate).orElseThrow();
-    return fastest.equals(slowest) || sound.size() < group.at(level).size()
+    Cell fastest = valid.stream().max(byRate).orElseThrow();
+    Cell slowest = valid.stream().min(byRate).orElseThrow();
+    return fastest.equals(slowest) || valid.size() < group.at(level).size()
         ? "At %s, %s".formatted(level, fastest.sentence())
         : "At %s, %s a second go from %s (%s) to %s (%s)"
             .formatted(

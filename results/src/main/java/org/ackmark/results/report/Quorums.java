@@ -35,9 +35,9 @@ final class Quorums {
   static Map<String, List<Measured>> groups(List<Measured> replicated) {
     List<Function<Measured, String>> parts = new ArrayList<>(work(replicated));
     parts.add(Quorums::place);
-    parts.addAll(telling(replicated, List.of(Quorums::protocol)));
+    parts.addAll(distinguishing(replicated, List.of(Quorums::protocol)));
     parts.add(point -> point.point().variant());
-    parts.addAll(telling(replicated, List.of(point -> point.summary().arm())));
+    parts.addAll(distinguishing(replicated, List.of(point -> point.summary().arm())));
     parts.add(point -> Words.load(point.point()));
     Map<String, List<Measured>> groups = Groups.by(replicated, point -> joined(parts, point));
     groups.values().forEach(group -> group.sort(ORDER));
@@ -50,7 +50,7 @@ final class Quorums {
   static Function<Measured, String> apart(List<Measured> replicated) {
     List<Function<Measured, String>> parts =
         new ArrayList<>(
-            telling(
+            distinguishing(
                 replicated,
                 List.of(
                     Quorums::place,
@@ -63,7 +63,7 @@ final class Quorums {
   }
 
   /** Returns the parts in which the points differ. */
-  private static List<Function<Measured, String>> telling(
+  private static List<Function<Measured, String>> distinguishing(
       List<Measured> points, List<Function<Measured, String>> parts) {
     return parts.stream().filter(part -> Groups.by(points, part).size() > 1).toList();
   }
@@ -74,7 +74,7 @@ final class Quorums {
   }
 
   private static List<Function<Measured, String>> work(List<Measured> points) {
-    return telling(
+    return distinguishing(
         points,
         List.of(
             point -> work(point).benchmark(),
@@ -84,8 +84,8 @@ final class Quorums {
 
   private static Work work(Measured point) {
     Work work = Work.of(point.summary());
-    List<String> toldElsewhere = List.of(Replication.PLACEMENT, Fault.PARAMETER);
-    return new Work(work.benchmark(), work.recordBytes(), work.params().without(toldElsewhere));
+    List<String> shownElsewhere = List.of(Replication.PLACEMENT, Fault.PARAMETER);
+    return new Work(work.benchmark(), work.recordBytes(), work.params().without(shownElsewhere));
   }
 
   private static String protocol(Measured point) {

@@ -26,7 +26,7 @@ record RankedPoints(Work work, List<Measured> points, RunView run) {
    * Returns one ranking for each workload. Points with an offered rate or a fault are not ranked.
    */
   static List<RankedPoints> of(RunView view) {
-    List<Measured> points = view.leftAlone().stream().filter(p -> !p.offered()).toList();
+    List<Measured> points = view.withoutFaults().stream().filter(p -> !p.offered()).toList();
     return Groups.by(points, point -> Work.of(point.summary())).entrySet().stream()
         .map(entry -> new RankedPoints(entry.getKey(), ranked(entry.getValue(), view), view))
         .filter(ranking -> !ranking.points.isEmpty())
@@ -59,7 +59,7 @@ record RankedPoints(Work work, List<Measured> points, RunView run) {
   }
 
   private boolean counts(Measured measured) {
-    return measured.contender().sound() && !run.struckOut(measured);
+    return measured.contender().valid() && !run.struckOut(measured);
   }
 
   /** Returns the points of the first arm under the highest load that several of them share. */

@@ -16,7 +16,7 @@ import org.ackmark.results.summary.Pace;
 import org.ackmark.results.summary.Summary;
 import org.ackmark.results.summary.WriteAmplification;
 import org.ackmark.results.table.LossWords;
-import org.ackmark.results.table.RunFigure;
+import org.ackmark.results.table.MetricColumn;
 
 /**
  * The ranked table of one workload. Each guarantee has its own body, so sorting never mixes them.
@@ -160,11 +160,11 @@ final class RankedTable {
     BlockStrip strip = new BlockStrip(points);
     String pace = Pace.unit(points.getFirst().summary());
     List<Summary> rows = points.stream().map(Measured::summary).toList();
-    for (RunFigure figure : narrow ? RunFigure.of(rows) : RunFigure.ofPage(rows)) {
-      boolean rate = figure.name().equals(pace);
+    for (MetricColumn metric : narrow ? MetricColumn.of(rows) : MetricColumn.ofPage(rows)) {
+      boolean rate = metric.name().equals(pace);
       all.add(
           new Column(
-              figure.name(), true, (m, _) -> rate ? rate(m, figure) : cell(figure, m.summary())));
+              metric.name(), true, (m, _) -> rate ? rate(m, metric) : cell(metric, m.summary())));
       if (rate) {
         all.add(
             new Column(
@@ -197,21 +197,21 @@ final class RankedTable {
         .with("data-value", Double.toString(value));
   }
 
-  private static Element cell(RunFigure figure, Summary summary) {
-    Number value = figure.value().apply(summary);
+  private static Element cell(MetricColumn column, Summary summary) {
+    Number value = column.value().apply(summary);
     if (value != null) {
-      return number(figure.words().apply(value), value.doubleValue());
+      return number(column.words().apply(value), value.doubleValue());
     }
-    String why = figure.whyNot().apply(summary);
+    String why = column.whyNot().apply(summary);
     return Element.of("td", "number")
         .add(Html.text("abbr", Quantities.NONE).with("title", why).with("aria-label", why));
   }
 
   /** Returns the median rate, with the range of its blocks below it. */
-  private static Element rate(Measured measured, RunFigure figure) {
+  private static Element rate(Measured measured, MetricColumn column) {
     Double median = Pace.of(measured.summary());
     if (median == null) {
-      return cell(figure, measured.summary());
+      return cell(column, measured.summary());
     }
     DoubleSummaryStatistics rates = measured.contender().rates().summaryStatistics();
     Element cell = Element.of("td", "number").with("data-value", Double.toString(median));
@@ -247,10 +247,10 @@ final class RankedTable {
       for (Observation observation : measured.all()) {
         Double rate = Pace.of(observation);
         if (rate != null) {
-          boolean sound = observation.status() == Status.OK;
-          String mark = sound ? "" : " (" + Words.status(observation.status()) + ")";
+          boolean valid = observation.status() == Status.OK;
+          String mark = valid ? "" : " (" + Words.status(observation.status()) + ")";
           values.add(Quantities.rate(rate) + mark);
-          if (sound) {
+          if (valid) {
             dots.dot(FRAME.x(rates, rate), MIDDLE);
           } else {
             rings.add(FRAME.x(rates, rate));

@@ -15,7 +15,7 @@ public final class Report {
   /** The name of a report of two runs, in the directory of the first. */
   public static final String FILE_OF_TWO = "comparison.html";
 
-  private static final int MOST_RUNS = 2;
+  private static final int MAX_RUNS = 2;
 
   private Report() {}
 
@@ -27,7 +27,7 @@ public final class Report {
    *     the file can't be written
    */
   public static void write(List<Path> runs, Path file) {
-    if (runs.isEmpty() || runs.size() > MOST_RUNS) {
+    if (runs.isEmpty() || runs.size() > MAX_RUNS) {
       throw new IllegalArgumentException("runs=" + runs.size() + ", must be 1 or 2");
     }
     List<RunView> views = runs.stream().map(RunReader::read).toList();

@@ -156,7 +156,7 @@ public final class RunReader {
    */
   private static final class HistogramReader {
     /** Further gaps are counted instead of named. */
-    private static final int MOST_NAMED = 3;
+    private static final int MAX_NAMED = 3;
 
     private final RunDirectory directory;
     private final List<String> faults = new ArrayList<>();
@@ -183,9 +183,9 @@ public final class RunReader {
 
     /** Returns one sentence for each file that could not be read. */
     List<String> gaps() {
-      List<String> gaps = new ArrayList<>(faults.subList(0, Math.min(MOST_NAMED, faults.size())));
-      if (faults.size() > MOST_NAMED) {
-        gaps.add(faults.size() - MOST_NAMED + " more histogram files can not be read.");
+      List<String> gaps = new ArrayList<>(faults.subList(0, Math.min(MAX_NAMED, faults.size())));
+      if (faults.size() > MAX_NAMED) {
+        gaps.add(faults.size() - MAX_NAMED + " more histogram files can not be read.");
       }
       return gaps;
     }
@@ -230,7 +230,7 @@ public final class RunReader {
                   .filter(interval -> interval.timing() == timing)
                   .sorted(Comparator.comparing(LatencyInterval::startedAt))
                   .toList();
-          if (own.size() >= Course.LEAST_INTERVALS) {
+          if (own.size() >= Course.MIN_INTERVALS) {
             Instant start = own.getFirst().startedAt();
             List<Course.Interval> course = own.stream().map(i -> interval(i, start)).toList();
             courses.add(new Course(observation, timing, begin(observation, start), course));

@@ -61,7 +61,7 @@ public record RunView(
   }
 
   /** Returns the points without an injected fault. */
-  public List<Measured> leftAlone() {
+  public List<Measured> withoutFaults() {
     return points.stream().filter(point -> point.fault().isEmpty()).toList();
   }
 

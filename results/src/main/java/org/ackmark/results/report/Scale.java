@@ -4,13 +4,13 @@ import java.util.List;
 
 /** Maps values to positions from 0 to 1, and chooses round values for ticks. Immutable. */
 public sealed interface Scale permits LinearScale, LogScale {
-  double least();
+  double min();
 
-  double greatest();
+  double max();
 
   /** Returns the position of a value, clamped to 0 at the minimum and 1 at the maximum. */
   double place(double value);
 
-  /** Returns ascending round values within the scale, no more than {@code max} if possible. */
-  List<Double> ticks(int most);
+  /** Returns ascending round values within the scale, no more than {@code maxCount} if possible. */
+  List<Double> ticks(int maxCount);
 }

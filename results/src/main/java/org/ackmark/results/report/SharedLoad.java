@@ -36,13 +36,13 @@ record SharedLoad(Work work, ThreadKind threadKind, int writers) {
   String among(Collection<SharedLoad> all) {
     return Phrases.joined(
         " · ",
-        telling(all, Work::benchmark),
+        distinguishing(all, Work::benchmark),
         load(),
-        telling(all, Work::records),
-        telling(all, Work::settings));
+        distinguishing(all, Work::records),
+        distinguishing(all, Work::settings));
   }
 
-  private String telling(Collection<SharedLoad> all, Function<Work, String> part) {
+  private String distinguishing(Collection<SharedLoad> all, Function<Work, String> part) {
     String own = part.apply(work);
     return all.stream().allMatch(other -> part.apply(other.work).equals(own)) ? "" : own;
   }

@@ -28,9 +28,9 @@ final class SurfaceChart extends Chart<SurfaceChart.Surface> {
       return points.stream().map(point -> point.point().writers()).distinct().sorted().toList();
     }
 
-    Tiles tiles(Figure figure) {
+    Tiles tiles(TileMetric metric) {
       return new Tiles(
-          title + ": " + figure.title,
+          title + ": " + metric.title,
           "wait",
           threadKind.label().replace("platform", "writers"),
           delays().stream().map(SurfaceChart::delay).toList(),
@@ -40,8 +40,8 @@ final class SurfaceChart extends Chart<SurfaceChart.Surface> {
                   .filter(point -> delayNs(point) == delays().get(row))
                   .filter(point -> point.point().writers() == writers().get(column))
                   .findFirst()
-                  .map(figure.value)
-                  .map(figure::tile)
+                  .map(metric.value)
+                  .map(metric::tile)
                   .orElse(null));
     }
   }
@@ -49,16 +49,17 @@ final class SurfaceChart extends Chart<SurfaceChart.Surface> {
   private record Kind(String variant, Point withoutWriters, Parameters otherKnobs) {}
 
   /** A metric that is drawn as tiles. */
-  record Figure(String title, Function<Measured, Double> value, Function<Double, String> words) {
-    Tile tile(double figure) {
-      return new Tile(figure, words.apply(figure), title + " " + words.apply(figure));
+  record TileMetric(
+      String title, Function<Measured, Double> value, Function<Double, String> words) {
+    Tile tile(double amount) {
+      return new Tile(amount, words.apply(amount), title + " " + words.apply(amount));
     }
   }
 
-  private static final List<Figure> FIGURES =
+  private static final List<TileMetric> METRICS =
       List.of(
-          new Figure("p99 commit latency", Measured::p99Ns, Quantities::time),
-          new Figure("commits per sync", SurfaceChart::commitsPerSync, Quantities::times));
+          new TileMetric("p99 commit latency", Measured::p99Ns, Quantities::time),
+          new TileMetric("commits per sync", SurfaceChart::commitsPerSync, Quantities::times));
 
   SurfaceChart() {
     super(
@@ -84,7 +85,7 @@ final class SurfaceChart extends Chart<SurfaceChart.Surface> {
   @Override
   public List<Surface> panels(RunView run) {
     List<Measured> delayed =
-        run.leftAlone().stream()
+        run.withoutFaults().stream()
             .filter(point -> !point.offered() && point.summary().measured())
             .filter(p -> p.all().getFirst().knobs().value(DELAY).orElse("") instanceof Long)
             .sorted(
@@ -114,21 +115,21 @@ final class SurfaceChart extends Chart<SurfaceChart.Surface> {
     List<Measured> known =
         surface.points.stream().filter(point -> point.point().writers() == writers).toList();
     String load = Words.load(writers, surface.threadKind);
-    if (known.size() < 2 || known.stream().anyMatch(p -> p.p99Ns() == null || p.doubtful())) {
+    if (known.size() < 2 || known.stream().anyMatch(p -> p.p99Ns() == null || p.unreliable())) {
       return "With %s, not every delay has a 99th percentile that can be trusted".formatted(load);
     }
     Measured best = known.stream().min(Comparator.comparing(Measured::p99Ns)).orElseThrow();
-    Measured least = known.getFirst();
-    String leastDelay = delay(delayNs(least));
-    return best.equals(least) || best.p99Ns() * SAME > least.p99Ns()
+    Measured shortest = known.getFirst();
+    String shortestDelay = delay(delayNs(shortest));
+    return best.equals(shortest) || best.p99Ns() * SAME > shortest.p99Ns()
         ? "Waiting does not pay: with %s, no delay of %s has a shorter 99th percentile than %s (%s)"
-            .formatted(load, surface.title, leastDelay, Quantities.time(least.p99Ns()))
+            .formatted(load, surface.title, shortestDelay, Quantities.time(shortest.p99Ns()))
         : "With %s, a delay of %s brings the 99th percentile of %s from %s to %s"
             .formatted(
                 load,
                 delay(delayNs(best)),
                 surface.title,
-                Quantities.time(least.p99Ns()),
+                Quantities.time(shortest.p99Ns()),
                 Quantities.time(best.p99Ns()));
   }
 
@@ -153,11 +154,11 @@ final class SurfaceChart extends Chart<SurfaceChart.Surface> {
     for (Surface surface : surfaces) {
       canvas.panels(
           2,
-          FIGURES,
-          figure -> surface.tiles(figure).height(),
-          (figure, place) -> {
-            LogScale scale = LogScale.around(all.stream().map(figure.value));
-            surface.tiles(figure).draw(canvas, place, scale);
+          METRICS,
+          metric -> surface.tiles(metric).height(),
+          (metric, place) -> {
+            LogScale scale = LogScale.around(all.stream().map(metric.value));
+            surface.tiles(metric).draw(canvas, place, scale);
           });
     }
   }

@@ -14,7 +14,7 @@ import org.ackmark.results.table.Columns;
 
 /** Draws throughput over time: the acknowledgements per second in each interval. */
 final class ThroughputChart extends Chart<ThroughputChart.Panel> {
-  private static final int MOST_PANELS = 8;
+  private static final int MAX_PANELS = 8;
 
   /** A relative range below this counts as steady. */
   private static final double STEADY = 0.2;
@@ -83,7 +83,7 @@ final class ThroughputChart extends Chart<ThroughputChart.Panel> {
 
   @Override
   public List<Panel> shown(List<Panel> all) {
-    return all.subList(0, Math.min(MOST_PANELS, all.size()));
+    return all.subList(0, Math.min(MAX_PANELS, all.size()));
   }
 
   @Override

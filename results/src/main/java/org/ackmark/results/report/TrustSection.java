@@ -40,7 +40,7 @@ final class TrustSection {
   }
 
   private static Element verdict(RunView view) {
-    FigureNotes verdict = new FigureNotes(view);
+    RunNotes verdict = new RunNotes(view);
     Element strip = Element.of("div", verdict.careful() ? "verdict careful" : "verdict");
     strip.add(
         Element.of("p", "state")
@@ -96,7 +96,7 @@ final class TrustSection {
 
   private static Element warnings(RunView view) {
     Element list = Element.of("ul", "warnings");
-    for (Finding finding : new FigureNotes(view).warnings()) {
+    for (Finding finding : new RunNotes(view).warnings()) {
       Element item =
           Element.of("li")
               .add(Html.text("strong", finding.title()))

@@ -50,15 +50,15 @@ final class TuneChart extends Chart<TuneResult> {
         result.notable().stream()
             .filter(setting -> setting.p99Ns() != null)
             .sorted(
-                Comparator.comparing(TunedSetting::mayLoseNs, LEAST_FIRST)
-                    .thenComparing(TunedSetting::mayLoseBytes, LEAST_FIRST)
+                Comparator.comparing(TunedSetting::mayLoseNs, SMALLEST_FIRST)
+                    .thenComparing(TunedSetting::mayLoseBytes, SMALLEST_FIRST)
                     .thenComparing(TunedSetting::p99Ns))
             .toList();
     return new Lanes<>(Lanes.bands(measured, s -> "may lose " + loss(result, s)), false);
   }
 
   /** Orders bounds, with null as unbounded. */
-  private static final Comparator<Long> LEAST_FIRST =
+  private static final Comparator<Long> SMALLEST_FIRST =
       Comparator.nullsLast(Comparator.naturalOrder());
 
   private static String loss(TuneResult result, TunedSetting setting) {

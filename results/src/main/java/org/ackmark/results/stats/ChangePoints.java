@@ -111,19 +111,19 @@ public final class ChangePoints {
 
   /** Returns the index of the point to remove next; negative if all may stay. */
   private static int weakest(List<ChangePoint> points, double maxPValue, double minMagnitude) {
-    int leastSure = -1;
+    int leastSignificant = -1;
     int smallest = -1;
     for (int i = 0; i < points.size(); i++) {
       ChangePoint point = points.get(i);
-      if (i == 0 || point.pValue() > points.get(leastSure).pValue()) {
-        leastSure = i;
+      if (i == 0 || point.pValue() > points.get(leastSignificant).pValue()) {
+        leastSignificant = i;
       }
       if (i == 0 || point.magnitude() < points.get(smallest).magnitude()) {
         smallest = i;
       }
     }
-    if (leastSure >= 0 && !(points.get(leastSure).pValue() < maxPValue)) {
-      return leastSure;
+    if (leastSignificant >= 0 && !(points.get(leastSignificant).pValue() < maxPValue)) {
+      return leastSignificant;
     }
     return smallest >= 0 && points.get(smallest).magnitude() <= minMagnitude ? smallest : -1;
   }

@@ -24,8 +24,8 @@ final class NullDistribution {
   static NullDistribution signedRank(int n) {
     double[] sums = new double[n * (n + 1) / 2 + 1];
     sums[0] = 1;
-    for (int rank = 1, most = 1; rank <= n; rank++, most += rank) {
-      for (int sum = most; sum >= 0; sum--) {
+    for (int rank = 1, max = 1; rank <= n; rank++, max += rank) {
+      for (int sum = max; sum >= 0; sum--) {
         sums[sum] = (sums[sum] + (sum < rank ? 0 : sums[sum - rank])) / 2;
       }
     }

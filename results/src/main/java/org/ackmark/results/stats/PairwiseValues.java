@@ -14,14 +14,14 @@ final class PairwiseValues {
   }
 
   private final long count;
-  private final double least;
-  private final double greatest;
+  private final double min;
+  private final double max;
   private final Counter counter;
 
-  private PairwiseValues(long count, double least, double greatest, Counter counter) {
+  private PairwiseValues(long count, double min, double max, Counter counter) {
     this.count = count;
-    this.least = least;
-    this.greatest = greatest;
+    this.min = min;
+    this.max = max;
     this.counter = counter;
   }
 
@@ -40,15 +40,12 @@ final class PairwiseValues {
   static PairwiseValues differences(double[] base, double[] candidate) {
     double[] from = sorted(base);
     double[] to = sorted(candidate);
-    double least = to[0] - from[from.length - 1];
-    double greatest = to[to.length - 1] - from[0];
-    Checks.finite("candidate-base", least);
-    Checks.finite("candidate-base", greatest);
+    double min = to[0] - from[from.length - 1];
+    double max = to[to.length - 1] - from[0];
+    Checks.finite("candidate-base", min);
+    Checks.finite("candidate-base", max);
     return new PairwiseValues(
-        (long) from.length * to.length,
-        least,
-        greatest,
-        bound -> differencesAtMost(from, to, bound));
+        (long) from.length * to.length, min, max, bound -> differencesAtMost(from, to, bound));
   }
 
   double median() {
@@ -63,8 +60,8 @@ final class PairwiseValues {
 
   /** Returns the value of that rank, counted from 1. */
   private double ranked(long rank) {
-    long low = order(least);
-    long high = order(greatest);
+    long low = order(min);
+    long high = order(max);
     while (low < high) {
       long middle = (low & high) + ((low ^ high) >> 1);
       if (counter.atMost(value(middle)) >= rank) {

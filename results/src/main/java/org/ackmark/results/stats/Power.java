@@ -13,8 +13,8 @@ import org.apache.commons.statistics.distribution.TDistribution;
  * Pure and thread-safe.
  */
 public final class Power {
-  private static final int LEAST_BLOCKS = 2;
-  private static final int MOST_BLOCKS = 1_000_000;
+  private static final int MIN_BLOCKS = 2;
+  private static final int MAX_BLOCKS = 1_000_000;
 
   private Power() {}
 
@@ -61,11 +61,11 @@ public final class Power {
    *     not from 2 to a million
    */
   public static int blocksFor(
-      double sd, double effect, double margin, double confidence, double power, int most) {
+      double sd, double effect, double margin, double confidence, double power, int max) {
     Checks.share("power", power);
-    Checks.between("most", most, LEAST_BLOCKS, MOST_BLOCKS);
-    int low = LEAST_BLOCKS;
-    int high = most + 1;
+    Checks.between("max", max, MIN_BLOCKS, MAX_BLOCKS);
+    int low = MIN_BLOCKS;
+    int high = max + 1;
     while (low < high) {
       int middle = (low + high) / 2;
       if (power(sd, middle, confidence, effect, margin) >= power) {
@@ -79,7 +79,7 @@ public final class Power {
 
   private static void check(double sd, int n, double confidence) {
     Checks.quantity("sd", sd);
-    Checks.atLeast(LEAST_BLOCKS, "n", n);
+    Checks.atLeast(MIN_BLOCKS, "n", n);
     Checks.share("confidence", confidence);
   }
 

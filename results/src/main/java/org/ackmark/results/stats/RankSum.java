@@ -14,7 +14,7 @@ import org.apache.commons.statistics.inference.PValueMethod;
  */
 public final class RankSum {
   /** Up to this many pairs the exact form is fast; beyond it the normal approximation is close. */
-  private static final long MOST_EXACT_PAIRS = 10_000;
+  private static final long MAX_EXACT_PAIRS = 10_000;
 
   private RankSum() {}
 
@@ -80,7 +80,7 @@ public final class RankSum {
   }
 
   private static boolean isSmall(long m, long n) {
-    return m * n <= MOST_EXACT_PAIRS;
+    return m * n <= MAX_EXACT_PAIRS;
   }
 
   /**

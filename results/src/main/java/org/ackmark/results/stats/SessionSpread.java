@@ -14,7 +14,7 @@ import org.apache.commons.statistics.distribution.TDistribution;
  * logarithms where effects are ratios. Pure and thread-safe.
  */
 public final class SessionSpread {
-  private static final int LEAST_BASE = 2;
+  private static final int MIN_BASE_SESSIONS = 2;
 
   private SessionSpread() {}
 
@@ -62,7 +62,7 @@ public final class SessionSpread {
   }
 
   private static void check(double[] baseSessions, double[] candidateSessions) {
-    Checks.values("baseSessions", baseSessions, LEAST_BASE);
+    Checks.values("baseSessions", baseSessions, MIN_BASE_SESSIONS);
     Checks.values("candidateSessions", candidateSessions, 1);
   }
 

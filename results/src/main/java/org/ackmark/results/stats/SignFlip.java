@@ -15,11 +15,11 @@ import org.apache.commons.statistics.distribution.NormalDistribution;
  * (2010). Pure and thread-safe.
  */
 public final class SignFlip {
-  private static final int MOST_EXACT = 20;
+  private static final int MAX_EXACT = 20;
   private static final int PATTERNS = 100_000;
 
   /** Beyond this size, sampling takes seconds and the normal approximation is as good. */
-  private static final int MOST_SAMPLED = 1000;
+  private static final int MAX_SAMPLED = 1000;
 
   /** Sums that differ by less than this share of the sum of magnitudes count as ties. */
   private static final double ROUNDING = 1e-12;
@@ -42,10 +42,10 @@ public final class SignFlip {
     if (threshold <= 0) {
       return 1;
     }
-    if (scaled.length > MOST_SAMPLED) {
+    if (scaled.length > MAX_SAMPLED) {
       return Math.max(smallestPValue(scaled.length), normal(scaled, threshold));
     }
-    return scaled.length <= MOST_EXACT
+    return scaled.length <= MAX_EXACT
         ? exact(scaled, threshold)
         : sampled(scaled, threshold, new SplittableRandom(seed));
   }
@@ -57,7 +57,7 @@ public final class SignFlip {
    */
   public static double smallestPValue(int n) {
     Checks.atLeast(1, "n", n);
-    return n <= MOST_EXACT ? Math.scalb(1.0, 1 - n) : 1.0 / (PATTERNS + 1);
+    return n <= MAX_EXACT ? Math.scalb(1.0, 1 - n) : 1.0 / (PATTERNS + 1);
   }
 
   /** Counts all patterns by combining the sums over the first and second half of the values. */

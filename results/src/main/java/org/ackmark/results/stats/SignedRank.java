@@ -14,7 +14,7 @@ import org.ackmark.results.Checks;
  */
 public final class SignedRank {
   /** Beyond this size, the probability of a single sign pattern would underflow. */
-  private static final int MOST_EXACT = 1000;
+  private static final int MAX_EXACT = 1000;
 
   private SignedRank() {}
 
@@ -44,7 +44,7 @@ public final class SignedRank {
 
   /** Returns the number of averages that lie below the interval. */
   private static long outside(int n, double tail) {
-    if (n <= MOST_EXACT) {
+    if (n <= MAX_EXACT) {
       return NullDistribution.signedRank(n).within(tail);
     }
     double mean = n * (n + 1.0) / 4;

@@ -14,10 +14,10 @@ import org.ackmark.results.Observation;
 /**
  * The range of the disk's own speed during a run, from the probes around its observations.
  *
- * @param leastPerSecond sequential small synced writes per second in the slowest probe
- * @param mostPerSecond sequential small synced writes per second in the fastest probe
+ * @param minPerSecond sequential small synced writes per second in the slowest probe
+ * @param maxPerSecond sequential small synced writes per second in the fastest probe
  */
-public record DiskSpread(double leastPerSecond, double mostPerSecond) {
+public record DiskSpread(double minPerSecond, double maxPerSecond) {
   private static final MathContext DIGITS = new MathContext(2);
 
   /** Returns the range for a run; empty if the disk was probed fewer than two times. */
@@ -42,11 +42,11 @@ public record DiskSpread(double leastPerSecond, double mostPerSecond) {
   }
 
   public String sentence() {
-    String least = rounded(leastPerSecond);
-    String most = rounded(mostPerSecond);
-    return least.equals(most)
-        ? "The disk itself did " + most + " syncs/s all the time while this ran."
-        : "The disk itself moved between " + least + " and " + most + " syncs/s while this ran.";
+    String min = rounded(minPerSecond);
+    String max = rounded(maxPerSecond);
+    return min.equals(max)
+        ? "The disk itself did " + max + " syncs/s all the time while this ran."
+        : "The disk itself moved between " + min + " and " + max + " syncs/s while this ran.";
   }
 
   /** Rounds to two digits; more would suggest that the speed is stable. */

@@ -16,9 +16,9 @@ public final class Phrases {
   }
 
   /** Joins the first few, and says how many more there are. */
-  public static String first(int most, String separator, List<String> all) {
-    return all.size() <= most
+  public static String first(int max, String separator, List<String> all) {
+    return all.size() <= max
         ? String.join(separator, all)
-        : String.join(separator, all.subList(0, most)) + " and " + (all.size() - most) + " more";
+        : String.join(separator, all.subList(0, max)) + " and " + (all.size() - max) + " more";
   }
 }

@@ -23,7 +23,7 @@ import org.ackmark.results.Status;
  * unreliable} is set. Failed observations are never used. Immutable.
  *
  * @param arm which build or configuration; absent if the run had one
- * @param doubtful whether the values come from observations that did not run as intended
+ * @param unreliable whether the values come from observations that did not run as intended
  * @param worst the worst status of all its observations
  * @param cost medians, but {@code commits} is the total
  * @param minDeviceBytesPerCommit the lowest of the used blocks; other writers can only raise it
@@ -37,7 +37,7 @@ public record Summary(
     String arm,
     int observations,
     int used,
-    boolean doubtful,
+    boolean unreliable,
     Status worst,
     Cost cost,
     Double minDeviceBytesPerCommit,
@@ -83,13 +83,13 @@ public record Summary(
    * not count.
    */
   public Status mark() {
-    boolean untouched = worst == Status.DISTURBED && measured() && !doubtful;
+    boolean untouched = worst == Status.DISTURBED && measured() && !unreliable;
     return untouched ? Status.OK : worst;
   }
 
   /** Returns whether no block failed and all values come from valid blocks. */
   public boolean trusted() {
-    return !doubtful && worst != Status.FAILED;
+    return !unreliable && worst != Status.FAILED;
   }
 
   public boolean measured() {
@@ -124,12 +124,12 @@ public record Summary(
 
   /** Returns the observations of one point that its values are computed from. */
   public static List<Observation> used(List<Observation> all) {
-    List<Observation> sound = all.stream().filter(o -> o.status() == Status.OK).toList();
-    return sound.isEmpty()
+    List<Observation> valid = all.stream().filter(o -> o.status() == Status.OK).toList();
+    return valid.isEmpty()
         ? all.stream()
             .filter(o -> o.status() == Status.DISTURBED || o.status() == Status.MISSED)
             .toList()
-        : sound;
+        : valid;
   }
 
   private static Status worst(List<Observation> all) {

@@ -30,7 +30,7 @@ public record WriteAmplification(double loggedBytes, double deviceBytes) {
    */
   public static Optional<WriteAmplification> excessive(Summary row) {
     Cost cost = row.cost();
-    if (cost.deviceBytesPerCommit() == null || row.doubtful() || sharesDevice(row)) {
+    if (cost.deviceBytesPerCommit() == null || row.unreliable() || sharesDevice(row)) {
       return Optional.empty();
     }
     double counted = Objects.requireNonNullElse(cost.bytesPerCommit(), 0.0);

@@ -49,7 +49,7 @@ public record MeasuredSetting(
   }
 
   /** Returns whether a result predates the recording of setups, and so used older drivers. */
-  public boolean hasOlderFigures() {
+  public boolean hasOlderResults() {
     return costs.stream().anyMatch(each -> each.setup() == null)
         || losses.stream().anyMatch(each -> each.setup() == null);
   }
@@ -71,7 +71,7 @@ public record MeasuredSetting(
                   .map(each -> each.shortly() + " on " + each.fileSystem())
                   .collect(Collectors.joining(", ")));
     }
-    if (hasOlderFigures()) {
+    if (hasOlderResults()) {
       parts.add("measured with older drivers and adapters");
     }
     return String.join("; ", parts);

@@ -59,7 +59,7 @@ public record SettingLoss(
 
   public static final String TORN = "torn";
 
-  private static final int MOST_FAILURES = 2;
+  private static final int MAX_FAILURES = 2;
 
   public SettingLoss {
     Checks.text("system", system);
@@ -97,18 +97,18 @@ public record SettingLoss(
         repeat,
         controls,
         runs,
-        kept.subList(0, Math.min(MOST_FAILURES, kept.size())),
+        kept.subList(0, Math.min(MAX_FAILURES, kept.size())),
         setup);
   }
 
   /** Returns the number of runs that have enough states or show a loss. */
-  public long tellingRuns() {
+  public long conclusiveRuns() {
     return runs.stream().filter(run -> run.states() >= STATES || !run.lostNothing()).count();
   }
 
   @JsonIgnore
   public boolean isFull() {
-    return tellingRuns() >= RUNS;
+    return conclusiveRuns() >= RUNS;
   }
 
   public boolean lostNothing() {
@@ -132,11 +132,11 @@ public record SettingLoss(
       long states = runs.stream().mapToLong(RunLoss::states).sum();
       return CrashOutcome.isTelling(runs.size(), states) ? NONE : TOO_FEW;
     }
-    if (most(RunLoss::wrong) > 0) {
+    if (max(RunLoss::wrong) > 0) {
       return DAMAGED;
     }
-    if (most(RunLoss::refused) > 0) {
-      return most(run -> run.refused() - run.late()) > 0 ? NO_START : TOO_SLOW;
+    if (max(RunLoss::refused) > 0) {
+      return max(run -> run.refused() - run.late()) > 0 ? NO_START : TOO_SLOW;
     }
     return keptAcknowledged() ? TORN : amount();
   }
@@ -152,10 +152,10 @@ public record SettingLoss(
     if (!documented.limits() && runs.stream().anyMatch(run -> run.lostWhole() == null)) {
       return UNBOUNDED;
     }
-    long ns = most(RunLoss::lostNs);
+    long ns = max(RunLoss::lostNs);
     return ns > 0 && documented.mostNs() != null
         ? Quantities.time(ns)
-        : Quantities.count(most(RunLoss::lostCommits), "commit");
+        : Quantities.count(max(RunLoss::lostCommits), "commit");
   }
 
   /** Returns the worst loss with the number of runs: {@code none (30 runs)}. */
@@ -163,7 +163,7 @@ public record SettingLoss(
     return "%s (%s)".formatted(words(), Quantities.count(runs.size(), "run"));
   }
 
-  private long most(ToLongFunction<RunLoss> value) {
+  private long max(ToLongFunction<RunLoss> value) {
     return runs.stream().mapToLong(value).max().orElse(0);
   }
 

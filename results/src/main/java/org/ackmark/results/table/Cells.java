@@ -43,30 +43,30 @@ final class Cells {
   /**
    * The laid-out rows.
    *
-   * @param figuresFrom index of the first metric column
+   * @param firstMetric index of the first metric column
    * @param guarantees whether a column shows each row's guarantee; if not, the rules between rows
    *     must
    */
-  record Table(Grid grid, int figuresFrom, boolean guarantees) {}
+  record Table(Grid grid, int firstMetric, boolean guarantees) {}
 
   /** Returns the table with as many columns as fit; no value is truncated. */
   Table table(List<Summary> rows) {
     List<String> leftOut = new ArrayList<>();
     List<String> shown = columns(rows, leftOut).heads();
     Iterator<String> next =
-        Stream.concat(Stream.of(GUARANTEE), RunFigure.leastNeeded().stream())
+        Stream.concat(Stream.of(GUARANTEE), MetricColumn.leastNeeded().stream())
             .filter(shown::contains)
             .iterator();
     while (next.hasNext() && !withScratchNotes().grid(rows, leftOut).fitsWhole()) {
       leftOut.add(next.next());
     }
     Grid grid = grid(rows, leftOut);
-    int figuresFrom = columns(rows, leftOut).heads().indexOf(WRITERS) + 1;
+    int firstMetric = columns(rows, leftOut).heads().indexOf(WRITERS) + 1;
     boolean guarantees = !leftOut.remove(GUARANTEE);
     if (!brief) {
       footnotes.leftOut(leftOut);
     }
-    return new Table(grid, figuresFrom, guarantees);
+    return new Table(grid, firstMetric, guarantees);
   }
 
   private Cells withScratchNotes() {
@@ -91,12 +91,12 @@ final class Cells {
     }
     columns.text(WRITERS, row -> writers(row.point()));
     boolean narrow = !known.isEmpty() || !leftOut.isEmpty();
-    for (RunFigure figure : RunFigure.of(rows)) {
-      boolean whole = figure.above().endsWith("-") && !narrow;
+    for (MetricColumn column : MetricColumn.of(rows)) {
+      boolean whole = column.above().endsWith("-") && !narrow;
       columns.number(
-          whole ? "" : figure.above(),
-          whole ? figure.name() : figure.head(),
-          row -> cell(figure, row));
+          whole ? "" : column.above(),
+          whole ? column.name() : column.head(),
+          row -> cell(column, row));
     }
     return columns.without(leftOut);
   }
@@ -125,11 +125,11 @@ final class Cells {
                 "its loss was not measured with this code and these settings: ackmark crash does"));
   }
 
-  private String cell(RunFigure figure, Summary row) {
-    Number value = figure.value().apply(row);
+  private String cell(MetricColumn column, Summary row) {
+    Number value = column.value().apply(row);
     if (value != null) {
-      return figure.words().apply(value);
+      return column.words().apply(value);
     }
-    return brief ? Quantities.NONE : footnotes.notAvailable(figure.whyNot().apply(row));
+    return brief ? Quantities.NONE : footnotes.notAvailable(column.whyNot().apply(row));
   }
 }

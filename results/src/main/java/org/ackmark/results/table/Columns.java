@@ -15,7 +15,7 @@ public final class Columns<R> {
   private static final int GAP = 2;
 
   /** A narrower column of wrapped text would be hard to read. */
-  private static final int LEAST_WORDS = 24;
+  private static final int MIN_SENTENCE_WIDTH = 24;
 
   private final List<R> rows;
   private final List<Column<R>> columns = new ArrayList<>();
@@ -156,7 +156,7 @@ public final class Columns<R> {
         words == null
             ? -GAP
             : rows.stream().mapToInt(row -> words.cell.apply(row).length()).max().orElse(0);
-    return grid(margin() + GAP + Math.min(LEAST_WORDS, longest), style);
+    return grid(margin() + GAP + Math.min(MIN_SENTENCE_WIDTH, longest), style);
   }
 
   /** Lays the table out for a terminal, leaving {@code margin} characters free in each line. */

@@ -24,7 +24,7 @@ import org.ackmark.results.summary.Phrases;
  * verdict; the other metrics of the same point follow without one. Immutable.
  */
 public final class ComparisonTable {
-  private static final int MOST_NAMED = 5;
+  private static final int MAX_NAMED = 5;
   private static final Pattern COMMIT = Pattern.compile("([0-9a-f]{12})[0-9a-f]{28}(.*)");
 
   private final Comparison comparison;
@@ -141,7 +141,7 @@ public final class ComparisonTable {
   }
 
   private static String counted(List<String> parts, String separator) {
-    return Phrases.first(MOST_NAMED, separator, parts);
+    return Phrases.first(MAX_NAMED, separator, parts);
   }
 
   private String detectable() {
@@ -161,7 +161,7 @@ public final class ComparisonTable {
     List<String> parts =
         comparison.controls().stream()
             .map(e -> "%s %s".formatted(EffectCells.title(e), EffectCells.effect(e)))
-            .limit(MOST_NAMED)
+            .limit(MAX_NAMED)
             .toList();
     return style.printable("control, the base against itself: " + String.join(", ", parts));
   }

@@ -95,7 +95,7 @@ public enum DiskColumn {
   public String text(RankedDisk row) {
     return switch (value.apply(row)) {
       case null -> Quantities.NONE;
-      case Number number -> Quantities.figure(field, number);
+      case Number number -> Quantities.metricValue(field, number);
       case Boolean yes -> yes ? "yes" : "no";
       case Object text -> text.toString();
     };

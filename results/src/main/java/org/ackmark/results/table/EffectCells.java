@@ -59,7 +59,7 @@ public final class EffectCells {
 
   /** Formats the median of one side with the unit in the metric's name. */
   public static String value(Effect effect, Double value) {
-    return Quantities.figure(effect.metric(), value);
+    return Quantities.metricValue(effect.metric(), value);
   }
 
   /** Formats the estimated change, such as {@code -18.2 %}. */

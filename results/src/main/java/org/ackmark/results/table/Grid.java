@@ -11,7 +11,7 @@ import org.ackmark.results.table.Columns.Column;
  * column are truncated.
  */
 final class Grid {
-  private static final int LEAST_NAME = 8;
+  private static final int MIN_NAME_WIDTH = 8;
 
   private final List<? extends Column<?>> columns;
   private final List<List<String>> rows;
@@ -34,7 +34,7 @@ final class Grid {
   }
 
   private static int shorter(int width, int wished) {
-    return Math.min(width, Math.max(LEAST_NAME, wished));
+    return Math.min(width, Math.max(MIN_NAME_WIDTH, wished));
   }
 
   boolean fits() {

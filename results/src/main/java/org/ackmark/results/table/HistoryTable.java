@@ -26,13 +26,13 @@ public final class HistoryTable {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm", Locale.ROOT).withZone(ZoneOffset.UTC);
 
-  private static final String DOUBTFUL = "~ ";
-  private static final double LEAST_P = 1e-6;
+  private static final String UNRELIABLE = "~ ";
+  private static final double MIN_P = 1e-6;
   private static final int MARGIN = 2;
   private static final int DOTS = 5;
   private static final int LONGEST_RUN = 44;
-  private static final int LEAST_NOTE = 24;
-  private static final int MOST_NAMED = 5;
+  private static final int MIN_NOTE_WIDTH = 24;
+  private static final int MAX_NAMED = 5;
 
   private final History history;
   private final TableStyle style;
@@ -104,9 +104,9 @@ public final class HistoryTable {
               "  changes are sought in %s runs or more; here %s"
                   .formatted(
                       Series.LEAST_RUNS,
-                      series.sound().size() == 1
+                      series.validSessions().size() == 1
                           ? "1 run counts"
-                          : series.sound().size() + " runs count")));
+                          : series.validSessions().size() + " runs count")));
     }
     return lines;
   }
@@ -115,7 +115,8 @@ public final class HistoryTable {
     return Columns.of(series.sessions())
         .text("started (UTC)", session -> TIME.format(session.startedAt()))
         .text("run", session -> shortened(session.run()))
-        .number(series.metric(), session -> Quantities.figure(series.metric(), session.value()))
+        .number(
+            series.metric(), session -> Quantities.metricValue(series.metric(), session.value()))
         .grid(MARGIN, style);
   }
 
@@ -124,7 +125,7 @@ public final class HistoryTable {
   }
 
   private List<String> row(Session session, String row, int length) {
-    String start = (session.doubtful() ? DOUBTFUL : "  ") + row;
+    String start = (session.doubtful() ? UNRELIABLE : "  ") + row;
     List<String> beside = new ArrayList<>();
     session.annotations().forEach(note -> beside.addAll(noted(note, length)));
     if (session.note() != null) {
@@ -146,7 +147,7 @@ public final class HistoryTable {
   }
 
   private List<String> wrapped(String text, int length) {
-    int width = Math.max(LEAST_NOTE, style.width() - length - 2 * MARGIN);
+    int width = Math.max(MIN_NOTE_WIDTH, style.width() - length - 2 * MARGIN);
     return Wrapping.lines(style.printable(text), width, MARGIN);
   }
 
@@ -166,7 +167,7 @@ public final class HistoryTable {
   }
 
   private static String chance(Change change) {
-    return change.p() < LEAST_P ? "p < 1e-6" : String.format(Locale.ROOT, "p %.1g", change.p());
+    return change.p() < MIN_P ? "p < 1e-6" : String.format(Locale.ROOT, "p %.1g", change.p());
   }
 
   /** Lists the runs that were left out, grouped by reason. */
@@ -177,7 +178,7 @@ public final class HistoryTable {
             one -> one.point() == null ? one.reason() : one.point() + ": " + one.reason(),
             LeftOut::run)
         .forEach((reason, runs) -> {
-          String names = Phrases.first(MOST_NAMED, ", ", runs);
+          String names = Phrases.first(MAX_NAMED, ", ", runs);
           style
               .wrapped("left out: " + names + ": " + reason, MARGIN)
               .forEach(line -> lines.add(style.warning(line)));

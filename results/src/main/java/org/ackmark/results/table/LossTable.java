@@ -240,7 +240,7 @@ public final class LossTable {
     private record Line(
         String name, String allowed, Optional<Observation> cost, Function<Crash, String> cell) {
       /** Returns a metric of the commit cost; empty for the lines below the logs. */
-      String figure(Function<Observation, String> text) {
+      String metric(Function<Observation, String> text) {
         return cost.map(text).orElse("");
       }
     }
@@ -259,8 +259,8 @@ public final class LossTable {
       Columns<Line> columns = Columns.of(lines).text("variant", Line::name);
       columns.text("may lose", Line::allowed);
       if (!costs.isEmpty()) {
-        columns.number("commits/s", line -> line.figure(this::rate));
-        columns.number("p99", line -> line.figure(this::p99));
+        columns.number("commits/s", line -> line.metric(this::rate));
+        columns.number("p99", line -> line.metric(this::p99));
       }
       some.forEach(
           c -> columns.number(c.crashClass.label(), c.fileSystem, line -> line.cell.apply(c)));
@@ -303,17 +303,17 @@ public final class LossTable {
     }
 
     private Line tried(String name, ToLongFunction<CrashOutcome> count) {
-      return new Line(name, "each", Optional.empty(), crash -> least(crash, count));
+      return new Line(name, "each", Optional.empty(), crash -> min(crash, count));
     }
 
     /** Returns the smallest sample size of any log for this crash. */
-    private String least(Crash crash, ToLongFunction<CrashOutcome> count) {
-      OptionalLong least =
+    private String min(Crash crash, ToLongFunction<CrashOutcome> count) {
+      OptionalLong min =
           rows.stream()
               .filter(row -> crash.of(row) && row.outcome() != null)
               .mapToLong(row -> count.applyAsLong(row.outcome()))
               .min();
-      return least.isEmpty() ? "-" : Quantities.number(least.getAsLong());
+      return min.isEmpty() ? "-" : Quantities.number(min.getAsLong());
     }
 
     private String lost(CrashedLog log, Crash crash) {

@@ -256,14 +256,14 @@ final class QuorumSection {
   /** Returns a cell that is empty if the point was not measured. */
   private Function<Row, String> cell(
       Function<Row, Summary> measured,
-      Function<Summary, Number> figure,
+      Function<Summary, Number> field,
       Function<Number, String> words) {
     return row -> {
       Summary summary = measured.apply(row);
       if (summary == null) {
         return "";
       }
-      Number value = figure.apply(summary);
+      Number value = field.apply(summary);
       return value == null
           ? footnotes.notAvailable("not measured, or too few to tell")
           : words.apply(value);

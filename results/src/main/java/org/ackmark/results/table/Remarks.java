@@ -14,7 +14,7 @@ import org.ackmark.results.summary.WriteAmplification;
 /** The remarks on points that did not run as intended or write too much, one line each. */
 final class Remarks {
   /** A remark that applies to more variants than this is given once, with their number. */
-  private static final int MOST_NAMED = 3;
+  private static final int MAX_NAMED = 3;
 
   private Remarks() {}
 
@@ -49,12 +49,12 @@ final class Remarks {
     List<String> lines = new ArrayList<>();
     Map<Remark, List<Remark>> alike = Groups.by(writersOf.keySet(), Remark::unnamed);
     writersOf.forEach((remark, writers) -> {
-      if (alike.get(remark.unnamed()).size() <= MOST_NAMED) {
+      if (alike.get(remark.unnamed()).size() <= MAX_NAMED) {
         lines.addAll(style.wrapped(remark.text(writers), 4));
       }
     });
     alike.forEach((remark, all) -> {
-      if (all.size() > MOST_NAMED) {
+      if (all.size() > MAX_NAMED) {
         lines.addAll(style.wrapped(remark.textForMany(all.size()), 4));
       }
     });
@@ -69,7 +69,7 @@ final class Remarks {
             .sorted(Comparator.comparingDouble(row -> -row.cost().deviceBytesPerCommit()))
             .toList();
     List<String> lines = new ArrayList<>();
-    for (Summary row : rows.subList(0, Math.min(MOST_NAMED, rows.size()))) {
+    for (Summary row : rows.subList(0, Math.min(MAX_NAMED, rows.size()))) {
       WriteAmplification found = WriteAmplification.excessive(row).orElseThrow();
       String text =
           "%s (writers %s) writes %s per commit to the device, %s"
@@ -80,8 +80,8 @@ final class Remarks {
                   found.factor());
       lines.addAll(style.wrapped(text, 4));
     }
-    if (rows.size() > MOST_NAMED) {
-      String more = Quantities.count(rows.size() - MOST_NAMED, "more row");
+    if (rows.size() > MAX_NAMED) {
+      String more = Quantities.count(rows.size() - MAX_NAMED, "more row");
       lines.addAll(style.wrapped("the report marks " + more + " like these", 4));
     }
     return lines;
@@ -159,7 +159,7 @@ final class Remarks {
     if (!summary.measured()) {
       return status;
     }
-    if (!summary.doubtful()) {
+    if (!summary.unreliable()) {
       return left + " of " + summary.observations() + " blocks left out, " + status;
     }
     return left == 0

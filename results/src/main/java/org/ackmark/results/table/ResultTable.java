@@ -107,7 +107,7 @@ public final class ResultTable {
 
   /** Explains the columns and guarantees of a table to a first-time reader. */
   private static final class Legend {
-    private static final int LEAST_TERM_WIDTH = 13;
+    private static final int MIN_TERM_WIDTH = 13;
 
     /** The metric columns that tables of quorums also have. */
     private static final Set<String> OF_QUORUMS = Set.of(Pace.COMMITS, Pace.GETS, "p50", "p99");
@@ -147,7 +147,7 @@ public final class ResultTable {
               : "Each group of rows makes one promise; compare within a group, not across:";
       List<String> lines = new ArrayList<>(Wrapping.lines(reading, width, 2));
       int termWidth =
-          terms.keySet().stream().mapToInt(String::length).reduce(LEAST_TERM_WIDTH, Math::max);
+          terms.keySet().stream().mapToInt(String::length).reduce(MIN_TERM_WIDTH, Math::max);
       terms.forEach(
           (term, meaning) -> lines.addAll(Wrapping.definition(term, termWidth, meaning, width)));
       return lines;
@@ -167,9 +167,9 @@ public final class ResultTable {
               + (kinds.contains(ThreadKind.EVENT_LOOP)
                   ? " An event loop is one thread that takes acknowledgements from a queue."
                   : ""));
-      RunFigure.of(summaries).stream()
-          .filter(figure -> !single.isEmpty() || OF_QUORUMS.contains(figure.name()))
-          .forEach(figure -> terms.put(figure.name(), figure.meaning()));
+      MetricColumn.of(summaries).stream()
+          .filter(column -> !single.isEmpty() || OF_QUORUMS.contains(column.name()))
+          .forEach(column -> terms.put(column.name(), column.meaning()));
     }
 
     private static List<Guarantee> guarantees(List<Summary> summaries) {

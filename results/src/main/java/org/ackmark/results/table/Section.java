@@ -100,7 +100,7 @@ final class Section {
   /** Strikes out a row and hides its values, so that nobody compares them. */
   private String struck(Cells.Table table, int row) {
     return style.warning(
-        "x " + table.grid().struck(row, table.figuresFrom(), "loses more than it promises"));
+        "x " + table.grid().struck(row, table.firstMetric(), "loses more than it promises"));
   }
 
   private String marked(Summary summary, String row) {

@@ -91,7 +91,7 @@ public final class SystemsTable {
   }
 
   private static String mark(MeasuredSetting setting) {
-    if (setting.hasOlderFigures()) {
+    if (setting.hasOlderResults()) {
       return OLDER;
     }
     return setting.isBeyondDocumented() ? "x" : " ";
@@ -254,7 +254,7 @@ public final class SystemsTable {
         legend,
         UNFINISHED,
         "Fewer than %s runs: more may show a larger loss.".formatted(SettingLoss.RUNS));
-    if (settings.stream().anyMatch(MeasuredSetting::hasOlderFigures)) {
+    if (settings.stream().anyMatch(MeasuredSetting::hasOlderResults)) {
       define(
           legend,
           OLDER,

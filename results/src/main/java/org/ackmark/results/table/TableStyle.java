@@ -11,11 +11,11 @@ import java.util.List;
  */
 public record TableStyle(boolean colour, boolean unicode, int width) {
   private static final int DEFAULT_WIDTH = 100;
-  private static final int LEAST_WIDTH = 60;
+  private static final int MIN_WIDTH = 60;
 
   public TableStyle {
-    if (width < LEAST_WIDTH) {
-      throw new IllegalArgumentException("width=" + width + ", must be at least " + LEAST_WIDTH);
+    if (width < MIN_WIDTH) {
+      throw new IllegalArgumentException("width=" + width + ", must be at least " + MIN_WIDTH);
     }
   }
 
@@ -26,7 +26,7 @@ public record TableStyle(boolean colour, boolean unicode, int width) {
 
   /** Returns a copy with the given width, but no less than a table needs. */
   public TableStyle withWidth(int columns) {
-    return new TableStyle(colour, unicode, Math.max(LEAST_WIDTH, columns));
+    return new TableStyle(colour, unicode, Math.max(MIN_WIDTH, columns));
   }
 
   /** Returns a copy limited to ASCII, for a terminal that does not use UTF-8. */

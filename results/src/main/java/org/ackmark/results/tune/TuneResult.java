@@ -116,8 +116,8 @@ public record TuneResult(
     return within(setting.mayLoseNs(), mostLostNs) && within(setting.mayLoseBytes(), mostLostBytes);
   }
 
-  private static boolean within(Long value, Long most) {
-    return most == null || value != null && value <= most;
+  private static boolean within(Long value, Long max) {
+    return max == null || value != null && value <= max;
   }
 
   public Stream<TunedSetting> at(Place place) {

@@ -24,7 +24,7 @@ public final class TuneWords {
                   best.inUse()
                       ? "Keep the setting in use, " + best.setting()
                       : "Take " + best.setting(),
-                  figures(best),
+                  measurements(best),
                   margin(best),
                   result.crash(),
                   best.losesNothing()
@@ -36,7 +36,7 @@ public final class TuneWords {
               .formatted(asked(), best.setting(), reason(best));
       case INCONCLUSIVE ->
           "Inconclusive: the loads did not show that a setting meets %s. The best, unverified, is %s: %s."
-              .formatted(asked(), best.setting(), figures(best));
+              .formatted(asked(), best.setting(), measurements(best));
     };
   }
 
@@ -71,7 +71,7 @@ public final class TuneWords {
   /** Returns why a setting was not chosen, or its measurements if those are the reason. */
   public String reason(TunedSetting setting) {
     if (setting.reason() == null) {
-      return figures(setting);
+      return measurements(setting);
     }
     return setting.p99Ns() == null
         ? setting.reason()
@@ -105,7 +105,7 @@ public final class TuneWords {
             result.crash());
   }
 
-  private String figures(TunedSetting setting) {
+  private String measurements(TunedSetting setting) {
     String at =
         setting.ratePerSecond() == null
             ? ""

@@ -104,7 +104,7 @@ class AnswersTest {
     blocks("group", 1, 4_500, 4_700);
     assertEquals(
         "5,000 commits/s with 1 writer, p99 800 µs (group is as fast)",
-        answers().all().getFirst().picks().getFirst().figures());
+        answers().all().getFirst().picks().getFirst().performance());
   }
 
   @Test
@@ -171,7 +171,7 @@ class AnswersTest {
 
   private void check(String need, Answer.Pick pick, int seed) {
     String where = "seed=" + seed + " " + need + " " + pick;
-    int writers = pick.figures().contains("with 64 writers") ? 64 : 1;
+    int writers = pick.performance().contains("with 64 writers") ? 64 : 1;
     List<Observation> own = of(pick.variant(), writers);
     assertTrue(strength(pick.variant()) >= strengthOf(need), where);
     assertTrue(own.stream().noneMatch(o -> o.status() == Status.FAILED), where);
@@ -183,8 +183,8 @@ class AnswersTest {
               && others.stream().noneMatch(o -> o.status() == Status.FAILED)
               && others.stream().anyMatch(o -> o.status() == Status.OK);
       if (counts) {
-        double least = sound(others).stream().min(Comparator.naturalOrder()).orElseThrow();
-        double greatest = sound(own).stream().max(Comparator.naturalOrder()).orElseThrow();
+        double least = valid(others).stream().min(Comparator.naturalOrder()).orElseThrow();
+        double greatest = valid(own).stream().max(Comparator.naturalOrder()).orElseThrow();
         assertFalse(least > 1.2 * greatest, where + " is beaten by " + rival);
       }
     }
@@ -214,7 +214,7 @@ class AnswersTest {
     };
   }
 
-  private static List<Double> sound(List<Observation> all) {
+  private static List<Double> valid(List<Observation> all) {
     return all.stream()
         .filter(o -> o.status() == Status.OK)
         .map(o -> o.cost().commitsPerSecond())

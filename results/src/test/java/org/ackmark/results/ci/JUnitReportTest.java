@@ -151,15 +151,15 @@ class JUnitReportTest {
   /** The guard itself. */
   @Test
   void shouldBeHeldAgainstASchemaThatRefuses() throws Exception {
-    String sound = JUnitReport.render(ComparisonSamples.result(comparison(Verdict.SAME, SAME)));
+    String valid = JUnitReport.render(ComparisonSamples.result(comparison(Verdict.SAME, SAME)));
     for (String bad :
         List.of(
-            sound.replace("tests=\"2\"", ""),
-            sound.replace("<testcase ", "<case ").replace("</testcase>", "</case>"),
-            sound.replace("system-out", "output"),
-            sound.replace("testsuite", "suite"),
-            sound.replaceAll("name=\"commit[^\"]*\"", ""))) {
-      assertFalse(bad.equals(sound));
+            valid.replace("tests=\"2\"", ""),
+            valid.replace("<testcase ", "<case ").replace("</testcase>", "</case>"),
+            valid.replace("system-out", "output"),
+            valid.replace("testsuite", "suite"),
+            valid.replaceAll("name=\"commit[^\"]*\"", ""))) {
+      assertFalse(bad.equals(valid));
       assertThrows(SAXException.class, () -> validate(bad), bad);
     }
   }

@@ -72,12 +72,12 @@ class StepSummaryTest {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 10, 100, 400, 1_000, 5_000, 6_000, 20_000})
-  void shouldNeverBeLargerThanWhatIsLeft(int mostBytes) {
+  void shouldNeverBeLargerThanWhatIsLeft(int maxBytes) {
     String summary =
-        StepSummary.render(ComparisonSamples.result(ComparisonSamples.regressed(500)), mostBytes);
-    assertTrue(summary.getBytes(StandardCharsets.UTF_8).length <= mostBytes);
+        StepSummary.render(ComparisonSamples.result(ComparisonSamples.regressed(500)), maxBytes);
+    assertTrue(summary.getBytes(StandardCharsets.UTF_8).length <= maxBytes);
     assertEquals(tags(summary, "<details>"), tags(summary, "</details>"));
-    assertEquals(mostBytes >= 200, summary.startsWith("## Ackmark: REGRESSED"));
+    assertEquals(maxBytes >= 200, summary.startsWith("## Ackmark: REGRESSED"));
   }
 
   /** A cell that ends its row, or begins a tag, would hide what follows. */

@@ -26,22 +26,22 @@ class CrashArchiveTest {
 
   @Test
   void shouldTellLossesOnlyByTheSameLogOnTheSameFileSystem() {
-    assertTrue(IN_RUN.toldBy(power(ASYNC, "ext4")));
-    assertFalse(IN_RUN.toldBy(power(ASYNC, "xfs")), "another file system");
-    assertTrue(IN_RUN.toldBy(row(ASYNC, CrashClass.SIMULATED, "posix-worst")));
+    assertTrue(IN_RUN.isCoveredBy(power(ASYNC, "ext4")));
+    assertFalse(IN_RUN.isCoveredBy(power(ASYNC, "xfs")), "another file system");
+    assertTrue(IN_RUN.isCoveredBy(row(ASYNC, CrashClass.SIMULATED, "posix-worst")));
     Parameters knobs = ASYNC.knobs();
-    assertFalse(IN_RUN.toldBy(power(log("mmap-async", knobs, ASYNC.codeVersion()), "ext4")));
+    assertFalse(IN_RUN.isCoveredBy(power(log("mmap-async", knobs, ASYNC.codeVersion()), "ext4")));
     assertFalse(
-        IN_RUN.toldBy(
+        IN_RUN.isCoveredBy(
             power(log("async", Parameters.of(Map.of("lagNs", 5)), ASYNC.codeVersion()), "ext4")),
         "other settings");
-    assertFalse(IN_RUN.toldBy(power(log("async", knobs, "1234"), "ext4")), "other code");
+    assertFalse(IN_RUN.isCoveredBy(power(log("async", knobs, "1234"), "ext4")), "other code");
   }
 
   @Test
   void shouldNotTellLossesByCrashesThatProveNothing() {
-    assertFalse(IN_RUN.toldBy(power(ASYNC, "ext4").notJudged("no control")));
-    assertFalse(IN_RUN.toldBy(CrashRow.skipped(ASYNC, CrashClass.POWER, "ext4", "no FUSE")));
+    assertFalse(IN_RUN.isCoveredBy(power(ASYNC, "ext4").notJudged("no control")));
+    assertFalse(IN_RUN.isCoveredBy(CrashRow.skipped(ASYNC, CrashClass.POWER, "ext4", "no FUSE")));
   }
 
   /** Copies that lie in the folders of other runs are as good as what they were made from. */

@@ -156,7 +156,7 @@ class HistoryTest {
     Session doubtful = series.sessions().get(8);
     assertTrue(doubtful.doubtful());
     assertEquals("probe p50 rose by 90 %", doubtful.note());
-    assertEquals(16, series.sound().size());
+    assertEquals(16, series.validSessions().size());
     assertEquals(1, series.changes().size());
     assertEquals("2026-02-09T120000Z-nightly", series.changes().getFirst().runAfter());
   }

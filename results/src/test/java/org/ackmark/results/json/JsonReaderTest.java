@@ -46,11 +46,11 @@ class JsonReaderTest {
   void shouldRefuseAFileThatIsTooLargeForAnyRunBeforeReadingIt() throws IOException {
     Path file = directory.resolve("large.json");
     try (RandomAccessFile large = new RandomAccessFile(file.toFile(), "rw")) {
-      large.setLength(JsonReader.MOST_BYTES + 1);
+      large.setLength(JsonReader.MAX_BYTES + 1);
       assertTooLarge(file + ": 32 MiB", () -> READER.object(file, Run.class));
       assertTooLarge(file + ": 32 MiB", () -> READER.list(file, Finding.class));
       assertTooLarge(file + ": 32 MiB", () -> JsonReader.tree(file));
-      large.setLength(JsonReader.MOST_BYTES_OF_LINES + 1);
+      large.setLength(JsonReader.MAX_BYTES_OF_LINES + 1);
       assertTooLarge(file + ": 256 MiB", () -> READER.lines(file, Observation.class));
     }
   }

@@ -107,7 +107,7 @@ class HeadlineTest {
     assertEquals(fast.point().guarantee(), slow.point().guarantee(), where);
     double least = rates(fast).min().orElseThrow();
     assertTrue(least > rates(slow).max().orElseThrow(), where);
-    sound(run, fast.point().guarantee(), claim.group(1))
+    valid(run, fast.point().guarantee(), claim.group(1))
         .forEach(rival -> {
           assertTrue(median(rival) <= median(fast), where + " beaten by " + rival.name());
           assertTrue(median(rival) >= median(slow), where + " slower is " + rival.name());
@@ -126,10 +126,10 @@ class HeadlineTest {
     Long p99Ns = named.summary().latency().p99Ns();
     assertEquals(claim.group(1), Quantities.time(p99Ns), where);
     Guarantee guarantee = named.point().guarantee();
-    assertTrue(sound(run, guarantee, load.group(1)).anyMatch(named::equals), where);
+    assertTrue(valid(run, guarantee, load.group(1)).anyMatch(named::equals), where);
     Stream.of(Guarantee.values())
         .filter(other -> other.compareTo(guarantee) > 0)
-        .flatMap(stronger -> sound(run, stronger, load.group(1)))
+        .flatMap(stronger -> valid(run, stronger, load.group(1)))
         .forEach(rival -> assertFalse(quicker(rival, p99Ns), where + " beaten by " + rival.name()));
   }
 
@@ -148,7 +148,7 @@ class HeadlineTest {
     assertEquals(claim.group(4), Quantities.time(longest), where);
     run.ofSingleLogs().stream()
         .filter(rival -> rival.point().guarantee() == named.point().guarantee())
-        .filter(rival -> isSound(rival) && !rival.distributions().isEmpty())
+        .filter(rival -> isValid(rival) && !rival.distributions().isEmpty())
         .forEach(rival -> assertTrue(beyond(rival, oneIn) <= longest, where + rival.name()));
   }
 
@@ -206,7 +206,7 @@ class HeadlineTest {
             .filter(point -> Words.load(point.point()).equals(load))
             .filter(point -> point.summary().measured())
             .toList();
-    assertTrue(delayed.stream().allMatch(HeadlineTest::isSound), where);
+    assertTrue(delayed.stream().allMatch(HeadlineTest::isValid), where);
     List<Long> p99Ns = delayed.stream().map(point -> point.summary().latency().p99Ns()).toList();
     assertFalse(p99Ns.contains(null), where);
     long least = p99Ns.stream().mapToLong(Long::longValue).min().orElseThrow();
@@ -241,14 +241,14 @@ class HeadlineTest {
         .orElseThrow(() -> new AssertionError(name + " with " + load + " was not measured"));
   }
 
-  private static Stream<Measured> sound(RunView run, Guarantee guarantee, String load) {
+  private static Stream<Measured> valid(RunView run, Guarantee guarantee, String load) {
     return run.ofSingleLogs().stream()
         .filter(point -> point.point().guarantee() == guarantee)
         .filter(point -> Words.load(point.point()).equals(load))
-        .filter(HeadlineTest::isSound);
+        .filter(HeadlineTest::isValid);
   }
 
-  private static boolean isSound(Measured point) {
+  private static boolean isValid(Measured point) {
     return point.all().stream().anyMatch(o -> o.status() == Status.OK)
         && point.all().stream().noneMatch(o -> o.status() == Status.FAILED);
   }

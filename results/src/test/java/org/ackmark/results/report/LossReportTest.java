@@ -43,9 +43,10 @@ class LossReportTest {
         "With 64 callbacks, the p99 of a commit is 900 µs if nothing may be lost (group), 15.0 µs"
             + " if 20 ms may be (async)",
         heading(section));
-    List<String> told = ParsedPage.told(section);
-    assertTrue(told.contains("sync: lost nothing, may lose nothing"), told.toString());
-    assertTrue(told.contains("async: lost 18.0 ms, may lose 20 ms, 4 MiB"), told.toString());
+    List<String> tooltips = ParsedPage.tooltips(section);
+    assertTrue(tooltips.contains("sync: lost nothing, may lose nothing"), tooltips.toString());
+    assertTrue(
+        tooltips.contains("async: lost 18.0 ms, may lose 20 ms, 4 MiB"), tooltips.toString());
     assertTrue(section.getTextContent().contains("Not measured, so not drawn: buffered."));
     assertTrue(section.getTextContent().contains("at least 24 recorded runs and 11,870 crash"));
     assertTrue(ParsedPage.cells(section).contains("18.0 ms"));

@@ -89,7 +89,7 @@ public final class ParsedPage {
   }
 
   /** What the marks of the drawings within tell. */
-  static List<String> told(Element element) {
+  static List<String> tooltips(Element element) {
     return within(element, "title")
         .filter(title -> ((Element) title.getParentNode()).hasAttribute("data-mark"))
         .map(Element::getTextContent)

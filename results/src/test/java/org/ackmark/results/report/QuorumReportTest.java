@@ -76,9 +76,9 @@ class QuorumReportTest {
   void shouldHaveEveryTimeOfTheForecastInTheTableBelowIt() {
     Element section = section(QuorumRun.everything(folder.resolve("run")), "forecast");
     List<String> cells = ParsedPage.cells(section);
-    List<String> told = ParsedPage.told(section);
-    assertEquals(2 * 15 * 3, told.size(), "p50, p99 and parts of 15 quorums in two widths");
-    for (String mark : told) {
+    List<String> tooltips = ParsedPage.tooltips(section);
+    assertEquals(2 * 15 * 3, tooltips.size(), "p50, p99 and parts of 15 quorums in two widths");
+    for (String mark : tooltips) {
       Matcher time = TIME.matcher(mark);
       assertTrue(time.find(), mark);
       do {

@@ -114,9 +114,9 @@ class ReportTest {
     for (String chart : List.of("pareto", "load", "percentiles", "stalls", "drift")) {
       Element section = page.byId(chart).orElseThrow();
       List<String> cells = ParsedPage.cells(section);
-      List<String> told = ParsedPage.told(section);
-      assertFalse(told.isEmpty(), chart);
-      for (String mark : told) {
+      List<String> tooltips = ParsedPage.tooltips(section);
+      assertFalse(tooltips.isEmpty(), chart);
+      for (String mark : tooltips) {
         Matcher time = TIME.matcher(mark);
         assertTrue(time.find(), mark);
         assertTrue(cells.contains(time.group()), chart + ": " + mark + " is not in " + cells);
@@ -264,13 +264,14 @@ class ReportTest {
   void shouldHaveEveryEffectInTheTableBelowIt() {
     Element section = everything.byId("effects").orElseThrow();
     List<String> cells = ParsedPage.cells(section);
-    List<String> told = ParsedPage.told(section);
-    assertEquals(6, told.size(), "three effects in two widths");
+    List<String> tooltips = ParsedPage.tooltips(section);
+    assertEquals(6, tooltips.size(), "three effects in two widths");
     for (String effect :
         List.of("+14.8 %", "+9.1 % to +21.3 %", "below to +11.0 %", "improved", "±4 %")) {
       assertTrue(cells.contains(effect), effect + " is not in " + cells);
     }
-    assertTrue(told.contains("group, 64 callbacks, commitsPerSecond: +14.8 %, +9.1 % to +21.3 %"));
+    assertTrue(
+        tooltips.contains("group, 64 callbacks, commitsPerSecond: +14.8 %, +9.1 % to +21.3 %"));
   }
 
   @Test

@@ -22,20 +22,20 @@ class ScaleTest {
   void shouldNameNoMoreThanAskedForAndOnlyWhatIsOnIt() {
     Random random = new Random(7);
     for (int i = 0; i < 2_000; i++) {
-      double least = Math.exp(20 * random.nextDouble() - 5);
-      double greatest = least * (1.01 + Math.exp(20 * random.nextDouble()));
-      int most = 2 + random.nextInt(8);
-      check(new LogScale(least, greatest), least, greatest, most);
-      check(new LinearScale(least, greatest), least, greatest, most);
-      check(LinearScale.upTo(greatest), 0, 2.5 * greatest, Math.max(3, most));
+      double min = Math.exp(20 * random.nextDouble() - 5);
+      double max = min * (1.01 + Math.exp(20 * random.nextDouble()));
+      int maxCount = 2 + random.nextInt(8);
+      check(new LogScale(min, max), min, max, maxCount);
+      check(new LinearScale(min, max), min, max, maxCount);
+      check(LinearScale.upTo(max), 0, 2.5 * max, Math.max(3, maxCount));
     }
   }
 
-  private static void check(Scale scale, double least, double greatest, int most) {
-    List<Double> ticks = scale.ticks(most);
-    assertTrue(ticks.size() <= most, scale + " " + ticks);
+  private static void check(Scale scale, double min, double max, int maxCount) {
+    List<Double> ticks = scale.ticks(maxCount);
+    assertTrue(ticks.size() <= maxCount, scale + " " + ticks);
     for (double tick : ticks) {
-      assertTrue(tick >= least * (1 - 1e-9) && tick <= greatest * (1 + 1e-9), scale + " " + tick);
+      assertTrue(tick >= min * (1 - 1e-9) && tick <= max * (1 + 1e-9), scale + " " + tick);
     }
   }
 
@@ -54,7 +54,7 @@ class ScaleTest {
   void shouldMakeRoomAroundOneValueAndNone() {
     assertEquals(0.5, LogScale.around(DoubleStream.of(42)).place(42), 1e-9);
     assertTrue(LogScale.around(DoubleStream.empty()).ticks(5).size() > 1);
-    assertTrue(LogScale.around(DoubleStream.of(0, -3, 5)).least() > 0);
+    assertTrue(LogScale.around(DoubleStream.of(0, -3, 5)).min() > 0);
   }
 
   @Test

@@ -85,9 +85,9 @@ class TuneReportTest {
   @Test
   void shouldDrawWhatEachSettingCostsAndMayLose() {
     Element section = page(result()).byId("tune").orElseThrow();
-    List<String> told = ParsedPage.told(section);
-    assertEquals(2 * 4, told.size(), told.toString()); // broad and narrow
-    assertTrue(told.contains("group-direct: p99 870 µs in 8 loads"), told.toString());
+    List<String> tooltips = ParsedPage.tooltips(section);
+    assertEquals(2 * 4, tooltips.size(), tooltips.toString()); // broad and narrow
+    assertTrue(tooltips.contains("group-direct: p99 870 µs in 8 loads"), tooltips.toString());
     String text = section.getTextContent();
     assertTrue(text.contains("asked: p99<2ms"), text);
     assertTrue(text.contains("group-direct · recommended"), text);
@@ -100,10 +100,10 @@ class TuneReportTest {
   void shouldDrawResponseTimesAgainstTheKnobAndNoChartsOfSinglePoints() {
     ParsedPage page = page(result());
     Element section = page.byId("knobs").orElseThrow();
-    List<String> told = ParsedPage.told(section);
-    assertEquals(2 * 2 * 3, told.size(), told.toString()); // broad and narrow, p50 and p99
-    assertTrue(told.contains("maxDelay 500us: p99 900 µs in 3 trials"), told.toString());
-    assertTrue(told.contains("maxDelay 2ms: p50 1.40 ms in 1 trial"), told.toString());
+    List<String> tooltips = ParsedPage.tooltips(section);
+    assertEquals(2 * 2 * 3, tooltips.size(), tooltips.toString()); // broad and narrow, p50 and p99
+    assertTrue(tooltips.contains("maxDelay 500us: p99 900 µs in 3 trials"), tooltips.toString());
+    assertTrue(tooltips.contains("maxDelay 2ms: p50 1.40 ms in 1 trial"), tooltips.toString());
     assertTrue(section.getTextContent().contains("chosen: 500us"));
     assertTrue(page.byId("percentiles").isEmpty());
     ParsedPage plain = ParsedPage.of(SampleRun.many(folder.resolve("plain"), 2));

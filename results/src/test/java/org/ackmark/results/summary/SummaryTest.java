@@ -48,7 +48,7 @@ class SummaryTest {
     assertEquals(1, summary.used());
     assertEquals(Status.DISTURBED, summary.worst());
     assertEquals(List.of("probe rose"), summary.reasons());
-    assertFalse(summary.doubtful());
+    assertFalse(summary.unreliable());
     assertEquals(Status.OK, summary.mark(), "its figures rest on the other block");
   }
 
@@ -61,7 +61,7 @@ class SummaryTest {
                 .latency(Samples.latency(7))
                 .disturbed("probe rose"));
     assertEquals(9, summary.cost().commitsPerSecond());
-    assertTrue(summary.doubtful());
+    assertTrue(summary.unreliable());
     assertEquals(Status.DISTURBED, summary.mark());
   }
 
@@ -71,7 +71,7 @@ class SummaryTest {
         only(
             Samples.observation(GROUP, 0).cost(Samples.cost(9, 1)).disturbed("probe rose"),
             Samples.observation(GROUP, 1).failed("disk full"));
-    assertTrue(summary.doubtful());
+    assertTrue(summary.unreliable());
     assertEquals(1, summary.used());
     assertEquals(Status.FAILED, summary.worst());
     assertEquals(Status.FAILED, summary.mark());

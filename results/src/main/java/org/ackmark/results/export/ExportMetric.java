@@ -19,19 +19,19 @@ import org.ackmark.results.Observation;
  * @param counted what is counted, in lower case with dashes, such as {@code syncs}, {@code p99-ns}
  * @param per the denominator of the unit: {@code s}, {@code op} or {@code sync}; empty for a ratio
  */
-record Figure(String field, String counted, String per) {
+record ExportMetric(String field, String counted, String per) {
   private static final String PER_SECOND = "PerSecond";
   private static final String PER_COMMIT = "PerCommit";
   private static final String PER_SYNC = "PerSync";
   private static final String NS = "Ns";
 
-  static final Figure COMMITS_PER_SECOND = named("commitsPerSecond");
-  static final Figure P50_NS = named("p50Ns");
-  static final Figure P99_NS = named("p99Ns");
-  static final Figure EFFICIENCY = named("efficiency");
+  static final ExportMetric COMMITS_PER_SECOND = named("commitsPerSecond");
+  static final ExportMetric P50_NS = named("p50Ns");
+  static final ExportMetric P99_NS = named("p99Ns");
+  static final ExportMetric EFFICIENCY = named("efficiency");
 
-  private static final Map<Figure, Function<Cost, Double>> COSTS = new LinkedHashMap<>();
-  private static final Map<Figure, Function<Latency, Long>> TIMES = new LinkedHashMap<>();
+  private static final Map<ExportMetric, Function<Cost, Double>> COSTS = new LinkedHashMap<>();
+  private static final Map<ExportMetric, Function<Latency, Long>> TIMES = new LinkedHashMap<>();
 
   static {
     COSTS.put(COMMITS_PER_SECOND, Cost::commitsPerSecond);
@@ -49,26 +49,26 @@ record Figure(String field, String counted, String per) {
   }
 
   /** Returns a further metric of an observation; empty unless its name marks a rate or a time. */
-  static Optional<Figure> ofMetric(String name) {
+  static Optional<ExportMetric> ofMetric(String name) {
     return name.endsWith(PER_SECOND) || name.endsWith(NS)
         ? Optional.of(named(name))
         : Optional.empty();
   }
 
   /** Returns all metrics of an observation, in a fixed order. */
-  static Map<Figure, Double> of(Observation observation) {
-    Map<Figure, Double> figures = new LinkedHashMap<>();
-    COSTS.forEach((figure, cost) -> put(figures, figure, cost.apply(observation.cost())));
-    TIMES.forEach((figure, time) -> put(figures, figure, time.apply(observation.latency())));
+  static Map<ExportMetric, Double> of(Observation observation) {
+    Map<ExportMetric, Double> metrics = new LinkedHashMap<>();
+    COSTS.forEach((metric, cost) -> put(metrics, metric, cost.apply(observation.cost())));
+    TIMES.forEach((metric, time) -> put(metrics, metric, time.apply(observation.latency())));
     observation
         .metrics()
-        .forEach((name, value) -> ofMetric(name).ifPresent(f -> put(figures, f, value)));
-    return figures;
+        .forEach((name, value) -> ofMetric(name).ifPresent(f -> put(metrics, f, value)));
+    return metrics;
   }
 
   /** Returns the metrics that every observation has; the others would be a biased sample. */
-  static List<Figure> common(List<Observation> observations) {
-    List<Figure> common = new ArrayList<>(of(observations.getFirst()).keySet());
+  static List<ExportMetric> common(List<Observation> observations) {
+    List<ExportMetric> common = new ArrayList<>(of(observations.getFirst()).keySet());
     observations.forEach(observation -> common.retainAll(of(observation).keySet()));
     return common;
   }
@@ -90,14 +90,14 @@ record Figure(String field, String counted, String per) {
     return dashed(field);
   }
 
-  private static Figure named(String field) {
+  private static ExportMetric named(String field) {
     for (String suffix : List.of(PER_SECOND, PER_COMMIT, PER_SYNC)) {
       if (field.endsWith(suffix)) {
         String counted = field.substring(0, field.length() - suffix.length());
-        return new Figure(field, dashed(counted), below(suffix));
+        return new ExportMetric(field, dashed(counted), below(suffix));
       }
     }
-    return new Figure(field, dashed(field), field.endsWith(NS) ? "op" : "");
+    return new ExportMetric(field, dashed(field), field.endsWith(NS) ? "op" : "");
   }
 
   private static String below(String suffix) {
@@ -112,9 +112,9 @@ record Figure(String field, String counted, String per) {
     return camelCase.replaceAll("([A-Z])", "-$1").toLowerCase(Locale.ROOT);
   }
 
-  private static void put(Map<Figure, Double> figures, Figure figure, Number value) {
+  private static void put(Map<ExportMetric, Double> metrics, ExportMetric metric, Number value) {
     if (value != null) {
-      figures.put(figure, value.doubleValue());
+      metrics.put(metric, value.doubleValue());
     }
   }
 }

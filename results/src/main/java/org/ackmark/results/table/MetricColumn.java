@@ -23,7 +23,7 @@ import org.ackmark.results.summary.Summary;
  * @param words formats a value
  * @param whyNot returns why a row has no value
  */
-public record RunFigure(
+public record MetricColumn(
     String above,
     String head,
     boolean always,
@@ -35,9 +35,9 @@ public record RunFigure(
   /** These columns are kept on a narrow terminal; the others are dropped from the right. */
   private static final Set<String> NEEDED = Set.of(Pace.COMMITS, Pace.GETS, Quantile.P99.label());
 
-  private static final List<RunFigure> ALL =
+  private static final List<MetricColumn> ALL =
       List.of(
-          new RunFigure(
+          new MetricColumn(
               "",
               Pace.COMMITS,
               false,
@@ -45,7 +45,7 @@ public record RunFigure(
               row -> row.cost().commitsPerSecond(),
               Quantities::rate,
               _ -> "this work is not measured in commits"),
-          new RunFigure(
+          new MetricColumn(
               "",
               Pace.GETS,
               false,
@@ -59,7 +59,7 @@ public record RunFigure(
               Latency::p50Ns),
           ofTime(Quantile.P99, "The same for 99 in 100 commits.", Latency::p99Ns),
           ofTime(Quantile.P999, "The same for 999 in 1000 commits.", Latency::p999Ns),
-          new RunFigure(
+          new MetricColumn(
               "syncs/",
               "commit",
               true,
@@ -67,7 +67,7 @@ public record RunFigure(
               row -> row.cost().syncsPerCommit(),
               Quantities::ratio,
               _ -> "syncs were not counted"),
-          new RunFigure(
+          new MetricColumn(
               "effi-",
               "ciency",
               false,
@@ -82,8 +82,8 @@ public record RunFigure(
                       : "acknowledged without a sync: the device does not bound it"));
 
   /** The bytes that reached the device. A terminal shows them only where they explain a row. */
-  public static final RunFigure DEVICE_BYTES =
-      new RunFigure(
+  public static final MetricColumn DEVICE_BYTES =
+      new MetricColumn(
           "device/",
           "commit",
           false,
@@ -93,8 +93,8 @@ public record RunFigure(
           bytes -> Quantities.size(Math.round(bytes.doubleValue())),
           _ -> "the kernel's count of bytes was not recorded");
 
-  private static final RunFigure CPU_TIME =
-      new RunFigure(
+  private static final MetricColumn CPU_TIME =
+      new MetricColumn(
           "CPU/",
           "commit",
           false,
@@ -103,9 +103,9 @@ public record RunFigure(
           Quantities::time,
           _ -> "the processor time was not recorded");
 
-  private static RunFigure ofTime(
+  private static MetricColumn ofTime(
       Quantile quantile, String meaning, Function<Latency, Long> percentile) {
-    return new RunFigure(
+    return new MetricColumn(
         "",
         quantile.label(),
         true,
@@ -119,26 +119,26 @@ public record RunFigure(
                     .formatted(
                         quantile.label(),
                         Quantities.number(quantile.leastCount()),
-                        Quantile.LEAST_EXCEEDANCES));
+                        Quantile.MIN_EXCEEDANCES));
   }
 
   /** Returns the columns of a table with those rows, in their order. */
-  public static List<RunFigure> of(List<Summary> rows) {
+  public static List<MetricColumn> of(List<Summary> rows) {
     return ALL.stream()
-        .filter(figure -> figure.always || rows.stream().anyMatch(figure::known))
+        .filter(column -> column.always || rows.stream().anyMatch(column::known))
         .toList();
   }
 
   /** Returns the columns of a report, which also has room for the kernel's counters. */
-  public static List<RunFigure> ofPage(List<Summary> rows) {
-    Stream<RunFigure> counted =
-        Stream.of(DEVICE_BYTES, CPU_TIME).filter(figure -> rows.stream().anyMatch(figure::known));
+  public static List<MetricColumn> ofPage(List<Summary> rows) {
+    Stream<MetricColumn> counted =
+        Stream.of(DEVICE_BYTES, CPU_TIME).filter(column -> rows.stream().anyMatch(column::known));
     return Stream.concat(of(rows).stream(), counted).toList();
   }
 
   /** Returns the names of the columns that a narrow terminal may drop, least important first. */
   static List<String> leastNeeded() {
-    List<String> names = new ArrayList<>(ALL.reversed().stream().map(RunFigure::name).toList());
+    List<String> names = new ArrayList<>(ALL.reversed().stream().map(MetricColumn::name).toList());
     names.removeAll(NEEDED);
     return names;
   }

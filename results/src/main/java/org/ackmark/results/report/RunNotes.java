@@ -17,7 +17,7 @@ import org.ackmark.results.Status;
 import org.ackmark.results.compare.Comparison;
 
 /** Describes in a few sentences what a run measured and how reliable its results are. */
-final class FigureNotes {
+final class RunNotes {
   /** Fewer blocks give no confidence interval. */
   private static final int BLOCKS_FOR_INTERVALS = 6;
 
@@ -27,7 +27,7 @@ final class FigureNotes {
 
   private final RunView view;
 
-  FigureNotes(RunView view) {
+  RunNotes(RunView view) {
     this.view = view;
   }
 
