@@ -13,52 +13,52 @@ class ObservationTest {
   private final ObservationBuilder builder = Samples.observation(Samples.group(), 0);
 
   @Test
-  void shouldRefuseAnOkObservationWithoutFigures() {
+  void shouldRejectAnOkObservationWithoutMeasurements() {
     assertRefused("status ok without commits, metrics or durationNs", builder::ok);
   }
 
   @Test
-  void shouldRefuseFiguresOfNoDuration() {
+  void shouldRejectMeasurementsWithZeroDuration() {
     builder.time(Samples.START, 0).cost(Samples.cost(10, 1));
     assertRefused("status ok without commits, metrics or durationNs", builder::ok);
   }
 
   @Test
-  void shouldRefuseASkippedObservationWithFigures() {
+  void shouldRejectASkippedObservationWithMeasurements() {
     builder.cost(Samples.cost(10, 1));
     assertRefused("status skipped with figures", () -> builder.skipped("no O_DIRECT"));
   }
 
   @Test
-  void shouldRefuseAFailureWithoutReason() {
+  void shouldRejectAFailureWithoutReason() {
     assertRefused("status failed with reason=null and skipped=null", () -> builder.failed(null));
   }
 
   @Test
-  void shouldRefuseAMetricThatIsNotFinite() {
+  void shouldRejectAMetricThatIsNotFinite() {
     builder.metric("responseP99Ns", Double.NaN);
     assertRefused("responseP99Ns=NaN, must be finite", () -> builder.failed("x"));
   }
 
   @Test
-  void shouldRefuseAMetricWithAStrangeName() {
+  void shouldRejectAMalformedMetricName() {
     builder.metric("response p99", 1);
     assertRefused("field name \"response p99\" is not lowerCamelCase", () -> builder.failed("x"));
   }
 
   @Test
-  void shouldKeepAFailedObservationWithoutFigures() {
+  void shouldAcceptAFailedObservationWithoutMeasurements() {
     assertEquals("disk full", builder.failed("disk full").why());
   }
 
   @Test
-  void shouldRefuseWritersBelowOne() {
+  void shouldRejectWritersBelowOne() {
     assertRefused(
         "writers=0, must be at least 1", () -> Samples.point("group", Guarantee.POWER_LOSS, 0));
   }
 
   @Test
-  void shouldRefuseCommitsOfZeroInsteadOfAZeroCost() {
+  void shouldRejectZeroCommits() {
     assertRefused("commits=0, must be at least 1", () -> Cost.of(0, 1_000, 0, 0, 0));
   }
 
@@ -69,39 +69,39 @@ class ObservationTest {
   }
 
   @Test
-  void shouldRefusePercentilesThatFall() {
+  void shouldRejectDecreasingPercentiles() {
     assertRefused(
         "p50Ns, p99Ns, p999Ns and maxNs must not fall", () -> new Latency(5L, 4L, 6L, 7L, null));
   }
 
   @Test
-  void shouldRefuseAnAbsentPercentileThatIsNotExplained() {
+  void shouldRejectAnAbsentPercentileThatIsNotExplained() {
     assertRefused(
         "a percentile is absent and percentilesSkipped too",
         () -> new Latency(5L, 6L, null, 7L, null));
   }
 
   @Test
-  void shouldRefuseAProbePointThatIsNeitherMeasuredNorSkipped() {
+  void shouldRejectAProbePointThatIsNeitherMeasuredNorSkipped() {
     assertRefused(
         "exactly one of opsPerSecond and skipped must be present",
         () -> new ProbePoint("fsync", 4096, 1, null, null, null, null, null, null));
   }
 
   @Test
-  void shouldRefuseParametersThatAreNotScalar() {
+  void shouldRejectParametersThatAreNotScalar() {
     assertRefused(
         "sizes=[1], must be text, a number, true or false",
         () -> Parameters.of(Map.of("sizes", List.of(1))));
   }
 
   @Test
-  void shouldHoldWholeNumbersAlikeHoweverTheyCame() {
+  void shouldTreatIntAndLongParametersAsEqual() {
     assertEquals(Parameters.of(Map.of("n", 5)), Parameters.of(Map.of("n", 5L)));
   }
 
   @Test
-  void shouldNotChangeWithTheListsItWasMadeOf() {
+  void shouldCopyItsInputCollections() {
     List<String> command = new ArrayList<>(List.of("ackmark"));
     Run run = Samples.run();
     Run copy = Run.started("id", 1, "0", "quick", run.profile(), 1, command, null, Samples.START);

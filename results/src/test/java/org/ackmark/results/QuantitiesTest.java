@@ -56,7 +56,7 @@ class QuantitiesTest {
     "150000000000, 2 min 30 s",
     "86400000000000, 24 h"
   })
-  void shouldKeepEachDigitOfATimeThatWasSet(long ns, String text) {
+  void shouldKeepEveryDigitOfAConfiguredTime(long ns, String text) {
     assertEquals(text, Quantities.exactTime(ns));
   }
 
@@ -86,7 +86,7 @@ class QuantitiesTest {
   }
 
   @Test
-  void shouldNotTakeAValueThatIsMissingForZero() {
+  void shouldNotFormatAMissingValueAsZero() {
     assertEquals(Quantities.NONE, Quantities.time(null));
     assertEquals(Quantities.NONE, Quantities.rate(null));
     assertEquals(Quantities.NONE, Quantities.ratio(null));
@@ -99,7 +99,7 @@ class QuantitiesTest {
   }
 
   @Test
-  void shouldGiveAShareNoMoreDigitsThanItsCountTells() {
+  void shouldLimitTheDigitsOfAShareToItsSampleSize() {
     assertEquals("60 %", Quantities.share(0.6024, 50));
     assertEquals("60.2 %", Quantities.share(0.6024, 5_000));
     assertEquals("60.24 %", Quantities.share(0.6024, 50_000));

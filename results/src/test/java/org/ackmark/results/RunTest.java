@@ -10,13 +10,13 @@ import org.junit.jupiter.api.Test;
 
 class RunTest {
   @Test
-  void shouldNotTakeFiguresForClaimsWhereTheProfileClaimsNone() {
+  void shouldFollowTheFiguresKeyOfTheProfile() {
     assertFalse(run("mine", profile().put("figures", "none")).claimsFigures());
     assertTrue(run("smoke", profile().put("figures", "claimed")).claimsFigures());
   }
 
   @Test
-  void shouldKnowOlderRunsOfSmokeWhichDoNotSay() {
+  void shouldRecognizeOlderSmokeRunsWithoutTheFiguresKey() {
     assertFalse(run("smoke", profile()).claimsFigures());
     assertTrue(run("quick", profile()).claimsFigures());
   }

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class SchemaVersionTest {
   @Test
-  void shouldTellANewerMinorVersionFromAnotherMajorOne() {
+  void shouldDistinguishANewerMinorVersionFromAnotherMajorOne() {
     assertTrue(SchemaVersion.parse("1.7").newer());
     assertTrue(SchemaVersion.parse("1.7").readable());
     assertFalse(SchemaVersion.parse("2.0").readable());
@@ -20,7 +20,7 @@ class SchemaVersionTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "1", "1.0.0", "v1.0", "1.-1", "99999.0"})
-  void shouldRefuseAnythingButMajorAndMinor(String text) {
+  void shouldRejectAnythingButMajorAndMinor(String text) {
     assertThrows(IllegalArgumentException.class, () -> SchemaVersion.parse(text));
   }
 

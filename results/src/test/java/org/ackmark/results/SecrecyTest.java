@@ -26,7 +26,7 @@ import org.ackmark.results.report.Report;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What identifies a machine or a customer and is found in anything that a run leaves behind. */
+/** Checks that nothing a run writes identifies a machine or a customer. */
 class SecrecyTest {
   private static final List<String> PLANTED =
       List.of("db7.corp.example", "S64FNE0R123456", "/mnt/customers/acme", "hunter2", "/home/bob");
@@ -34,7 +34,7 @@ class SecrecyTest {
   @TempDir Path folder;
 
   @Test
-  void shouldLeaveNothingBehindThatIdentifiesAnybody() throws IOException {
+  void shouldRedactIdentifyingDataInEveryFile() throws IOException {
     Redactor redactor =
         Redactor.standard()
             .hiding(Path.of("/mnt/customers/acme/wal"), "target")
@@ -43,7 +43,7 @@ class SecrecyTest {
   }
 
   @Test
-  void shouldBeFoundWhereNothingIsHidden() throws IOException {
+  void shouldFindIdentifyingDataWithoutRedaction() throws IOException {
     assertEquals(new TreeSet<>(PLANTED), new TreeSet<>(found(leave(Redactor.none()))));
   }
 

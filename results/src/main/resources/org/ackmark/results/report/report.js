@@ -1,5 +1,5 @@
 "use strict";
-// Comfort only: the page is complete without it.
+// Optional conveniences: the page is complete without it.
 
 // --- light or dark
 
@@ -22,7 +22,7 @@
   document.querySelector(".tools").append(button);
 })();
 
-// --- marks that tell what they are: under the pointer, or walked to with the arrow keys
+// --- tooltips of marks, for the pointer and the arrow keys
 
 (() => {
   const tip = document.querySelector(".tip");
@@ -79,7 +79,7 @@
     const number = cell.dataset.value;
     return number === undefined ? cell.textContent.trim() : Number(number);
   };
-  // What was not measured is last in either order.
+  // Missing values come last in either order.
   const compare = (a, b, sign) => {
     if (typeof a === "number" && typeof b === "number") return sign * (a - b);
     if (typeof a === "number") return -1;

@@ -99,7 +99,7 @@ class AnswersTest {
   }
 
   @Test
-  void shouldCallWhatBlocksCannotTellApartAsFast() {
+  void shouldCallLogsWithOverlappingBlocksEquallyFast() {
     blocks("sync", 1, 4_000, 6_000);
     blocks("group", 1, 4_500, 4_700);
     assertEquals(
@@ -121,7 +121,7 @@ class AnswersTest {
   }
 
   @Test
-  void shouldAnswerNothingFromDisturbedFigures() {
+  void shouldAnswerNothingFromDisturbedResults() {
     observations.add(observation("group", 64, 0, 90_000, Status.DISTURBED));
     assertTrue(answers().all().isEmpty());
     assertTrue(text().contains("No answer: none of these figures can be trusted."), text());
@@ -136,9 +136,7 @@ class AnswersTest {
     assertTrue(text().contains("Left out, because it was disturbed or failed: group."), text());
   }
 
-  /**
-   * Whatever is missing: what an answer names keeps the promise, is sound, and nothing beats it.
-   */
+  /** Whatever data is missing, a recommended log keeps its promise, is valid and is the fastest. */
   @Test
   void shouldNeverGiveAnAnswerThatItsOwnDataRefute() {
     int told = 0;

@@ -81,7 +81,7 @@ class RivalsTest {
   }
 
   @Test
-  void shouldFindThePeakOfTheOthersAndWhoMetThere() {
+  void shouldFindThePeakOfTheRivalsAndTheLogsComparedThere() {
     measured("group", Guarantee.POWER_LOSS, 64, 900_000);
     measured("artemis", Guarantee.POWER_LOSS, 64, 100_000);
     measured("rocksdb", Guarantee.POWER_LOSS, 64, 30_000);

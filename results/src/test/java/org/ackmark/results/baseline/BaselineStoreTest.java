@@ -49,7 +49,7 @@ class BaselineStoreTest {
   }
 
   @Test
-  void shouldKeepSeveralOfOneMachineApart() {
+  void shouldKeepSeveralBaselinesOfOneMachineApart() {
     BaselineStore store = new BaselineStore(folder.resolve("baselines"));
     store.promote(run("a", 0), "main");
     store.promote(run("b", 1), "release-1.0");
@@ -58,7 +58,7 @@ class BaselineStoreTest {
   }
 
   @Test
-  void shouldRefuseTheSameRunTwiceAndOneThatIsNotComplete() {
+  void shouldRejectTheSameRunTwiceAndOneThatIsNotComplete() {
     BaselineStore store = new BaselineStore(folder.resolve("baselines"));
     StoredRun run = run("a", 0);
     store.promote(run, "main");
@@ -70,7 +70,7 @@ class BaselineStoreTest {
   }
 
   @Test
-  void shouldNotPassOverABaselineThatCannotBeRead() throws Exception {
+  void shouldNotSkipAnUnreadableBaseline() throws Exception {
     BaselineStore store = new BaselineStore(folder.resolve("baselines"));
     StoredRun run = run("a", 0);
     Path copy = store.promote(run, "main");

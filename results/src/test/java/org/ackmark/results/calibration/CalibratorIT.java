@@ -46,13 +46,13 @@ class CalibratorIT {
   }
 
   @Test
-  void shouldFindAFifthAndSaySameAsOftenAsItPromises() {
+  void shouldReachThePromisedPowerForChangedAndUnchangedBuilds() {
     double noise = 0.05;
     Calibration calibration = CALIBRATOR.calibrate(aa(7, noise));
     Margins margins = calibration.margins();
     List<StoredRun> runs =
         IntStream.range(0, RUNS)
-            .parallel() // each is its seed's
+            .parallel() // each has its own seed
             .mapToObj(i ->
                 Runs.paired(
                     1000 + i,
@@ -69,7 +69,7 @@ class CalibratorIT {
   }
 
   @Test
-  void shouldFindNothingToBeTheSameByAMarginThatHidesAFifth() {
+  void shouldNeverSaySameWithAMarginThatHidesTwentyPercent() {
     Calibration wild = CALIBRATOR.calibrate(aa(5, 0.5));
     assertFalse(wild.usable(), wild::toString);
     Margins margins = wild.margins();
@@ -120,7 +120,7 @@ class CalibratorIT {
   }
 
   @Test
-  void shouldNotTakeAFewWildBlocksForTheNoiseOfAll() {
+  void shouldNotLetAFewOutliersInflateTheNoise() {
     StoredRun quiet = aa(3, 0.03);
     List<Observation> some = new ArrayList<>(quiet.observations());
     for (int i = 1; i < 4; i += 2) {
@@ -134,7 +134,7 @@ class CalibratorIT {
   }
 
   @Test
-  void shouldNotLearnFromARunWithoutAControl() {
+  void shouldRejectARunWithoutAControl() {
     StoredRun run =
         Runs.paired(1, 12, 0.03, new Change(Runs.BASE, 1), new Change(Runs.CANDIDATE, 1));
     assertThrows(IllegalArgumentException.class, () -> CALIBRATOR.calibrate(run));

@@ -14,7 +14,7 @@ import org.ackmark.results.compare.Verdict;
 import org.ackmark.results.files.StoredRun;
 import org.junit.jupiter.api.Test;
 
-/** An instrument that is said to be right when it is not, or the other way round. */
+/** Checks that accurate and faulty instruments are recognized as such. */
 class InstrumentCheckIT {
   private static final int BLOCKS = 12;
   private static final int DRAWS = 200;
@@ -50,7 +50,7 @@ class InstrumentCheckIT {
   }
 
   @Test
-  void shouldFindThatASoundInstrumentIsSound() {
+  void shouldConfirmAnAccurateInstrument() {
     StoredRun stream = stream(1, 0.8);
     Checked same = of("base-again", stream, MARGIN);
     assertTrue(same.drawn().share(Verdict.SAME) > 0.5, same::toString);
@@ -77,7 +77,7 @@ class InstrumentCheckIT {
   }
 
   @Test
-  void shouldRefuseARunThatHoldsOnlyOneComparison() {
+  void shouldRejectARunThatHoldsOnlyOneComparison() {
     StoredRun run = Runs.paired(3, BLOCKS, 0.05, new Change(Runs.BASE, 1), new Change(SLOW, 0.8));
     Margins margins = Margins.all(new Margin(7, "test"));
     assertThrows(IllegalArgumentException.class, () -> new InstrumentCheck(run, BLOCKS, margins));

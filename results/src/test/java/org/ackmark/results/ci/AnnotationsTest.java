@@ -16,12 +16,12 @@ import org.ackmark.results.compare.Verdict;
 import org.junit.jupiter.api.Test;
 
 class AnnotationsTest {
-  /** As the runner reads it: properties up to the next double colon, one line. */
+  /** Parses a command as the runner does: one line, with properties up to the next double colon. */
   private static final Pattern COMMAND =
       Pattern.compile("::(error|warning|notice) title=([^,:]*)::(.*)");
 
   @Test
-  void shouldBeOneForTheVerdictAndOneForEachBadPoint() {
+  void shouldAnnotateTheVerdictAndEachBadPoint() {
     List<String> lines =
         lines(
             comparison(
@@ -44,7 +44,7 @@ class AnnotationsTest {
   }
 
   @Test
-  void shouldNeverBeMoreThanGitHubShows() {
+  void shouldStayWithinGitHubsAnnotationLimit() {
     List<Effect> effects = new ArrayList<>(ComparisonSamples.regressed(40).effects());
     for (int i = 0; i < 40; i++) {
       effects.add(effect("open-" + i, -3 - i, Verdict.INCONCLUSIVE));
@@ -59,7 +59,7 @@ class AnnotationsTest {
   }
 
   @Test
-  void shouldWarnWhereNothingCanBeConcludedAndOnlyMentionGoodNews() {
+  void shouldWarnIfInconclusiveAndUseANoticeForAPass() {
     assertEquals(
         "::warning title=Ackmark%3A inconclusive::no point was judged; only 4 blocks count",
         lines(ComparisonSamples.undecided("only 4 blocks count")).getFirst());
@@ -74,7 +74,7 @@ class AnnotationsTest {
 
   /** A name must not begin a command of its own, nor end the one it is in. */
   @Test
-  void shouldEscapeWhateverANameHolds() {
+  void shouldEscapeSpecialCharactersInNames() {
     Effect hostile =
         effect(
             Samples.point(ComparisonSamples.HOSTILE, Guarantee.NOTHING, 1),

@@ -15,7 +15,7 @@ import org.ackmark.results.compare.Verdict;
 
 /** Comparisons as a gate might make them. */
 final class ComparisonSamples {
-  /** Everything that means something in XML, Markdown or a workflow command. */
+  /** Every character that is special in XML, Markdown or a workflow command. */
   static final String HOSTILE =
       "a|b <c> & \"d\" `e` 100 %, f: $g$ \u0001\r\n::error::h [i](j) \ud83d\ude00";
 
@@ -51,7 +51,7 @@ final class ComparisonSamples {
         null);
   }
 
-  /** One that falls in the next verdict: the same metric, no primary one. */
+  /** Returns a secondary effect, which gets no verdict. */
   static Effect secondary(Effect effect) {
     return new Effect(
         effect.point(),
@@ -112,7 +112,7 @@ final class ComparisonSamples {
     return GateResult.unable("gate", Samples.environment(), problem);
   }
 
-  /** Regressions of many points, the least first. */
+  /** Returns regressions of many points, smallest first. */
   static Comparison regressed(int points) {
     List<Effect> effects = new ArrayList<>();
     for (int i = 0; i < points; i++) {

@@ -77,7 +77,7 @@ class JUnitReportTest {
   }
 
   @Test
-  void shouldTellOfTheMachineAndTheSides() throws Exception {
+  void shouldDescribeTheMachineAndTheSides() throws Exception {
     Map<String, String> properties = properties(read(comparison(Verdict.SAME, SAME)));
     assertEquals("Linux 6.18.44", properties.get("kernel"));
     assertEquals(Samples.environment().fingerprint(), properties.get("fingerprint"));
@@ -87,7 +87,7 @@ class JUnitReportTest {
     assertFalse(properties.toString().contains("S64FNE0R"));
   }
 
-  /** A suite of skipped cases is green on most servers; a gate that can't tell must not be. */
+  /** A suite of skipped cases is green on most servers; an inconclusive gate must not be. */
   @Test
   void shouldBeAnErrorWhereNothingCanBeConcluded() throws Exception {
     Element nothing = read(undecided("only 4 blocks count", effect("sync", -50, null)));
@@ -98,7 +98,7 @@ class JUnitReportTest {
     assertCounts(read(comparison(Verdict.INCONCLUSIVE)), 1, 0, 1, 0);
   }
 
-  /** The control arm moved: the comparison itself does not stand by what it found. */
+  /** The control arm differed too, so the comparison does not confirm the regression. */
   @Test
   void shouldNotFailForARegressionThatIsNotConfirmed() throws Exception {
     Element suite = read(comparison(Verdict.INCONCLUSIVE, REGRESSED, SAME));
@@ -119,7 +119,7 @@ class JUnitReportTest {
   }
 
   @Test
-  void shouldWriteWhateverANameHolds() throws Exception {
+  void shouldWriteValidXmlForAnyName() throws Exception {
     Effect hostile =
         effect(
             Samples.point(ComparisonSamples.HOSTILE, Guarantee.NOTHING, 1),
@@ -148,9 +148,9 @@ class JUnitReportTest {
     assertThrows(IllegalArgumentException.class, () -> ComparisonSamples.unable(null));
   }
 
-  /** The guard itself. */
+  /** The negative control. */
   @Test
-  void shouldBeHeldAgainstASchemaThatRefuses() throws Exception {
+  void shouldRejectXmlThatViolatesTheSchema() throws Exception {
     String valid = JUnitReport.render(ComparisonSamples.result(comparison(Verdict.SAME, SAME)));
     for (String bad :
         List.of(

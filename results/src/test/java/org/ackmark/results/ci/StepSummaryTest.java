@@ -48,7 +48,7 @@ class StepSummaryTest {
   }
 
   @Test
-  void shouldFoldAwayWhatComesAfterTwentyRows() {
+  void shouldCollapseRowsAfterTheTwentieth() {
     String summary = render(ComparisonSamples.regressed(30));
     String[] parts = summary.split("<details>", -1);
     assertEquals(2, parts.length);
@@ -72,7 +72,7 @@ class StepSummaryTest {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 10, 100, 400, 1_000, 5_000, 6_000, 20_000})
-  void shouldNeverBeLargerThanWhatIsLeft(int maxBytes) {
+  void shouldNeverExceedTheRemainingBytes(int maxBytes) {
     String summary =
         StepSummary.render(ComparisonSamples.result(ComparisonSamples.regressed(500)), maxBytes);
     assertTrue(summary.getBytes(StandardCharsets.UTF_8).length <= maxBytes);
@@ -82,7 +82,7 @@ class StepSummaryTest {
 
   /** A cell that ends its row, or begins a tag, would hide what follows. */
   @Test
-  void shouldShowWhateverANameHoldsAsItIs() {
+  void shouldEscapeMarkdownInNames() {
     Effect hostile =
         effect(
             Samples.point(ComparisonSamples.HOSTILE, Guarantee.NOTHING, 1),
@@ -99,7 +99,7 @@ class StepSummaryTest {
   }
 
   @Test
-  void shouldCutACellThatGoesOnAndOn() {
+  void shouldTruncateAnOverlongCell() {
     String endless = String.join("", Collections.nCopies(5_000, "x"));
     Effect noted =
         effect(Samples.point("v", Guarantee.NOTHING, 1), -18.0, Verdict.REGRESSED, null, endless);

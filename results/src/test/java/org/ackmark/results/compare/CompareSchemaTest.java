@@ -51,14 +51,14 @@ class CompareSchemaTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"design", "rules", "effects", "schemaVersion", "verdict"})
-  void shouldMissAFieldThatIsNotThere(String field) throws IOException {
+  void shouldRejectAMissingField(String field) throws IOException {
     JsonNode tree = tree(comparisons().findFirst().orElseThrow());
     ((ObjectNode) tree.get(0)).remove(field);
     assertFalse(faults(tree).isEmpty());
   }
 
   @Test
-  void shouldRefuseAFieldThatItDoesNotKnow() throws IOException {
+  void shouldRejectAnUnknownField() throws IOException {
     JsonNode tree = tree(comparisons().findFirst().orElseThrow());
     ((ObjectNode) tree.get(0).get("effects").get(0)).put("effectPercentage", 1);
     assertFalse(faults(tree).isEmpty());

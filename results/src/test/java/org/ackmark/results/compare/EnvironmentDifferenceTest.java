@@ -36,7 +36,7 @@ class EnvironmentDifferenceTest {
   }
 
   @Test
-  void shouldFindNothingInWhatAlwaysMoves() {
+  void shouldIgnoreFactsThatAlwaysVary() {
     Environment later =
         new Environment(
             null,
@@ -54,7 +54,7 @@ class EnvironmentDifferenceTest {
   }
 
   @Test
-  void shouldTellTwoKernelsApart() {
+  void shouldDistinguishTwoKernels() {
     Environment other = with(new Kernel("Linux", "6.19.1", "kvm", "tsc", 86_400.5, 0.2));
     assertEquals(
         List.of(new EnvironmentDifference("kernel.release", "6.18.44", "6.19.1", true)),
@@ -65,7 +65,7 @@ class EnvironmentDifferenceTest {
   }
 
   @Test
-  void shouldTellTwoDisksApartWithoutTheirSerialNumbers() {
+  void shouldDistinguishTwoDisksWithoutTheirSerialNumbers() {
     List<EnvironmentDifference> all =
         EnvironmentDifference.between(BASE, with(disk("INTEL P5510", "OTHER-SERIAL", "none")));
     assertEquals(
@@ -77,9 +77,9 @@ class EnvironmentDifferenceTest {
     assertFalse(all.toString().contains("OTHER-SERIAL"));
   }
 
-  /** The same model twice: no stable fact differs, and it is another disk all the same. */
+  /** Two disks of one model: no stable fact differs, but they are different disks. */
   @Test
-  void shouldTellTwoDisksOfOneModelApart() {
+  void shouldDistinguishTwoDisksOfOneModel() {
     Environment twin = with(disk(DISK.model(), "OTHER-SERIAL", DISK.scheduler()));
     assertEquals(BASE.fingerprint(), twin.fingerprint());
     assertEquals(
@@ -148,7 +148,7 @@ class EnvironmentDifferenceTest {
 
   /** Both as they are on disk: two hosts, two serial numbers, one placeholder each. */
   @Test
-  void shouldNotTakeTwoPlaceholdersForADifference() {
+  void shouldTreatTwoPlaceholdersAsEqual() {
     Environment renamed =
         new Environment(
             null,
@@ -168,7 +168,7 @@ class EnvironmentDifferenceTest {
   }
 
   @Test
-  void shouldNotTakeWhatIsHiddenOnOneSideForADifference() {
+  void shouldIgnoreAValueThatIsRedactedOnOneSide() {
     Environment base = with(arguments("-Xmx1g", "-Dkeys=/home/alice/keys"));
     assertEquals(List.of(), EnvironmentDifference.between(stored("a", base), base));
     assertEquals(List.of(), EnvironmentDifference.between(base, stored("b", base)));

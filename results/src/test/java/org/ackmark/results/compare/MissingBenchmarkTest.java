@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Runs with holes: what one side lacks is named, and never good news. */
+/** A benchmark that one side lacks is named, and the comparison never passes. */
 class MissingBenchmarkTest {
   private static final Margins TEN = Margins.all(new Margin(10, "test"));
   private static final int BLOCKS = 12;
@@ -57,7 +57,7 @@ class MissingBenchmarkTest {
     assertNamed(paired(how, blocks, CANDIDATE), Outcome.FAILED, "candidate " + said);
   }
 
-  /** The build is not to blame, but what it is held against is incomplete. */
+  /** The candidate is not at fault, but its base is incomplete. */
   @ParameterizedTest
   @CsvSource(textBlock = HOLES)
   void shouldConcludeNothingWhereTheBaseLacksIt(String how, int blocks, String said) {
@@ -76,7 +76,7 @@ class MissingBenchmarkTest {
     assertTrue(sync(all).note().contains("disturbed in 12 of 12 blocks"), sync(all)::note);
   }
 
-  /** The guard: the same runs without holes are green. */
+  /** The negative control: the same runs without gaps pass. */
   @Test
   void shouldPassWhereNothingIsMissing() {
     assertEquals(Outcome.SAME, sessions(candidate("absent", 0)).outcome());

@@ -26,7 +26,7 @@ class PairedComparisonTest {
   private static final Margins FIVE = Margins.all(new Margin(5, "test"));
 
   @Test
-  void shouldFindAFifthThatIsMissingThoughTheMachineDrifts() {
+  void shouldDetectATwentyPercentDropDespiteDrift() {
     StoredRun run = Runs.paired(1, 12, 0.05, base(), candidate(0.8));
     Comparison comparison = compared(run);
     Effect effect = comparison.judged().getFirst();
@@ -43,7 +43,7 @@ class PairedComparisonTest {
   }
 
   @Test
-  void shouldSayHowManyBlocksAreMissingWhereItCantTell() {
+  void shouldSayHowManyBlocksAreMissingIfInconclusive() {
     Comparison comparison = compared(Runs.paired(3, 12, 0.15, base(), candidate(0.93)));
     Effect effect = comparison.judged().getFirst();
     assertEquals(Verdict.INCONCLUSIVE, comparison.verdict(), effect::toString);
@@ -69,7 +69,7 @@ class PairedComparisonTest {
   }
 
   @Test
-  void shouldRefuseAFamilyThatCanNeverFire() {
+  void shouldGiveNoVerdictForAFamilyThatCanNeverBeSignificant() {
     List<Point> points =
         IntStream.rangeClosed(1, 8)
             .mapToObj(i -> Samples.point("group", Guarantee.POWER_LOSS, i))
@@ -112,7 +112,7 @@ class PairedComparisonTest {
   }
 
   @Test
-  void shouldNotConfirmWhatTheControlShowsToo() {
+  void shouldNotConfirmAChangeThatTheControlShowsToo() {
     StoredRun run = Runs.paired(8, 12, 0.02, base(), candidate(0.7), new Change(CONTROL, 0.7));
     Comparison comparison = compared(run);
     assertEquals(Verdict.REGRESSED, comparison.judged().getFirst().verdict());
@@ -141,14 +141,14 @@ class PairedComparisonTest {
   }
 
   @Test
-  void shouldSayWhyItCantTell() {
+  void shouldExplainAnInconclusiveVerdict() {
     Effect wide = compared(Runs.paired(3, 12, 0.15, base(), candidate(0.93))).judged().getFirst();
     assertTrue(wide.note().contains("partly within the margin of -4.8 to +5.0 %"), wide::note);
   }
 
   /** The whole interval is worse by more than the margin, yet one of four metrics may well be. */
   @Test
-  void shouldSayThatChanceIsNotRuledOutAndHowManyBlocksWouldTell() {
+  void shouldSayThatChanceIsNotRuledOutAndHowManyBlocksWouldDecide() {
     List<Point> points =
         IntStream.rangeClosed(1, 4)
             .mapToObj(i -> Samples.point("group", Guarantee.POWER_LOSS, i))
@@ -180,7 +180,7 @@ class PairedComparisonTest {
   }
 
   @Test
-  void shouldTakeEqualFiguresForTheSame() {
+  void shouldCallEqualValuesTheSame() {
     StoredRun run = Runs.paired(10, 12, 0, base(), candidate(1));
     Effect effect = compared(run).judged().getFirst();
     assertEquals(0, effect.effectPercent(), 1e-9);

@@ -29,7 +29,7 @@ public final class Runs {
 
   private Runs() {}
 
-  /** What one arm does to the rate. */
+  /** An arm and its effect on the rate. */
   public record Change(Arm arm, double factor) {}
 
   /** A run whose arms are interleaved. */
@@ -37,7 +37,7 @@ public final class Runs {
     return paired(List.of(GROUP), seed, blocks, noise, changes);
   }
 
-  /** The same of several points. */
+  /** Returns a run with interleaved arms and several points. */
   public static StoredRun paired(
       List<Point> points, long seed, int blocks, double noise, Change... changes) {
     Random random = new Random(seed);

@@ -65,7 +65,7 @@ class SessionComparisonTest {
   }
 
   @Test
-  void shouldRefuseAnotherMethodVersionOrProfile() {
+  void shouldRejectAnotherMethodVersionOrProfile() {
     StoredRun other = run("e", 96, 1e5);
     Run was = other.run();
     Run now =

@@ -25,7 +25,7 @@ class CrashArchiveTest {
   @TempDir Path runs;
 
   @Test
-  void shouldTellLossesOnlyByTheSameLogOnTheSameFileSystem() {
+  void shouldMatchOnlyTheSameLogOnTheSameFileSystem() {
     assertTrue(IN_RUN.isCoveredBy(power(ASYNC, "ext4")));
     assertFalse(IN_RUN.isCoveredBy(power(ASYNC, "xfs")), "another file system");
     assertTrue(IN_RUN.isCoveredBy(row(ASYNC, CrashClass.SIMULATED, "posix-worst")));
@@ -39,7 +39,7 @@ class CrashArchiveTest {
   }
 
   @Test
-  void shouldNotTellLossesByCrashesThatProveNothing() {
+  void shouldNotMatchRowsWithoutAVerdict() {
     assertFalse(IN_RUN.isCoveredBy(power(ASYNC, "ext4").notJudged("no control")));
     assertFalse(IN_RUN.isCoveredBy(CrashRow.skipped(ASYNC, CrashClass.POWER, "ext4", "no FUSE")));
   }
@@ -86,9 +86,9 @@ class CrashArchiveTest {
     assertTrue(archive.leftOut().getFirst().contains("run.json"), archive.leftOut().getFirst());
   }
 
-  /** A simulated disk speaks only where no other does. */
+  /** A simulated disk is used only if there is no result from a real one. */
   @Test
-  void shouldSayWhatALossOfPowerTakesByTheRealestDisk() {
+  void shouldPreferARealPowerLossToASimulatedOne() {
     CrashRow simulated = row(ASYNC, CrashClass.SIMULATED, "posix-worst");
     assertEquals(simulated, losses(simulated).of("async").orElseThrow());
     CrashRow real = power(ASYNC, "ext4");

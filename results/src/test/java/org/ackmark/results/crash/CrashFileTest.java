@@ -54,13 +54,13 @@ class CrashFileTest {
   }
 
   @Test
-  void shouldTakeARunWithoutCrashesForWhatItIs() {
+  void shouldReadNoResultsFromARunWithoutCrashes() {
     assertEquals(List.of(), CrashResult.read(RunDirectory.open(directory.path())));
   }
 
-  /** A run of the crash lab lies among runs of costs, and has none to compare. */
+  /** A crash run is stored among benchmark runs, but has no costs to compare. */
   @Test
-  void shouldBePassedOverWhereCostsAreCompared() {
+  void shouldSkipACrashRunWhenCostsAreCompared() {
     CrashRow row = CrashRow.of(SYNC, CrashClass.POWER, "ext4", CrashSamples.nothingLost(24));
     CrashResult.write(directory, List.of(CrashSamples.result(row)));
     ResultsException e = assertThrows(ResultsException.class, () -> StoredRun.oneOrAllUnder(runs));
@@ -87,7 +87,7 @@ class CrashFileTest {
         "\"independentRuns\" : 24|\"independentRuns\" : 0|independentRuns=0, must be at least 1",
         "\"KEPT\"|\"NO_PROMISE\"|verdict=NO_PROMISE, but the figures say KEPT",
       })
-  void shouldRefuseWhatItDoesNotUnderstand(String from, String to, String problem)
+  void shouldRejectMalformedInput(String from, String to, String problem)
       throws IOException {
     CrashRow row = CrashRow.of(SYNC, CrashClass.POWER, "ext4", CrashSamples.nothingLost(24));
     CrashResult.write(directory, List.of(CrashSamples.result(row)));
@@ -102,7 +102,7 @@ class CrashFileTest {
 
   /** A row that lost records cannot be passed off as one that kept its promise. */
   @Test
-  void shouldRefuseAVerdictThatTheFiguresDoNotBear() throws IOException {
+  void shouldRejectAVerdictThatContradictsTheOutcome() throws IOException {
     CrashRow row = CrashRow.of(SYNC, CrashClass.POWER, "ext4", CrashSamples.lost(3, 2));
     CrashResult.write(directory, List.of(CrashSamples.result(row)));
     Path file = directory.file(CrashResult.FILE);

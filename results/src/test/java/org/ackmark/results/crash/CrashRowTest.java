@@ -47,7 +47,7 @@ class CrashRowTest {
 
   /** Even a log that may lose everything must not serve what was never written. */
   @Test
-  void shouldCallWhatRecoveryGetsWrongBrokenWhateverWasPromised() {
+  void shouldCallAWrongRecoveryBrokenWhateverWasPromised() {
     CrashOutcome good = CrashSamples.lost(900, 900);
     CrashOutcome phantoms =
         new CrashOutcome(
@@ -75,14 +75,14 @@ class CrashRowTest {
   }
 
   @Test
-  void shouldBoundWhatWasNeverSeenByIndependentRunsAndNotByStates() {
+  void shouldBoundTheLossProbabilityByRunsAndNotByStates() {
     assertEquals(0.125, power(SYNC, CrashSamples.nothingLost(24)).lossProbabilityBound());
     assertEquals(1.0, power(SYNC, CrashSamples.nothingLost(1)).lossProbabilityBound());
     assertNull(power(SYNC, CrashSamples.lost(1, 1)).lossProbabilityBound());
   }
 
   @Test
-  void shouldNotBelieveRowsWhoseControlDidNotComeOutAsIntended() {
+  void shouldNotJudgeRowsWhoseControlFailed() {
     CrashRow ext4 = power(SYNC, CrashSamples.nothingLost(24));
     CrashRow xfs = CrashRow.of(SYNC, CrashClass.POWER, "xfs", CrashSamples.nothingLost(24));
     CrashRow killed = CrashRow.of(SYNC, CrashClass.KILL, "ext4", CrashSamples.nothingLost(24));
@@ -99,7 +99,7 @@ class CrashRowTest {
   }
 
   @Test
-  void shouldRankSpreadsAsTheirNamesSay() {
+  void shouldComputeThePercentilesOfASpread() {
     long[] hundred = LongStream.rangeClosed(1, 100).toArray();
     assertEquals(new Spread(50, 99, 100), Spread.of(hundred));
     assertEquals(new Spread(7, 7, 7), Spread.of(new long[] {7}));

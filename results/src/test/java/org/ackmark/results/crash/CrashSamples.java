@@ -9,7 +9,7 @@ import org.ackmark.results.Parameters;
 import org.ackmark.results.Run;
 import org.ackmark.results.Samples;
 
-/** What a crash run might have found; the figures are made up. */
+/** Sample crash results with made-up values. */
 public final class CrashSamples {
   public static final String CODE = "0f1e2d3c4b5a6978";
   public static final long LAG_NS = 20_000_000;
@@ -94,7 +94,7 @@ public final class CrashSamples {
         null);
   }
 
-  /** The lying flush, seen through or not. */
+  /** Returns the lying-flush control, passed or failed. */
   public static CrashControl lyingFlush(String fileSystem, boolean seen) {
     return new CrashControl(
         "lying flush",
@@ -119,7 +119,7 @@ public final class CrashSamples {
         "ackmark crash --replay crash/group-ext4-4711.replay");
   }
 
-  /** The same with what commits cost. */
+  /** Returns a result that also has commit costs. */
   public static CrashResult costing(CrashResult result, Observation... costs) {
     return new CrashResult(
         result.id(),
@@ -142,7 +142,7 @@ public final class CrashSamples {
     return result(Samples.START, List.of(rows), List.of(lyingFlush("ext4", true)));
   }
 
-  /** A result that began then. */
+  /** Returns a result with the given start time. */
   public static CrashResult result(
       Instant startedAt, List<CrashRow> rows, List<CrashControl> controls) {
     Run like = Samples.run();

@@ -26,7 +26,7 @@ class FingerprintTest {
   }
 
   @Test
-  void shouldNotMoveWithVolatileFacts() {
+  void shouldNotChangeWithVolatileFacts() {
     Environment later =
         new Environment(
             null,
@@ -100,7 +100,7 @@ class FingerprintTest {
 
   @ParameterizedTest
   @MethodSource("changes")
-  void shouldMoveWithStableFacts(UnaryOperator<Environment> change) {
+  void shouldChangeWithStableFacts(UnaryOperator<Environment> change) {
     assertNotEquals(BASE.fingerprint(), change.apply(BASE).fingerprint());
   }
 

@@ -117,7 +117,7 @@ class BenchfmtExporterTest {
 
   /** benchstat shows results of different configurations in tables apart. */
   @Test
-  void shouldConfigureAlikeWhatDiffersInCommitAndTimeOnly() {
+  void shouldKeepCommitAndTimeOutOfTheConfiguration() {
     BenchfmtReader file =
         read(
             ExportSamples.run("base", 0, ExportSamples.blocks(1)),
@@ -127,7 +127,7 @@ class BenchfmtExporterTest {
   }
 
   @Test
-  void shouldTakeBackWhatTheNextRunDoesNotKnow() {
+  void shouldClearAKeyThatTheNextRunLacks() {
     ExportedRun known = ExportSamples.run(1);
     ExportedRun bare = new ExportedRun(known.run(), unknownDevices(), null, known.observations());
     BenchfmtReader file = read(known, bare);
@@ -137,7 +137,7 @@ class BenchfmtExporterTest {
     assertEquals("a b c, 2 threads", file.results.getLast().config().get("cpu"));
   }
 
-  /** The guard itself: lines that benchfmt's reader would refuse, or skip without a word. */
+  /** The negative control: lines that benchfmt's reader would reject or silently skip. */
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -151,12 +151,12 @@ class BenchfmtExporterTest {
         "Unit commits/s better=more\n",
         "Unit a better=lower\nUnit a better=higher\n",
       })
-  void shouldBeReadByAReaderThatRefuses(String text) {
+  void shouldRejectMalformedInput(String text) {
     assertThrows(IllegalArgumentException.class, () -> new BenchfmtReader(text));
   }
 
   @Test
-  void shouldRefuseNoRun() {
+  void shouldRejectAnEmptyListOfRuns() {
     assertThrows(IllegalArgumentException.class, () -> Format.BENCHFMT.export(List.of()));
   }
 

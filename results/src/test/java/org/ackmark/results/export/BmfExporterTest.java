@@ -20,7 +20,7 @@ class BmfExporterTest {
   private static final JsonMapper JSON = new JsonMapper();
 
   @Test
-  void shouldBeWhatBenchersAdapterTakes() throws IOException {
+  void shouldFollowBenchersFormat() throws IOException {
     assertTaken(exported(12));
     assertTaken(exported(1));
   }
@@ -68,9 +68,9 @@ class BmfExporterTest {
     assertThrows(IllegalArgumentException.class, () -> Format.BMF.export(two));
   }
 
-  /** The guard itself. */
+  /** The negative control. */
   @Test
-  void shouldBeHeldAgainstRulesThatRefuse() throws IOException {
+  void shouldRejectOutputThatBreaksBenchersRules() throws IOException {
     for (String bad :
         List.of(
             "[]",

@@ -36,7 +36,7 @@ final class ExportSamples {
 
   private ExportSamples() {}
 
-  /** Blocks of all points, each figure a little different. */
+  /** Returns blocks of all points, with slightly different values. */
   static List<Observation> blocks(int count) {
     List<Observation> all = new ArrayList<>();
     for (int block = 0; block < count; block++) {

@@ -19,7 +19,7 @@ class GhaExporterTest {
   private static final JsonMapper JSON = new JsonMapper();
 
   @Test
-  void shouldBeTwoFilesThatTheActionTakes() throws IOException {
+  void shouldWriteTwoFilesThatTheActionAccepts() throws IOException {
     List<Document> documents = Format.GHA.export(List.of(ExportSamples.run(12)));
     assertEquals(
         List.of("customBiggerIsBetter.json", "customSmallerIsBetter.json"),
@@ -43,7 +43,7 @@ class GhaExporterTest {
   }
 
   @Test
-  void shouldShowTheIntervalAndWhatTheFigureIsWorth() throws IOException {
+  void shouldShowTheIntervalAndTheGuarantee() throws IOException {
     JsonNode group = exported(ExportSamples.run(12), 0).get(0);
     assertEquals(40_550.0, group.get("value").doubleValue());
     assertEquals("40200 to 40900", group.get("range").textValue());
@@ -64,7 +64,7 @@ class GhaExporterTest {
   }
 
   @Test
-  void shouldSayWhatIsLackingInPlaceOfAListThatTheActionRefuses() {
+  void shouldGiveAReasonInsteadOfAnEmptyList() {
     Observation untimed =
         Samples.observation(ExportSamples.GROUP, 0)
             .cost(Samples.cost(100, 1))
@@ -81,11 +81,7 @@ class GhaExporterTest {
     return JSON.readTree(Format.GHA.export(List.of(run)).get(document).text());
   }
 
-  /**
-   * The rules of the action's extract.ts, version 1.22 (BenchmarkResult: name, value and unit, and
-   * two optional texts), without its coercions; and of its write.ts, which finds the earlier figure
-   * by its name: none twice.
-   */
+  /** The rules of the action's extract.ts, version 1.22 (BenchmarkResult: name, value and unit, and two optional texts), without its coercions; and of its write.ts, which finds the earlier value by its name, so names must be unique. */
   private static void assertTaken(JsonNode tree) {
     assertTrue(tree.isArray() && !tree.isEmpty());
     Set<String> names = new HashSet<>();

@@ -19,7 +19,7 @@ import java.util.Set;
 import org.ackmark.results.jmh.JmhResults;
 import org.junit.jupiter.api.Test;
 
-/** Held against what JMH 1.37 itself wrote, and against what its readers rely on. */
+/** Compares the export with JMH 1.37's own output and with what its readers rely on. */
 class JmhExporterTest {
   private static final JsonMapper JSON = new JsonMapper();
 
@@ -49,7 +49,7 @@ class JmhExporterTest {
 
   /** mean ± t(0.9995; 2) · s / √3 with s = 100, t = 31.59905 by SciPy. */
   @Test
-  void shouldDeriveFiguresByJmhsFormulas() throws IOException {
+  void shouldDeriveStatisticsByJmhsFormulas() throws IOException {
     JsonNode metric = exported(3).get(0).get("primaryMetric");
     assertEquals(40_100.0, metric.get("score").doubleValue());
     assertEquals(1_824.372, metric.get("scoreError").doubleValue(), 0.001);
@@ -81,7 +81,7 @@ class JmhExporterTest {
 
   /** Viewers know a result by its name and its parameters, which must be texts. */
   @Test
-  void shouldTellPointsApartByNameAndParameters() throws IOException {
+  void shouldDistinguishPointsByNameAndParameters() throws IOException {
     Set<String> keys = new HashSet<>();
     ArrayNode exported = exported(3);
     for (JsonNode result : exported) {
@@ -93,9 +93,9 @@ class JmhExporterTest {
     assertEquals("268435456", exported.at("/4/params/logBytes").textValue());
   }
 
-  /** The visualizer takes all before the last point for the class, and makes a chart for each. */
+  /** The visualizer reads everything before the last dot as the class, and draws a chart for each. */
   @Test
-  void shouldBeAClassOfItsOwnForEachBenchmark() throws IOException {
+  void shouldGiveEachBenchmarkItsOwnClassName() throws IOException {
     Map<String, Set<String>> methods = new HashMap<>();
     for (JsonNode result : exported(3)) {
       String name = result.get("benchmark").textValue();
@@ -110,13 +110,13 @@ class JmhExporterTest {
   }
 
   @Test
-  void shouldCountOneThreadThatCallsBack() throws IOException {
+  void shouldCountCallbacksAsOneThread() throws IOException {
     assertEquals(1, exported(3).get(0).get("threads").intValue());
     assertEquals("64", exported(3).at("/0/params/writers").textValue());
   }
 
   @Test
-  void shouldLeaveOutAFigureThatOneBlockLacks() throws IOException {
+  void shouldLeaveOutAMetricThatOneBlockLacks() throws IOException {
     JsonNode group = exported(3).get(0);
     assertTrue(group.has("secondaryMetrics"));
     assertTrue(group.get("secondaryMetrics").has("p99Ns"));

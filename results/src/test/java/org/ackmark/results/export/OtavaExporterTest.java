@@ -66,14 +66,14 @@ class OtavaExporterTest {
   }
 
   @Test
-  void shouldQuoteWhatSeparates() {
+  void shouldQuoteCellsWithSeparators() {
     List<List<String>> table =
         table(ExportSamples.run("one, \"two\"\nthree", 0, ExportSamples.blocks(1)));
     assertEquals("one, \"two\"\nthree", table.get(1).get(2));
   }
 
   @Test
-  void shouldRefuseNoRun() {
+  void shouldRejectAnEmptyListOfRuns() {
     assertThrows(IllegalArgumentException.class, () -> Format.OTAVA.export(List.of()));
   }
 

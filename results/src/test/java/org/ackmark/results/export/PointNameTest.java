@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class PointNameTest {
   @Test
-  void shouldTellEverythingThatSetsAPointApart() {
+  void shouldIncludeEveryFieldOfAPoint() {
     assertEquals(
         "commit/variant=group/guarantee=power-loss/writers=64/threads=callbacks/bytes=256",
         PointName.of(ExportSamples.GROUP));
@@ -26,7 +26,7 @@ class PointNameTest {
   }
 
   @Test
-  void shouldEncodeWhatCannotStandInAName() {
+  void shouldEncodeReservedCharacters() {
     assertEquals(
         "commit/variant=my%20log%2F2%2C%20%22100%20%25%22/guarantee=nothing/writers=64"
             + "/threads=callbacks/mode=fast%20path-8/bytes=256",

@@ -34,7 +34,7 @@ class SelectionTest {
   }
 
   @Test
-  void shouldKeepWhatIsDoubtfulOnlyIfAsked() {
+  void shouldKeepUnreliableObservationsOnlyIfAsked() {
     Selection selection = Selection.of(ALL, null, true);
     assertEquals(List.of(OK, DISTURBED, MISSED), selection.observations());
     assertEquals(Map.of("failed", 1, "skipped", 1, "without a figure", 1), selection.leftOut());
@@ -55,7 +55,7 @@ class SelectionTest {
   }
 
   @Test
-  void shouldRefuseARunOfWhichNothingIsLeft() {
+  void shouldRejectARunOfWhichNothingIsLeft() {
     assertThrows(
         IllegalArgumentException.class,
         () -> new ExportedRun(Samples.run(), Samples.environment(), null, List.of()));

@@ -36,7 +36,7 @@ class DurableFileTest {
   @TempDir Path folder;
 
   @Test
-  void shouldLeaveADeviceADevice() throws Exception {
+  void shouldNotReplaceADevice() throws Exception {
     Path device = node("null", "c", "1", "3");
     DurableFile.replace(device, TEXT);
     assertTrue(Files.readAttributes(device, PosixFileAttributes.class).isOther());
@@ -52,7 +52,7 @@ class DurableFileTest {
   }
 
   @Test
-  void shouldGiveAPipeTheBytes() throws Exception {
+  void shouldWriteToAPipe() throws Exception {
     Path pipe = folder.resolve("pipe");
     assertEquals(0, run("mkfifo", pipe.toString()));
     CompletableFuture<byte[]> read = CompletableFuture.supplyAsync(() -> contents(pipe));
@@ -62,7 +62,7 @@ class DurableFileTest {
   }
 
   @Test
-  void shouldGiveASocketTheBytes() throws Exception {
+  void shouldWriteToASocket() throws Exception {
     Path socket = folder.resolve("socket");
     try (ServerSocketChannel server = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
       server.bind(UnixDomainSocketAddress.of(socket));
@@ -85,14 +85,14 @@ class DurableFileTest {
   }
 
   @Test
-  void shouldMakeTheTargetOfALinkThatLeadsNowhereYet() throws IOException {
+  void shouldCreateTheTargetOfADanglingLink() throws IOException {
     Path link = Files.createSymbolicLink(folder.resolve("link"), Path.of("target"));
     DurableFile.replace(link, TEXT);
     assertArrayEquals(TEXT, Files.readAllBytes(folder.resolve("target")));
   }
 
   @Test
-  void shouldRefuseLinksInACircle() throws IOException {
+  void shouldRejectALinkLoop() throws IOException {
     Path link = Files.createSymbolicLink(folder.resolve("link"), Path.of("link"));
     assertThrows(ResultsException.class, () -> DurableFile.replace(link, TEXT));
     assertTrue(Files.isSymbolicLink(link));
@@ -113,7 +113,7 @@ class DurableFileTest {
   }
 
   @Test
-  void shouldNotTakeAFileThatAUserKeepsBesideIt() throws IOException {
+  void shouldNotTouchAUsersFileInTheSameFolder() throws IOException {
     Path own = Files.writeString(folder.resolve("report.html.tmp"), "mine");
     DurableFile.replace(folder.resolve("report.html"), TEXT);
     assertEquals("mine", Files.readString(own));
@@ -131,7 +131,7 @@ class DurableFileTest {
   }
 
   @Test
-  void shouldNameAFolder() {
+  void shouldRejectAFolder() {
     ResultsException refused =
         assertThrows(ResultsException.class, () -> DurableFile.replace(folder, TEXT));
     assertEquals(folder + ": cannot be written: it is a folder", refused.getMessage());

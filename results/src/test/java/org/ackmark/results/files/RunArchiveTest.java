@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Archives are made by the tar of this machine, since that is who makes them elsewhere. */
+/** The archives are made with the system's tar, as users' archives are. */
 class RunArchiveTest {
   private static final Path TAR = Path.of("/usr/bin/tar");
   private static final String LONG = "a-folder-with-a-long-name/".repeat(5);
@@ -85,14 +85,14 @@ class RunArchiveTest {
 
   /** No name in an archive becomes a path. */
   @Test
-  void shouldWriteNothingWhereAnArchiveSays() throws Exception {
+  void shouldNotUseArchiveNamesAsPaths() throws Exception {
     Path victim = folder.resolve("victim");
     requireRun(tar("-P", "--transform=s,^a-.*/run/,../../../../../../.." + victim + "/run/,"));
     assertFalse(Files.exists(victim));
   }
 
   @Test
-  void shouldRefuseWhatIsNoWholeArchive() throws Exception {
+  void shouldRejectAnIncompleteOrInvalidArchive() throws Exception {
     byte[] whole = Files.readAllBytes(tar());
     refused("ends too early", Arrays.copyOf(whole, 30_000));
     byte[] damaged = whole.clone();

@@ -55,7 +55,7 @@ class RunDirectoryTest {
   }
 
   @Test
-  void shouldNameRunsByTimeAndProfileAndTellApartThoseOfOneSecond() {
+  void shouldNameRunsByTimeAndProfileAndNumberThoseOfOneSecond() {
     assertEquals("2026-01-31T120000Z-my-profile", created("my profile").id());
     assertEquals("2026-01-31T120000Z-my-profile-2", created("my profile").id());
     assertEquals("2026-01-31T120000Z-..-up", created("../up").id());
@@ -72,7 +72,7 @@ class RunDirectoryTest {
   }
 
   @Test
-  void shouldRefuseAFileInPlaceOfADirectory() throws IOException {
+  void shouldRejectAFileInPlaceOfADirectory() throws IOException {
     Path file = Files.writeString(runs.resolve("file"), "x");
     assertProblem(file + ": not a directory", () -> RunDirectory.createAt(file, Redactor.none()));
     assertProblem(file + ": not a directory", () -> RunDirectory.open(file));
@@ -81,13 +81,13 @@ class RunDirectoryTest {
   }
 
   @Test
-  void shouldRefuseARunWithoutItsMainFile() {
+  void shouldRejectARunWithoutItsMainFile() {
     Path empty = RunDirectory.createAt(runs.resolve("empty"), Redactor.none()).path();
     assertProblem(empty + ": no run: there is no run.json in it", () -> RunDirectory.open(empty));
   }
 
   @Test
-  void shouldRefuseAnotherMajorSchemaVersionBeforeReadingMore() throws IOException {
+  void shouldRejectAnotherMajorSchemaVersionBeforeReadingMore() throws IOException {
     Path file = runFile("\"schemaVersion\": \"2.3\", \"whatever\": [ ]");
     assertProblem(
         file + ": schemaVersion 2.3 cannot be read, only 1.x",
@@ -95,7 +95,7 @@ class RunDirectoryTest {
   }
 
   @Test
-  void shouldRefuseASchemaVersionThatIsNone() throws IOException {
+  void shouldRejectAMalformedSchemaVersion() throws IOException {
     Path absent = runFile("\"id\": \"x\"");
     assertProblem(
         absent + ": schemaVersion is missing", () -> RunDirectory.open(absent.getParent()));
@@ -144,7 +144,7 @@ class RunDirectoryTest {
   }
 
   @Test
-  void shouldRefuseARunWithoutObservations() throws IOException {
+  void shouldRejectARunWithoutObservations() throws IOException {
     RunDirectory directory = begun();
     Path file = Files.createFile(directory.file("observations.jsonl"));
     assertProblem(file + ": holds no complete observation", directory::observations);
@@ -173,7 +173,7 @@ class RunDirectoryTest {
   }
 
   @Test
-  void shouldWriteUnderAnInterruptWithoutLosingIt() {
+  void shouldWriteWhileInterruptedAndKeepTheFlag() {
     RunDirectory directory = begun();
     Thread.currentThread().interrupt();
     append(directory, Samples.full());

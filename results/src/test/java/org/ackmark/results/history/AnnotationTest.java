@@ -63,7 +63,7 @@ class AnnotationTest {
         "[{\"date\": \"2026-01-31\", \"text\": \"x\"}              | :1: truncated",
         "2026-01-31: kernel                                        | :1: not JSON"
       })
-  void shouldNameWhatIsWrong(String text, String words) {
+  void shouldNameTheInvalidValue(String text, String words) {
     String message = assertThrows(ResultsException.class, () -> read(text)).getMessage();
 
     String start = words.startsWith(":") ? file() + words : file().toString();

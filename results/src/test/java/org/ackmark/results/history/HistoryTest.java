@@ -34,7 +34,7 @@ class HistoryTest {
   }
 
   @Test
-  void shouldFindTheNightFromWhichOnTheRateFell() {
+  void shouldFindTheNightInWhichTheRateFell() {
     runs.nights(0, 8, 40_000);
     runs.nights(8, 6, 34_000);
 
@@ -107,7 +107,7 @@ class HistoryTest {
   }
 
   @Test
-  void shouldOrderRunsByTimeAndSeekNothingInTooFew() {
+  void shouldOrderRunsByTimeAndNotSearchTooFew() {
     runs.night(7, 30_000);
     runs.night(2, 40_000);
     runs.nights(3, 3, 40_000);
@@ -141,7 +141,7 @@ class HistoryTest {
   }
 
   @Test
-  void shouldShowADoubtfulRunButSeekNoChangeInIt() {
+  void shouldShowAnUnreliableRunButNotSearchIt() {
     runs.nights(0, 8, 40_000);
     Observation disturbed =
         Samples.observation(RunsOnDisk.GROUP, 0)
@@ -162,7 +162,7 @@ class HistoryTest {
   }
 
   @Test
-  void shouldKeepTheSoundPointsOfAFailedRunAndSaySo() {
+  void shouldKeepTheValidPointsOfAFailedRunAndSaySo() {
     runs.write(
         0,
         RunsOnDisk.observations(RunsOnDisk.GROUP, 40_000),
@@ -174,7 +174,7 @@ class HistoryTest {
   }
 
   @Test
-  void shouldLeaveNothingOutInSilence() throws IOException {
+  void shouldReportEveryRunThatIsLeftOut() throws IOException {
     runs.night(0, 40_000);
     List<Observation> some = RunsOnDisk.observations(RunsOnDisk.GROUP, 40_000);
     Path killed =
@@ -219,7 +219,7 @@ class HistoryTest {
   }
 
   @Test
-  void shouldSayThatAFigureWasNotMeasured() {
+  void shouldSayThatAMetricWasNotMeasured() {
     runs.night(0, 40_000);
 
     History history = History.read(folder, Metric.EFFICIENCY);
@@ -271,7 +271,7 @@ class HistoryTest {
   }
 
   @Test
-  void shouldRefuseAFolderWithoutRuns() throws IOException {
+  void shouldRejectAFolderWithoutRuns() throws IOException {
     assertProblem(folder + ": holds no run", folder);
     Path absent = folder.resolve("absent");
     assertProblem(absent + ": no such directory", absent);

@@ -100,7 +100,7 @@ class JmhResultsTest {
     assertEquals(file + ": no such file", refused.getMessage());
   }
 
-  /** What a run of that fork alone would have written, as far as joining looks at it. */
+  /** Returns what JMH would have written for that fork alone, as far as merging reads it. */
   private Path forks(List<ObjectNode> original, int fork) {
     List<ObjectNode> parts = new ArrayList<>();
     for (ObjectNode result : original) {

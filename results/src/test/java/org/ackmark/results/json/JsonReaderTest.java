@@ -43,7 +43,7 @@ class JsonReaderTest {
   }
 
   @Test
-  void shouldRefuseAFileThatIsTooLargeForAnyRunBeforeReadingIt() throws IOException {
+  void shouldRejectAFileThatIsTooLargeForAnyRunBeforeReadingIt() throws IOException {
     Path file = directory.resolve("large.json");
     try (RandomAccessFile large = new RandomAccessFile(file.toFile(), "rw")) {
       large.setLength(JsonReader.MAX_BYTES + 1);
@@ -123,7 +123,7 @@ class JsonReaderTest {
   }
 
   @Test
-  void shouldRefuseALineThatIsNoObject() {
+  void shouldRejectALineThatIsNotAnObject() {
     Path file = file(LINE + "[1]\n");
     ResultsException refused =
         assertThrows(ResultsException.class, () -> READER.lines(file, Observation.class));
@@ -138,7 +138,7 @@ class JsonReaderTest {
   }
 
   @Test
-  void shouldRefuseAnUnknownFieldDeepInside() {
+  void shouldRejectAnUnknownFieldDeepInside() {
     String text = JsonText.pretty(Samples.environment());
     Path file = file(text.replace("\"cores\": 24", "\"cors\": 24"));
     assertProblem(file, ":9: unknown field cors", Environment.class);
@@ -159,7 +159,7 @@ class JsonReaderTest {
   }
 
   @Test
-  void shouldRefuseAnObjectInPlaceOfAList() {
+  void shouldRejectAnObjectInPlaceOfAList() {
     Path file = file("{}");
     ResultsException refused =
         assertThrows(ResultsException.class, () -> READER.list(file, Finding.class));
@@ -167,7 +167,7 @@ class JsonReaderTest {
   }
 
   @Test
-  void shouldRefuseNothingAtAll() {
+  void shouldRejectAnEmptyFile() {
     assertProblem(file(""), ":1: empty", Run.class);
     assertProblem(file("null"), ":1: expected an object, found null", Run.class);
     assertProblem(directory.resolve("absent.json"), ": no such file", Run.class);
@@ -176,7 +176,7 @@ class JsonReaderTest {
   }
 
   @Test
-  void shouldRefuseBytesThatAreNoText() throws IOException {
+  void shouldRejectBinaryData() throws IOException {
     Path file = file("");
     Files.write(file, new byte[] {'{', '"', (byte) 0xff, '"'});
     assertProblem(file, ":1: not JSON: Invalid UTF-8", Run.class);
@@ -215,7 +215,7 @@ class JsonReaderTest {
   }
 
   @Test
-  void shouldNotTakeDamageBeforeTheLastLineForACrash() {
+  void shouldRejectDamageBeforeTheLastLine() {
     Path file = file(LINE + LINE.substring(0, 50) + "\n" + LINE);
     ResultsException refused =
         assertThrows(ResultsException.class, () -> READER.lines(file, Observation.class));

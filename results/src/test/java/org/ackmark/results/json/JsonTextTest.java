@@ -12,7 +12,7 @@ import org.ackmark.results.ProbePoint;
 import org.ackmark.results.Samples;
 import org.junit.jupiter.api.Test;
 
-/** What the files look like to those who read them without this program. */
+/** Pins the file format that other programs read. */
 class JsonTextTest {
   @Test
   void shouldWriteAnObservationAsOneLineWithEveryFieldInItsPlace() {
@@ -113,7 +113,7 @@ class JsonTextTest {
   }
 
   @Test
-  void shouldRefuseANumberThatIsNotFiniteWhereverItHides() {
+  void shouldRejectANumberThatIsNotFiniteAtAnyDepth() {
     var tree = JsonNodeFactory.instance.objectNode();
     tree.putArray("rates").addObject().put("rate", Double.POSITIVE_INFINITY);
     IllegalArgumentException refused =

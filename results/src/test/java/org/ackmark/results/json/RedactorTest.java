@@ -62,7 +62,7 @@ class RedactorTest {
         "ackmark run --dir data --out o|ackmark run --dir <target> --out o",
         "--dir=../acme|--dir=<target>",
       })
-  void shouldHideWhatIdentifiesAndNothingElse(String text, String redacted) {
+  void shouldHideOnlyIdentifyingText(String text, String redacted) {
     assertEquals(redacted, REDACTOR.redact(text));
     assertEquals(redacted, REDACTOR.redact(redacted), "redacted twice");
   }
@@ -80,7 +80,7 @@ class RedactorTest {
   }
 
   @Test
-  void shouldLeaveTheFiguresOfJmhAlone() throws IOException {
+  void shouldLeaveJmhsScoresUnchanged() throws IOException {
     JsonNode original = jmh();
     JsonNode redacted = redactedJmh();
     assertEquals(original.at("/0/primaryMetric"), redacted.at("/0/primaryMetric"));
@@ -111,7 +111,7 @@ class RedactorTest {
   }
 
   @Test
-  void shouldHideWhatTheEnvironmentTellsOfTheMachine() {
+  void shouldHideTheMachinesIdentityInTheEnvironment() {
     Redactor redactor = Redactor.patternsOnly().hiding(Samples.environment());
     String text = JsonText.pretty(Samples.environment(), redactor);
     for (String hidden : List.of("acme", "S64FNE0R123456", "db7")) {
@@ -137,7 +137,7 @@ class RedactorTest {
   }
 
   @Test
-  void shouldNotTakeTheRootOfAllPathsForAPathToHide() {
+  void shouldNotHideTheRootDirectory() {
     assertEquals("a/b", Redactor.patternsOnly().hiding(Path.of("/"), "home").redact("a/b"));
   }
 

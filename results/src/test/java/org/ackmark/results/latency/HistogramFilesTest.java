@@ -53,7 +53,7 @@ class HistogramFilesTest {
   }
 
   @Test
-  void shouldRefuseAFileThatIsTooLargeForAnyRunBeforeReadingIt() throws IOException {
+  void shouldRejectAFileThatIsTooLargeForAnyRunBeforeReadingIt() throws IOException {
     try (RandomAccessFile hole = new RandomAccessFile(file.toFile(), "rw")) {
       hole.setLength(1L << 40);
     }
@@ -62,7 +62,7 @@ class HistogramFilesTest {
   }
 
   @Test
-  void shouldNotTakeADamagedLineForTheEnd() throws IOException {
+  void shouldNotMistakeADamagedLineForTheEnd() throws IOException {
     HistogramFiles.writeLog(file, intervals());
     List<String> lines = new ArrayList<>(Files.readAllLines(file));
     lines.set(6, lines.get(6).substring(0, 60));
@@ -78,7 +78,7 @@ class HistogramFilesTest {
   }
 
   @Test
-  void shouldNameALineThatIsNoHistogramAtAll() throws IOException {
+  void shouldNameALineThatIsNotAHistogram() throws IOException {
     Files.writeString(file, "#[Histogram log format version 1.3]\nhello\n");
     assertRefused(2);
   }

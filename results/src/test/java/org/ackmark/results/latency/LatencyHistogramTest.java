@@ -16,7 +16,7 @@ class LatencyHistogramTest {
 
   @ParameterizedTest
   @CsvSource({"P50, 20", "P99, 1000", "P999, 10000"})
-  void shouldNotTellAQuantileThatFewerThanTenValuesExceed(Quantile quantile, long least) {
+  void shouldOmitAQuantileThatFewerThanTenValuesExceed(Quantile quantile, long least) {
     histogram.record(1_000, least - 1);
     assertFalse(histogram.quantileNs(quantile).isPresent());
     histogram.record(1_000);
@@ -33,7 +33,7 @@ class LatencyHistogramTest {
   }
 
   @Test
-  void shouldHoldNoFiguresWithoutValues() {
+  void shouldHaveNoPercentilesWhenEmpty() {
     assertEquals(Latency.none(), histogram.latency());
   }
 
@@ -57,7 +57,7 @@ class LatencyHistogramTest {
   }
 
   @Test
-  void shouldRefuseANegativeTime() {
+  void shouldRejectANegativeTime() {
     assertThrows(IllegalArgumentException.class, () -> histogram.record(-1));
   }
 
@@ -78,7 +78,7 @@ class LatencyHistogramTest {
   }
 
   @Test
-  void shouldTakeFromARecorderWhatCameSinceTheLastTime() {
+  void shouldTakeOnlyNewValuesFromARecorder() {
     LatencyRecorder recorder = new LatencyRecorder();
     recorder.record(5);
     recorder.record(Long.MAX_VALUE);

@@ -22,7 +22,7 @@ import org.ackmark.results.files.ObservationLog;
 import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.json.Redactor;
 
-/** Writes the run of one disk; each test says what matters to it. */
+/** Writes the run of one disk; each test sets only the values that it needs. */
 public final class DiskRun {
   private final RunDirectory directory;
   private final List<Observation> observations = new ArrayList<>();

@@ -91,7 +91,7 @@ class MachinesTest {
   }
 
   @Test
-  void shouldNameARunWithoutItsFirstFileAndShowTheOthers() throws IOException {
+  void shouldNameARunWithoutItsMainFileAndShowTheOthers() throws IOException {
     run("a").commits("group", 64, 1_000).written();
     Path lacking = run("b").commits("group", 64, 1_000).written();
     Files.delete(lacking.resolve("run.json"));
@@ -150,7 +150,7 @@ class MachinesTest {
   }
 
   @Test
-  void shouldNotTakeALogThatMayLoseDataForDurable() {
+  void shouldNotCountALogThatMayLoseDataAsDurable() {
     run("a").commits("async", 64, 90_000).commits("group", 64, 1_000).written();
     assertEquals("group", machines().disks().getFirst().disk().log().variant());
   }

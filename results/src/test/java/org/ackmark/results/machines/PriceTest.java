@@ -52,7 +52,7 @@ class PriceTest {
         "db1: 0 €",
         "db1: 40\ndb1: 50"
       })
-  void shouldRefuseWhatCouldMeanAnotherPrice(String text) {
+  void shouldRejectAnAmbiguousPrice(String text) {
     ResultsException e = assertThrows(ResultsException.class, () -> read(text));
     assertTrue(e.line().isPresent(), e.getMessage());
   }

@@ -31,7 +31,7 @@ class AnswerSectionTest {
   }
 
   @Test
-  void shouldRankNothingWhereNoFigureIsClaimed() {
+  void shouldRankNothingIfTheProfileReportsNoMeasurements() {
     String page = page(run("smoke"));
     assertTrue(page.contains("Every variant works here, 1 of 1."), page);
     assertFalse(page.contains("41,000"), "a figure is shown");
@@ -39,7 +39,7 @@ class AnswerSectionTest {
   }
 
   @Test
-  void shouldSayFirstWhatBecameOfTheObjective() {
+  void shouldStartWithTheOutcomeOfTheObjective() {
     String sentence = "group meets p99<2ms up to 20,000/s here, seen twice.";
     Objective met = new Objective("group", "p99<2ms", Objective.Outcome.MET, 20_000L, sentence);
     String page = page(run("load").withObjectives(List.of(met)));

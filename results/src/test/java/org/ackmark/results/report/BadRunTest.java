@@ -18,17 +18,17 @@ class BadRunTest {
   @TempDir Path folder;
 
   @Test
-  void shouldRefuseAFolderThatIsNoRun() {
+  void shouldRejectAFolderThatIsNotARun() {
     refused(folder, "not the folder of a run");
   }
 
   @Test
-  void shouldRefuseAFolderThatIsNotThere() {
+  void shouldRejectAFolderThatIsNotThere() {
     refused(folder.resolve("absent"), "no such directory");
   }
 
   @Test
-  void shouldRefuseAnotherSchema() throws IOException {
+  void shouldRejectAnotherSchema() throws IOException {
     Path run = run();
     Path json = run.resolve("run.json");
     String text = Files.readString(json);
@@ -39,14 +39,14 @@ class BadRunTest {
   }
 
   @Test
-  void shouldRefuseARunWithoutObservations() throws IOException {
+  void shouldRejectARunWithoutObservations() throws IOException {
     Path run = run();
     Files.writeString(run.resolve("observations.jsonl"), "{\"benchmark\"");
     refused(run, "holds no complete observation");
   }
 
   @Test
-  void shouldRefuseToWriteWhereNothingCanBe() {
+  void shouldRejectAnUnwritablePath() {
     Path run = run();
     assertThrows(
         ResultsException.class,
@@ -54,7 +54,7 @@ class BadRunTest {
   }
 
   @Test
-  void shouldRefuseMoreThanTwoRuns() {
+  void shouldRejectMoreThanTwoRuns() {
     Path run = run();
     assertThrows(
         IllegalArgumentException.class,

@@ -43,7 +43,7 @@ class BrowserIT {
   }
 
   @Test
-  void shouldOpenWithoutAWordOnTheConsole() throws Exception {
+  void shouldOpenWithoutConsoleMessages() throws Exception {
     Path run = SampleRun.everything(folder.resolve("run"));
     Path page = run.resolve(Report.FILE);
     Report.write(List.of(run), page);
@@ -54,7 +54,7 @@ class BrowserIT {
   }
 
   @Test
-  void shouldOpenTwoRunsWithoutAWordOnTheConsole() throws Exception {
+  void shouldOpenTwoRunsWithoutConsoleMessages() throws Exception {
     Path run = SampleRun.everything(folder.resolve("a"));
     Path other = SampleRun.many(folder.resolve("b"), 20);
     Path page = run.resolve(Report.FILE_OF_TWO);
@@ -64,7 +64,7 @@ class BrowserIT {
 
   /** A click needs a script, which the page's policy would not let run. */
   @Test
-  void shouldSortDisksAndKeepThoseWithoutAFigureLast() throws Exception {
+  void shouldSortDisksAndKeepThoseWithoutAValueLast() throws Exception {
     DiskRun.at(folder.resolve("disks/unknown")).commits("group", 64, 9_000).written();
     DiskRun.fast(folder.resolve("disks/slow"), 1_000);
     DiskRun.fast(folder.resolve("disks/fast"), 2_000);
@@ -113,7 +113,7 @@ class BrowserIT {
   }
 
   @Test
-  void shouldNoticeAScriptThatIsNotItsOwn() throws Exception {
+  void shouldDetectAForeignScript() throws Exception {
     Path run = SampleRun.many(folder.resolve("run"), 2);
     Path page = run.resolve(Report.FILE);
     Report.write(List.of(run), page);

@@ -14,7 +14,7 @@ class ElementTest {
   }
 
   @Test
-  void shouldReplaceWhatNoPageMayHold() {
+  void shouldReplaceForbiddenCharacters() {
     assertEquals(
         "<b>\ufffd\ufffd\ufffd\ufffd𝒳\n</b>",
         Element.of("b").text("\u0000\u001b\ud800\u202e𝒳\n").render());
@@ -28,7 +28,7 @@ class ElementTest {
   }
 
   @Test
-  void shouldRefuseAScriptThatEndsItself() {
+  void shouldRejectAScriptThatContainsAnEndTag() {
     assertEquals("<script>a<b</script>", Element.of("script").text("a<b").render());
     Element broken = Element.of("script").text("'</script>'");
     assertThrows(IllegalArgumentException.class, broken::render);

@@ -19,15 +19,11 @@ import org.ackmark.results.Status;
 import org.ackmark.results.latency.Timing;
 import org.junit.jupiter.api.Test;
 
-/**
- * Holds the headline of each chart against the data of generated runs that lack percentiles,
- * blocks, counts and whole points. Each claim is read from its words and checked without the
- * chart's code.
- */
+/** Checks the headline of each chart against the data of generated runs that lack percentiles, blocks, counts and whole points. Each claim is read from its words and checked without the chart's code. */
 class HeadlineTest {
   private static final int RUNS = 400;
 
-  /** What was checked, so that a sentence that is worded anew does not pass unseen. */
+  /** Counts the checked claims, so that a reworded sentence cannot go unchecked. */
   private final Map<String, Integer> checked = new TreeMap<>();
 
   @Test
@@ -118,7 +114,7 @@ class HeadlineTest {
       Pattern.compile("(\\d[\\d.,]* (?:ns|µs|ms|s)\\b)[^()]*\\((\\S+)\\)");
   private static final Pattern LOAD = Pattern.compile("With ([^,]+),");
 
-  /** Who is named is sound, and no other of its guarantee is known to be faster. */
+  /** The named log is valid, and no other of its guarantee is known to be faster. */
   private void price(Matcher claim, RunView run, String where) {
     Matcher load = LOAD.matcher(where);
     assertTrue(load.find(), where);

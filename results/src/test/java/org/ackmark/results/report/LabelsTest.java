@@ -14,7 +14,7 @@ class LabelsTest {
   }
 
   @Test
-  void shouldNeverPutOneOnAnotherNorOutside() {
+  void shouldKeepLabelsApartAndInBounds() {
     Random random = new Random(3);
     for (int i = 0; i < 1_000; i++) {
       int count = 1 + random.nextInt(8);
@@ -29,7 +29,7 @@ class LabelsTest {
   }
 
   @Test
-  void shouldCutWhatDoesNotFitBetweenCharacters() {
+  void shouldTruncateOnlyAtCharacterBoundaries() {
     assertEquals("group", Labels.fitted("group", 100));
     assertEquals("𝒳𝒳…", Labels.fitted("𝒳𝒳𝒳𝒳𝒳", 21));
   }

@@ -54,7 +54,7 @@ class LossReportTest {
     assertTrue(page.words().contains("not measured"), "of buffered nothing is known");
   }
 
-  /** The same figures as above, but for three lost records: group is no rival of sync any more. */
+  /** The same values as above, except for three lost records: group no longer competes with sync. */
   @Test
   void shouldStrikeOutWhatLosesMoreThanItPromises() {
     ParsedPage page =
@@ -71,7 +71,7 @@ class LossReportTest {
 
   /** On a slow disk the safest log has the fewest commits; it must not seem forgotten. */
   @Test
-  void shouldNameWhatHasTooFewCommitsForItsTail() {
+  void shouldNameLogsWithTooFewCommitsForAP99() {
     Path path =
         SampleRun.at(folder.resolve("run"))
             .commit("buffered", Guarantee.PROCESS_CRASH, 1, 0, 910_000, 4_000, 0)

@@ -13,7 +13,7 @@ import org.ackmark.results.machines.Price;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What users call their machines and pay for them stays text wherever it is written. */
+/** Host names and prices stay plain text in every output format. */
 class MachinesTextTest {
   private static final String HOST = "=1+1|<img src=x>";
   private static final String PRICE = "@40 <b>*€*</b>";

@@ -25,7 +25,7 @@ class MessageTest {
             .add(ok("sync", 0, 1_000))
             .add(ok("sync", 1, 1_000)),
         "With 64 callbacks, group commits 41 times as fast as sync, at the same guarantee"
-            + "commit"); // the next words: nothing is taken back
+            + "commit"); // the next words: no caveat follows
   }
 
   @Test
@@ -84,14 +84,14 @@ class MessageTest {
   }
 
   @Test
-  void shouldSayWhetherTheDeviceHeldStill() {
+  void shouldSayWhetherTheDeviceWasStable() {
     says(
         run().add(ok("group", 0, 900)).probe(0, 400_000).probe(1, 404_000),
         "The device held still: one fdatasync of 4 KiB took 402 µs, give or take 1 %");
   }
 
   @Test
-  void shouldSayThatTheDeviceMoved() {
+  void shouldSayThatTheDeviceDrifted() {
     says(
         run().add(ok("group", 0, 900)).probe(0, 200_000).probe(1, 600_000),
         "The device did not hold still: one fdatasync of 4 KiB took between 200 µs and 600 µs");
@@ -120,7 +120,7 @@ class MessageTest {
   }
 
   @Test
-  void shouldCallTheInconclusiveSo() {
+  void shouldReportAnInconclusiveComparison() {
     says(
         run()
             .add(ok("group", 0, 900))

@@ -17,7 +17,7 @@ import org.w3c.dom.NodeList;
 import org.xml.sax.InputSource;
 import org.xml.sax.SAXException;
 
-/** A report, read as strictly as XML is: what HTML would mend is an error here. */
+/** A report parsed as strict XML: anything that HTML would repair is an error here. */
 public final class ParsedPage {
   private final String text;
   private final Document document;
@@ -88,7 +88,7 @@ public final class ParsedPage {
         .toList();
   }
 
-  /** What the marks of the drawings within tell. */
+  /** Returns the tooltips of the marks in an element. */
   static List<String> tooltips(Element element) {
     return within(element, "title")
         .filter(title -> ((Element) title.getParentNode()).hasAttribute("data-mark"))

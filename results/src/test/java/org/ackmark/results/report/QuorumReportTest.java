@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.w3c.dom.Element;
 
-/** What a report says of quorums: whether they were foreseen, and what a fault does to them. */
+/** Tests the report on quorums: predictions, and the effect of a fault. */
 class QuorumReportTest {
   private static final Pattern TIME = Pattern.compile("[\\d.,]+ (ns|µs|ms)");
 
@@ -61,7 +61,7 @@ class QuorumReportTest {
   }
 
   @Test
-  void shouldSayWhereCommitsWereFasterThanForeseen() {
+  void shouldSayWhereCommitsWereFasterThanPredicted() {
     QuorumRun run = run();
     ObservationBuilder two = processes(run, 3, 2, 250_000);
     QuorumRun.predicted(two, 500_000, 2_000_000, 100_000, 400_000);
@@ -109,7 +109,7 @@ class QuorumReportTest {
   }
 
   @Test
-  void shouldTellPlacementsApartWhereARunHasSeveral() {
+  void shouldDistinguishPlacementsIfARunHasSeveral() {
     QuorumRun run = run();
     for (String placement : List.of(Replication.ONE_PROCESS, "processes")) {
       for (int w = 2; w <= 3; w++) {
@@ -147,7 +147,7 @@ class QuorumReportTest {
   }
 
   @Test
-  void shouldClaimNoSilenceWhereWritesWentOn() {
+  void shouldClaimNoSilenceWhereWritesContinued() {
     Path run = run().fault("down", 3, 2, 20_000, 0.5, 1).written();
     Element section = section(run, "faults");
     says(section, "With one replica down, 3/2/2 SYNCED went on in every interval");
@@ -156,7 +156,7 @@ class QuorumReportTest {
   }
 
   @Test
-  void shouldNameBesideTheWorstWhatWentOn() {
+  void shouldNameTheBestQuorumBesideTheWorst() {
     Path run = run().fault("down", 3, 2, 20_000, 1, 1).fault("down", 3, 3, 20_000, 0, 1).written();
     Element section = section(run, "faults");
     says(section, "3/1/3 SYNCED acknowledged nothing for 7 s");
@@ -167,7 +167,7 @@ class QuorumReportTest {
   }
 
   @Test
-  void shouldDrawTheLongestThinWhereCommitsAreTooFewForAPercentile() {
+  void shouldDrawAThinMaximumIfCommitsAreTooFewForAPercentile() {
     Path few = run().fault("slow", 3, 3, 20_000, 0.1, 1).written();
     assertTrue(classes(section(few, "faults")).contains("line bound c1"));
     Path many = QuorumRun.at(folder.resolve("many")).fault("slow", 3, 3, 20_000, 0.9, 1).written();
@@ -190,7 +190,7 @@ class QuorumReportTest {
   }
 
   @Test
-  void shouldSayWhereOfAFaultNoCourseWasRecorded() {
+  void shouldSayThatAFaultHasNoTimeSeries() {
     QuorumRun run = run().fault("down", 3, 3, 20_000, 0, 1);
     run.add(run.measured(QuorumRun.point("processes", 3, 2, "SYNCED", "slow"), 500_000, 20_000));
     says(section(run.written(), "faults"), "Of 1 point no course was recorded.");

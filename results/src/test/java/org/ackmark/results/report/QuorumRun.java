@@ -21,7 +21,7 @@ import org.ackmark.results.latency.LatencyHistogram;
 import org.ackmark.results.latency.LatencyInterval;
 import org.ackmark.results.latency.Timing;
 
-/** Writes runs on several replicas: foreseen, and with faults. */
+/** Writes replicated runs with predictions and with faults. */
 public final class QuorumRun {
   private static final int INTERVAL_MS = 100;
   private static final double NS_PER_MS = 1e6;

@@ -86,9 +86,9 @@ class ReportTest {
     }
   }
 
-  /** The line between them would look like a course of the device. */
+  /** A line between two probes would look like a trend. */
   @Test
-  void shouldDrawNoCourseOfTwoProbes() {
+  void shouldNotDrawDriftFromTwoProbes() {
     ParsedPage page = ParsedPage.of(SampleRun.many(folder.resolve("run"), 2));
     assertEquals(0, page.byId("drift").orElseThrow().getElementsByTagName("svg").getLength());
     assertTrue(everything.byId("drift").orElseThrow().getElementsByTagName("svg").getLength() > 0);
@@ -200,7 +200,7 @@ class ReportTest {
   }
 
   @Test
-  void shouldSayOfEachStatusWhy() {
+  void shouldGiveTheReasonForEachStatus() {
     String words = everything.words();
     for (String said :
         List.of(

@@ -44,7 +44,7 @@ final class RunWithHoles {
   private final Random random;
   private final List<Measured> points = new ArrayList<>();
 
-  /** How many blocks, and how often something goes wrong, are the run's own. */
+  /** The number of blocks and the failure rate vary from run to run. */
   private final int blocks;
 
   private final double trouble;
@@ -92,7 +92,7 @@ final class RunWithHoles {
         List.of());
   }
 
-  /** Its profile tells that variants which wait are all the same one. */
+  /** Its profile maps all labels with a delay to one variant. */
   private static Run run() {
     ObjectNode profile = JsonNodeFactory.instance.objectNode();
     var variants = profile.putArray("variants");
@@ -168,7 +168,7 @@ final class RunWithHoles {
     };
   }
 
-  /** As far into the tail as it happens to be known. */
+  /** Returns a distribution that ends at a random quantile. */
   private Distribution distribution() {
     List<Distribution.Step> steps = new ArrayList<>();
     double ns = 1_000 + random.nextInt(1_000_000);

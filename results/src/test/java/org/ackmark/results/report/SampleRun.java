@@ -34,7 +34,7 @@ import org.ackmark.results.latency.LatencyHistogram;
 import org.ackmark.results.latency.LatencyInterval;
 import org.ackmark.results.latency.Timing;
 
-/** Writes runs as a real one would, with figures from a seeded generator. */
+/** Writes realistic runs with values from a seeded generator. */
 public final class SampleRun {
   private static final Instant START = Samples.START;
 
@@ -119,7 +119,7 @@ public final class SampleRun {
         null);
   }
 
-  /** Says what a comparison of builds found. */
+  /** Writes the result of a comparison of builds. */
   SampleRun compared(Effect... effects) {
     Comparison comparison =
         new Comparison(

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class ScaleTest {
   @Test
-  void shouldNameRoundValues() {
+  void shouldChooseRoundTicks() {
     assertEquals(List.of(0.0, 20.0, 40.0, 60.0), LinearScale.upTo(57).ticks(5));
     assertEquals(List.of(0.0, 0.5, 1.0), new LinearScale(0, 1).ticks(4));
     assertEquals(List.of(1.0, 10.0, 100.0, 1000.0), new LogScale(1, 1000).ticks(5));
@@ -19,7 +19,7 @@ class ScaleTest {
   }
 
   @Test
-  void shouldNameNoMoreThanAskedForAndOnlyWhatIsOnIt() {
+  void shouldKeepTicksWithinTheCountAndTheRange() {
     Random random = new Random(7);
     for (int i = 0; i < 2_000; i++) {
       double min = Math.exp(20 * random.nextDouble() - 5);
@@ -51,14 +51,14 @@ class ScaleTest {
   }
 
   @Test
-  void shouldMakeRoomAroundOneValueAndNone() {
+  void shouldPadAScaleOfOneValueOrNone() {
     assertEquals(0.5, LogScale.around(DoubleStream.of(42)).place(42), 1e-9);
     assertTrue(LogScale.around(DoubleStream.empty()).ticks(5).size() > 1);
     assertTrue(LogScale.around(DoubleStream.of(0, -3, 5)).min() > 0);
   }
 
   @Test
-  void shouldRefuseAnEmptyScale() {
+  void shouldRejectAnEmptyScale() {
     assertThrows(IllegalArgumentException.class, () -> new LogScale(0, 1));
     assertThrows(IllegalArgumentException.class, () -> new LogScale(2, 2));
     assertThrows(IllegalArgumentException.class, () -> new LinearScale(1, 0));

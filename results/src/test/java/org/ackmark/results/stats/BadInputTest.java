@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What is refused, and in which words; and what is defined although it looks degenerate. */
+/** Tests invalid input and its messages, and input that looks degenerate but is valid. */
 class BadInputTest {
   private static final double[] NONE = {};
   private static final double[] NAN = {1, Double.NaN};
@@ -76,21 +76,21 @@ class BadInputTest {
 
   @ParameterizedTest(name = "{index} {0}")
   @MethodSource("refused")
-  void shouldNameWhatIsWrong(String words, Executable call) {
+  void shouldNameTheInvalidValue(String words, Executable call) {
     String message = assertThrows(IllegalArgumentException.class, call).getMessage();
 
     assertEquals(words, message.split(", must|$")[0]);
   }
 
   @Test
-  void shouldHaveNoDoubtAboutBlocksWithoutSpread() {
+  void shouldBeCertainAboutBlocksWithoutSpread() {
     assertEquals(0, Power.detectable(0, 5, 0.95, 0.8));
     assertEquals(1, Power.power(0, 5, 0.95, -0.1, 0.05));
     assertEquals(0, Power.power(0, 5, 0.95, 0.05, 0.05));
   }
 
   @Test
-  void shouldSayThatNoNumberOfBlocksFindsWhatDoesNotMatter() {
+  void shouldSayThatNoNumberOfBlocksDetectsAnEffectWithinTheMargin() {
     assertEquals(1_000_001, Power.blocksFor(0.1, 0.05, 0.05, 0.95, 0.8, 1_000_000));
   }
 

@@ -12,10 +12,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 class BinomialShareTest {
   private static final double SURE = 0.95;
 
-  /** As R's binom.test tells them. */
+  /** The expected values come from R's binom.test. */
   @ParameterizedTest
   @CsvSource({"0, 10, 0, 0.3084971", "10, 10, 0.6915029, 1", "7, 20, 0.1539092, 0.5921885"})
-  void shouldTellTheExactInterval(int hits, int trials, double low, double high) {
+  void shouldComputeTheExactInterval(int hits, int trials, double low, double high) {
     Interval interval = new BinomialShare(hits, trials).interval(SURE);
     assertEquals(low, interval.low(), 1e-6);
     assertEquals(high, interval.high(), 1e-6);
@@ -23,7 +23,7 @@ class BinomialShareTest {
 
   @ParameterizedTest
   @CsvSource({"0.01", "0.3", "0.97"})
-  void shouldHoldTheTrueShareAsOftenAsItSays(double share) {
+  void shouldCoverTheTrueShareAsOftenAsStated(double share) {
     SplittableRandom random = new SplittableRandom(11);
     int held = 0;
     for (int round = 0; round < 1_000; round++) {
@@ -52,7 +52,7 @@ class BinomialShareTest {
   }
 
   @Test
-  void shouldRefuseWhatCanNotHaveBeenSeen() {
+  void shouldRejectImpossibleCounts() {
     assertThrows(IllegalArgumentException.class, () -> new BinomialShare(0, 0));
     assertThrows(IllegalArgumentException.class, () -> new BinomialShare(3, 2));
     assertThrows(IllegalArgumentException.class, () -> new BinomialShare(1, 2).interval(1));

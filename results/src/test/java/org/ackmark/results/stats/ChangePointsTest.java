@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class ChangePointsTest {
-  /** What Apache Otava finds, by src/test/golden/change_points.py. */
+  /** The expected values come from Apache Otava, by src/test/golden/change_points.py. */
   static Stream<Golden> series() {
     return Golden.of(Golden.read("change-points.json"), "changePoints");
   }
@@ -119,7 +119,7 @@ class ChangePointsTest {
     "1;2, 50, 0.001, -0.1, minMagnitude=-0.1",
     "1;2, 50, 0.001, NaN, minMagnitude=NaN"
   })
-  void shouldNameWhatIsWrong(String series, int window, double p, double magnitude, String words) {
+  void shouldNameTheInvalidValue(String series, int window, double p, double magnitude, String words) {
     double[] values =
         Stream.of(series.split(";"))
             .filter(s -> !s.isEmpty())

@@ -49,7 +49,7 @@ record Golden(JsonNode fields) {
     return fields.required(name).intValue();
   }
 
-  /** JSON has no infinity: it stands as text. */
+  /** JSON has no infinity, so it is stored as text. */
   static double number(JsonNode node) {
     return node.isTextual() ? Double.parseDouble(node.textValue()) : node.doubleValue();
   }

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What must hold for all values, on seeded random ones; eighths and whole shifts add exactly. */
+/** Tests properties on seeded random values; eighths and whole shifts add exactly. */
 class PropertyIT {
   private static final double SHIFT = 16;
 
@@ -78,7 +78,7 @@ class PropertyIT {
 
   @ParameterizedTest
   @MethodSource("samples")
-  void shouldNotDependOnTheOrderOfValuesThatHaveNone(double[] values) {
+  void shouldNotDependOnTheOrderOfUnorderedSamples(double[] values) {
     double[] reversed =
         IntStream.range(0, values.length).mapToDouble(i -> values[values.length - 1 - i]).toArray();
 
@@ -134,7 +134,7 @@ class PropertyIT {
   }
 
   @Test
-  void shouldFindWithItsPowerWhatItCallsDetectable() {
+  void shouldDetectTheDetectableEffectWithTheStatedPower() {
     for (int n : new int[] {2, 6, 12, 40}) {
       double effect = Power.detectable(0.1, n, 0.95, 0.8);
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Whether tests and intervals err as often as they say, on seeded random values. */
+/** Checks the error rates of tests and intervals on seeded random values. */
 class SimulationIT {
   private static final int ROUNDS = 10_000;
   private static final double CENTER = 0.3;
@@ -97,7 +97,7 @@ class SimulationIT {
     assertTrue(covered >= 0.8 * rounds, "covered=" + covered);
   }
 
-  /** Half of each value is left of the one before. */
+  /** Each value carries over half of the previous one. */
   private static double[] dependent(Random random, int n) {
     double[] values = new double[n];
     double state = random.nextGaussian();

@@ -19,7 +19,7 @@ class DiskSpreadTest {
   }
 
   @Test
-  void shouldNotPretendThatADiskMovedWhichStoodStill() {
+  void shouldNotReportARangeForAStableDisk() {
     assertEquals(
         Optional.of("The disk itself did 5,000 syncs/s all the time while this ran."),
         sentence(around(200_000L, 200_100L)));

@@ -19,7 +19,7 @@ class SummaryTest {
   private static final Point GROUP = Samples.group();
 
   @Test
-  void shouldNotLetOneOddBlockMoveTheFigures() {
+  void shouldNotLetOneOutlierMoveTheMedians() {
     Summary summary =
         only(
             Samples.ok(GROUP, 0, 1_000, 100),
@@ -66,7 +66,7 @@ class SummaryTest {
   }
 
   @Test
-  void shouldNotCallDisturbedFiguresSoundBecauseAnotherBlockFailed() {
+  void shouldNotCallDisturbedValuesValidBecauseAnotherBlockFailed() {
     Summary summary =
         only(
             Samples.observation(GROUP, 0).cost(Samples.cost(9, 1)).disturbed("probe rose"),
@@ -78,7 +78,7 @@ class SummaryTest {
   }
 
   @Test
-  void shouldNeverUseFiguresOfAFailure() {
+  void shouldNeverUseTheValuesOfAFailedBlock() {
     Summary summary =
         only(Samples.observation(GROUP, 1).cost(Samples.cost(9, 1)).failed("disk full"));
     assertFalse(summary.measured());
@@ -98,7 +98,7 @@ class SummaryTest {
   }
 
   @Test
-  void shouldNotBringDifferentPointsOrArmsTogether() {
+  void shouldNotMergeDifferentPointsOrArms() {
     Point other = GROUP.with(Parameters.of(Map.of("replicas", 3)));
     List<Summary> summaries =
         Summary.of(

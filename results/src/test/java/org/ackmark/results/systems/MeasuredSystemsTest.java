@@ -24,7 +24,7 @@ class MeasuredSystemsTest {
   }
 
   @Test
-  void shouldNotTellWhereTheFolderWas() throws IOException {
+  void shouldRedactThePathOfTheFolder() throws IOException {
     SettingLoss loss =
         new SettingLoss(
             "Ledger",

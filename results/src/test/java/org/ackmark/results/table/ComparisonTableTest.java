@@ -33,7 +33,7 @@ class ComparisonTableTest {
   }
 
   @Test
-  void shouldSayWhyItCannotTellAndWhatWouldTell() {
+  void shouldSayWhyItIsInconclusiveAndWhatWouldDecide() {
     String text = rendered(0.93, 120).replaceAll("\\s+", " ");
     assertTrue(text.contains("partly within the margin of -9.1 to +10.0 %"), text);
     assertTrue(text.contains(" more blocks would tell"), text);

@@ -55,7 +55,7 @@ class LossTableTest {
   }
 
   @Test
-  void shouldReadLikeThis() {
+  void shouldMatchTheExpectedText() {
     String text =
         """
         what a crash takes of what was acknowledged · 106,830 crash states
@@ -160,9 +160,9 @@ class LossTableTest {
     assertEquals(text, shown.substring(0, shown.indexOf("\n\nEach group")) + "\n");
   }
 
-  /** The same log with the same figures, but for one lost record. */
+  /** The same log with the same values, except for one lost record. */
   @Test
-  void shouldCompareTheFiguresOfALogThatKeepsItsPromise() {
+  void shouldShowTheValuesOfALogThatKeepsItsPromise() {
     assertTrue(groupRow(CrashSamples.nothingLost(24)).contains("2,702"));
     assertFalse(groupRow(CrashSamples.lost(1, 0)).contains("2,702"));
   }

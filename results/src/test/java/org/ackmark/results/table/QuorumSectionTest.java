@@ -38,7 +38,7 @@ class QuorumSectionTest {
   }
 
   @Test
-  void shouldReadLikeThis() {
+  void shouldMatchTheExpectedText() {
     String text = ResultTable.of(table()).render(TableStyle.plain());
     String expected =
         """

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 
 class ResultTableTest {
   @Test
-  void shouldReadLikeThis() {
+  void shouldMatchTheExpectedText() {
     String text =
         """
         commit · records of 256 B · medians of 2 blocks
@@ -158,7 +158,7 @@ class ResultTableTest {
   }
 
   @Test
-  void shouldLeaveOutTheLeastNeededColumnsOnANarrowTerminalAndCutNoFigure() {
+  void shouldDropColumnsOnANarrowTerminalAndTruncateNoValue() {
     String text = ResultTable.of(quick()).render(TableStyle.plain().withWidth(80));
     String table =
         """
@@ -191,7 +191,7 @@ class ResultTableTest {
   }
 
   @Test
-  void shouldReadTheSameInEveryCountry() {
+  void shouldReadTheSameInEveryLocale() {
     Locale before = Locale.getDefault();
     String here = ResultTable.of(quick()).render(TableStyle.plain());
     try {
@@ -219,7 +219,7 @@ class ResultTableTest {
   }
 
   @Test
-  void shouldMarkFiguresThatNoSoundBlockStandsBehind() {
+  void shouldMarkValuesWithoutAValidBlock() {
     Observation missed =
         Samples.observation(point("async", Guarantee.PROCESS_CRASH, 1), 0)
             .cost(Samples.cost(900, 0.01))

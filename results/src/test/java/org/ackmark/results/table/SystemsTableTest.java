@@ -87,7 +87,7 @@ class SystemsTableTest {
   }
 
   @Test
-  void shouldNotMixOlderFiguresIntoARowSilently() {
+  void shouldNotMixOlderResultsIntoARowSilently() {
     String text = SystemsTable.render(withCost(null), NARROW);
     assertTrue(line(text, "? b").contains("5,000"), text);
     String how =
@@ -96,7 +96,7 @@ class SystemsTableTest {
   }
 
   @Test
-  void shouldNotLetALongSettingPushOutTheFigures() {
+  void shouldNotLetALongSettingPushOutTheValues() {
     String setting =
         "journal-datasync = true, journal-sync-transactional = true, journal-sync-others = true";
     String text =

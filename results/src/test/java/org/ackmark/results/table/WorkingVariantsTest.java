@@ -16,7 +16,7 @@ class WorkingVariantsTest {
   private static final Observation MEMORY = works("memory", Guarantee.NOTHING, 9_000_000);
 
   @Test
-  void shouldShowNoFigureAndNoRanking() {
+  void shouldShowNoValuesAndNoRanking() {
     String text =
         """
         Every variant works here, 3 of 3. An acknowledged write survives:
@@ -46,7 +46,7 @@ class WorkingVariantsTest {
   }
 
   @Test
-  void shouldNotCallAVariantWorkingThatFailedInOneWayToWait() {
+  void shouldNotCallAVariantWorkingThatFailedWithOneThreadKind() {
     Observation failed =
         Samples.observation(Samples.point("sync", Guarantee.POWER_LOSS, 64), 0).failed("no space");
     assertFalse(render(SYNC, failed, GROUP).contains("power loss     group, sync"));
