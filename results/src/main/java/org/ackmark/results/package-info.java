@@ -1,25 +1,41 @@
 /**
- * What a run records: immutable records with the names and units of the files they are stored in.
+ * The records of a run, with the names and units of the files that they are stored in: {@link
+ * org.ackmark.results.Run}, {@link org.ackmark.results.Observation} and their parts. {@link
+ * org.ackmark.results.Quantities} formats their values for people.
+ *
+ * <p>The packages of this module form layers. Each may use this package and those listed before it.
  *
  * <pre>
- *   results                  Run, Finding, ProbePoint, Observation (a Point, its Cost and Latency);
- *                            Quantities, which writes their values for people
- *   results.environment      the machine, and the fingerprint of its stable facts
- *   results.latency          histograms of nanoseconds, and the percentiles they can support
- *   results.json             strict reading, deterministic writing, redaction
- *   results.jmh              the array that JMH's own tools read
- *   results.files            the directory of a run
- *   results.summary          blocks of one point brought together
- *   results.stats            estimates, intervals and tests over plain numbers
- *   results.history          many runs, in the order of time, and where they change
- *   results.machines         many disks, ranked where they were measured in the same way
- *   results.table            the terminal's view
- *   results.export           runs in the formats that other tools read
- *   results.ci               a comparison for build servers
+ * Basics
+ *   text          terminal styles, wrapping, columns, footnotes
+ *   stats         estimates, intervals and tests over plain numbers
+ *   environment   the machine, and the fingerprint of its stable facts
+ * Storage
+ *   json          strict reading, deterministic writing, redaction
+ *   latency       histograms and their files
+ *   jmh           JMH's own result files
+ *   files         the directory of a run, and archives of runs
+ * Results of one run
+ *   summary       the blocks of each point, aggregated
+ *   crash         the losses in crash tests
+ *   systems       the costs and losses of storage systems
+ *   tune          the result of a tuning run
+ *   answer        which log to use for each promise
+ * Results of several runs or builds
+ *   baseline      sets of reference runs
+ *   compare       a candidate against a base, with a verdict
+ *   calibration   a machine's noise, and the margins that follow from it
+ *   history       runs over time, and their change points
+ *   machines      disks, ranked
+ * Output
+ *   table         tables for a terminal
+ *   export        the formats of other tools
+ *   ci            a comparison for build servers
+ *   report        the HTML report
  * </pre>
  *
- * This package depends on the packages of Jackson's annotations and tree only, and knows no log: a
- * variant is a name here. Every record is immutable and safe to share between threads. A field that
- * may be absent is documented as such and is null then; absent is never written as zero.
+ * <p>This package depends only on Jackson's annotations and tree model, and knows no log: a variant
+ * is just a name here. Every record is immutable and thread-safe. An optional field is documented
+ * as "absent" and is null then; an absent value is never written as zero.
  */
 package org.ackmark.results;

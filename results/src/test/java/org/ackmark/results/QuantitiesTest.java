@@ -2,7 +2,7 @@ package org.ackmark.results;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import org.ackmark.results.table.TableStyle;
+import org.ackmark.results.text.TableStyle;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -48,7 +48,7 @@ final class CiOptions {
   private static void summarize(GateResult result, Path file, Terminal terminal) {
     try {
       long written = Files.exists(file) ? Files.size(file) : 0;
-      int left = (int) Math.max(0, StepSummary.MOST_BYTES - written);
+      int left = (int) Math.max(0, StepSummary.MAX_BYTES - written);
       Files.writeString(
           file,
           StepSummary.render(result, left),

@@ -155,7 +155,7 @@ public final class ExportCommand extends AckmarkCommand {
 
   private void noteLeftOut(Run run, Selection selection) {
     if (!selection.leftOut().isEmpty()) {
-      String hint = selection.leftOutDoubtful() ? " (see --include-doubtful)" : "";
+      String hint = selection.leftOutUnreliable() ? " (see --include-doubtful)" : "";
       terminal.err().println(run.id() + ": left out " + selection.leftOutText() + hint);
     }
   }

@@ -129,10 +129,10 @@ public final class HistoryCommand extends ResultCommand {
     if (history.series().stream().anyMatch(Series::enough)) {
       return ExitCode.OK;
     }
-    int longest = history.series().stream().mapToInt(s -> s.sound().size()).max().orElse(0);
+    int longest = history.series().stream().mapToInt(s -> s.validSessions().size()).max().orElse(0);
     terminal.error(
         "no series has the %s runs that are needed to find a change; the longest has %s"
-            .formatted(Series.LEAST_RUNS, longest));
+            .formatted(Series.MIN_RUNS, longest));
     return ExitCode.INCONCLUSIVE;
   }
 }

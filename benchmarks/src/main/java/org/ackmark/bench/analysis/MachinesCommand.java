@@ -20,7 +20,7 @@ import org.ackmark.results.machines.MachinesReader;
 import org.ackmark.results.machines.Price;
 import org.ackmark.results.report.MachinesPage;
 import org.ackmark.results.table.MachinesTable;
-import org.ackmark.results.table.TableStyle;
+import org.ackmark.results.text.TableStyle;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;

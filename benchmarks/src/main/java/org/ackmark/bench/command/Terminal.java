@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Locale;
 import org.ackmark.bench.process.TerminalWidth;
 import org.ackmark.bench.session.RunConsole;
-import org.ackmark.results.table.TableStyle;
-import org.ackmark.results.table.Wrapping;
+import org.ackmark.results.text.TableStyle;
+import org.ackmark.results.text.Wrapping;
 
 /**
  * The output streams and the arguments of this invocation of the program.

@@ -110,7 +110,7 @@ final class CrashSession implements Experiment {
     for (CrashResult earlier : CrashResult.read(results)) {
       List<CrashRow> rows =
           earlier.rows().stream()
-              .filter(row -> cutShort.stream().noneMatch(row::isOfTheSame))
+              .filter(row -> cutShort.stream().noneMatch(row::isSameCase))
               .toList();
       rows.forEach(notebook::add);
       earlier.failures().stream()

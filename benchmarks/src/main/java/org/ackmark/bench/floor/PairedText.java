@@ -6,9 +6,9 @@ import java.util.function.DoubleFunction;
 import org.ackmark.bench.floor.Pairing.CommitParts;
 import org.ackmark.bench.machine.probe.Quartiles;
 import org.ackmark.results.Quantities;
-import org.ackmark.results.table.Columns;
-import org.ackmark.results.table.Paragraphs;
-import org.ackmark.results.table.TableStyle;
+import org.ackmark.results.text.Columns;
+import org.ackmark.results.text.Paragraphs;
+import org.ackmark.results.text.TableStyle;
 import org.ackmark.wal.io.FileMethod;
 
 final class PairedText {

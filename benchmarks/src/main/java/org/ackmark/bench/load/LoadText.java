@@ -15,9 +15,9 @@ import org.ackmark.results.Quantities;
 import org.ackmark.results.Replication;
 import org.ackmark.results.Status;
 import org.ackmark.results.ThreadKind;
-import org.ackmark.results.table.Columns;
-import org.ackmark.results.table.Paragraphs;
-import org.ackmark.results.table.TableStyle;
+import org.ackmark.results.text.Columns;
+import org.ackmark.results.text.Paragraphs;
+import org.ackmark.results.text.TableStyle;
 
 /** Renders a load as text. Pure. */
 final class LoadText {

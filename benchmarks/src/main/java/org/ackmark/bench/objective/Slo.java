@@ -43,7 +43,7 @@ public record Slo(List<Term> terms) {
     }
 
     public long leastCount() {
-      return quantile == null ? 1 : quantile.leastCount();
+      return quantile == null ? 1 : quantile.minCount();
     }
 
     /** Returns the figure's value; null if there were too few values. */

@@ -10,7 +10,7 @@ import java.util.Optional;
 import org.ackmark.bench.replicas.Replication;
 import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.files.DurableFile;
-import org.ackmark.results.table.Wrapping;
+import org.ackmark.results.text.Wrapping;
 import org.ackmark.results.tune.TuneResult;
 import org.ackmark.results.tune.TuneWords;
 

@@ -10,9 +10,9 @@ import org.ackmark.quorum.Quorum;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.stats.BinomialShare;
 import org.ackmark.results.stats.Interval;
-import org.ackmark.results.table.Columns;
-import org.ackmark.results.table.Paragraphs;
-import org.ackmark.results.table.TableStyle;
+import org.ackmark.results.text.Columns;
+import org.ackmark.results.text.Paragraphs;
+import org.ackmark.results.text.TableStyle;
 import org.ackmark.wal.Variant;
 
 /**

@@ -3,9 +3,9 @@ package org.ackmark.bench.replicas;
 import java.util.List;
 import org.ackmark.results.ProbePoint;
 import org.ackmark.results.Quantities;
-import org.ackmark.results.table.Columns;
-import org.ackmark.results.table.Paragraphs;
-import org.ackmark.results.table.TableStyle;
+import org.ackmark.results.text.Columns;
+import org.ackmark.results.text.Paragraphs;
+import org.ackmark.results.text.TableStyle;
 
 public final class NicText {
   private NicText() {}

@@ -27,7 +27,7 @@ import org.ackmark.results.compare.Margins;
 import org.ackmark.results.compare.Verdict;
 import org.ackmark.results.files.StoredRun;
 import org.ackmark.results.json.JsonText;
-import org.ackmark.results.table.Columns;
+import org.ackmark.results.text.Columns;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

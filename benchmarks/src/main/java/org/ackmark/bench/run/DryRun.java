@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.json.JsonText;
-import org.ackmark.results.table.Columns;
-import org.ackmark.results.table.TableStyle;
+import org.ackmark.results.text.Columns;
+import org.ackmark.results.text.TableStyle;
 
 /** Describes what a run would do. Pure. */
 final class DryRun {

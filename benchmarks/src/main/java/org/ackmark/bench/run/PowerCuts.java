@@ -86,7 +86,7 @@ final class PowerCuts {
         .stream()
         .flatMap(result -> result.rows().stream())
         .filter(row -> row.crashClass() == CrashClass.SIMULATED)
-        .anyMatch(row -> row.broken() || row.outcome().isTelling());
+        .anyMatch(row -> row.broken() || row.outcome().isConclusive());
   }
 
   /** Leaves out the log that was interrupted, so that a resumed run gives it its whole time. */
@@ -109,7 +109,7 @@ final class PowerCuts {
             List.of());
     KnownLosses.addOwn(recording.results(), result);
     result.rows().stream()
-        .filter(row -> !row.told())
+        .filter(row -> !row.hasVerdict())
         .findFirst()
         .ifPresent(row ->
             recording.console().notes().println("power cuts are inconclusive: " + row.reason()));

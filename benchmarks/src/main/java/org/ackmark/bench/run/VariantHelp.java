@@ -8,7 +8,7 @@ import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.subject.Logs;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.report.Words;
-import org.ackmark.results.table.Wrapping;
+import org.ackmark.results.text.Wrapping;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.spi.LogProvider;
 

@@ -1,7 +1,7 @@
 package org.ackmark.bench.session;
 
 import java.io.PrintStream;
-import org.ackmark.results.table.TableStyle;
+import org.ackmark.results.text.TableStyle;
 
 /**
  * The stream for the notes and the progress of a run.

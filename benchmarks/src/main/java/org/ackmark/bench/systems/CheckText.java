@@ -5,8 +5,8 @@ import org.ackmark.results.Limit;
 import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.ProbePoint;
 import org.ackmark.results.Quantities;
-import org.ackmark.results.table.Paragraphs;
-import org.ackmark.results.table.TableStyle;
+import org.ackmark.results.text.Paragraphs;
+import org.ackmark.results.text.TableStyle;
 
 final class CheckText {
   private static final String WRITE_THROUGH = "write through";

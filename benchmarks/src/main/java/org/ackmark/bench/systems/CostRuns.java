@@ -99,7 +99,7 @@ record CostRuns(WorkDirectory work, Path folder, String fileSystem, long timeNs)
             .filter(each -> each.point().params().equals(Parameters.none()))
             .toList();
     return Contender.of(alike).stream()
-        .filter(Contender::sound)
+        .filter(Contender::valid)
         .min(Comparator.comparing(each -> each.summary().point().threadKind()));
   }
 

@@ -9,9 +9,9 @@ import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.report.Words;
 import org.ackmark.results.systems.MeasuredSetting;
-import org.ackmark.results.table.Columns;
-import org.ackmark.results.table.Paragraphs;
-import org.ackmark.results.table.TableStyle;
+import org.ackmark.results.text.Columns;
+import org.ackmark.results.text.Paragraphs;
+import org.ackmark.results.text.TableStyle;
 
 /** Renders systems, their settings and advice about them for a terminal. */
 final class ExplainText {

@@ -38,6 +38,6 @@ public final class ListedLosses {
         && loss.system().equals(listed.system())
         && loss.setting().equals(listed.setting())
         && log.version().filter(loss.version()::equals).isPresent()
-        && listed.setup(log).isThatOf(loss.setup());
+        && listed.setup(log).matches(loss.setup());
   }
 }

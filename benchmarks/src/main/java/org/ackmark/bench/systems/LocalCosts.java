@@ -22,7 +22,7 @@ import org.ackmark.results.crash.Losses;
 import org.ackmark.results.environment.Environment;
 import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.files.StoredRun;
-import org.ackmark.results.table.LossWords;
+import org.ackmark.results.crash.LossWords;
 
 /**
  * Finds what variants cost and lost on this machine. For each variant, takes the newest undisturbed
@@ -91,7 +91,7 @@ record LocalCosts(Path runs, Environment here) {
     Map<String, List<MeasuredVariant.Load>> loads = new LinkedHashMap<>();
     if (claimsFigures(run)) {
       Contender.of(run.observations()).stream()
-          .filter(Contender::sound)
+          .filter(Contender::valid)
           .sorted(Comparator.comparingInt(each -> each.summary().point().writers()))
           .forEach(each ->
               loads

@@ -87,7 +87,7 @@ final class LossRuns implements PowerLab.Schedule {
         measured
             .loss(setting.system(), setting.setting(), fileSystem.text())
             .orElseGet(() -> empty(setting, version));
-    if (!setting.setup().isThatOf(loss.setup())) {
+    if (!setting.setup().matches(loss.setup())) {
       throw new UsageException(OTHER_SETUP);
     }
     if (!isDue(loss) || measured.unreadable().containsKey(file)) {

@@ -107,7 +107,7 @@ final class SystemsMeasurement {
     return measured().costs().stream()
         .filter(cost -> cost.system().equals(setting.system()))
         .filter(cost -> cost.setting().equals(setting.setting()))
-        .anyMatch(cost -> !setting.setup().isThatOf(cost.setup()));
+        .anyMatch(cost -> !setting.setup().matches(cost.setup()));
   }
 
   /**

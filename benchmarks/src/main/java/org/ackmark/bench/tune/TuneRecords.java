@@ -16,7 +16,7 @@ import org.ackmark.results.crash.LossBound;
 import org.ackmark.results.crash.Losses;
 import org.ackmark.results.latency.LatencyHistogram;
 import org.ackmark.results.stats.Interval;
-import org.ackmark.results.table.LossWords;
+import org.ackmark.results.crash.LossWords;
 import org.ackmark.results.tune.TuneResult;
 import org.ackmark.results.tune.TunedSetting;
 import org.ackmark.results.tune.TunedSetting.Place;
@@ -183,7 +183,7 @@ final class TuneRecords {
 
   /** A worse crash than the one asked about tells something only if it took nothing. */
   private boolean tells(CrashRow row) {
-    return row.outcome().isTelling()
+    return row.outcome().isConclusive()
         && (row.outcome().lostNothing() || requirement.crash().includes(row.crashClass()));
   }
 

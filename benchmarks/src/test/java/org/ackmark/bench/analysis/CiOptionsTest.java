@@ -49,7 +49,7 @@ class CiOptionsTest {
   /** GitHub would drop what the other commands of the step have written too. */
   @Test
   void shouldNotMakeTheSummaryTooLarge() throws IOException {
-    String before = "x".repeat(StepSummary.MOST_BYTES - 10);
+    String before = "x".repeat(StepSummary.MAX_BYTES - 10);
     Path summary = Files.writeString(folder.resolve("summary.md"), before);
     assertEquals("", shown(Map.of("GITHUB_STEP_SUMMARY", summary.toString())));
     assertEquals(before, Files.readString(summary));

@@ -13,7 +13,7 @@ import org.ackmark.bench.floor.Pairing.CommitParts;
 import org.ackmark.bench.floor.Pairing.Pair;
 import org.ackmark.bench.replicas.Replication;
 import org.ackmark.results.ThreadKind;
-import org.ackmark.results.table.TableStyle;
+import org.ackmark.results.text.TableStyle;
 import org.ackmark.wal.Variant;
 import org.junit.jupiter.api.Test;
 

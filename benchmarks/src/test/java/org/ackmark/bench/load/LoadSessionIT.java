@@ -37,7 +37,7 @@ import org.ackmark.results.latency.HistogramFiles;
 import org.ackmark.results.latency.LatencyInterval;
 import org.ackmark.results.latency.Timing;
 import org.ackmark.results.table.ResultTable;
-import org.ackmark.results.table.TableStyle;
+import org.ackmark.results.text.TableStyle;
 import org.junit.jupiter.api.Test;
 
 class LoadSessionIT {

@@ -26,7 +26,7 @@ import org.ackmark.results.Limit;
 import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.RunStatus;
 import org.ackmark.results.ThreadKind;
-import org.ackmark.results.table.TableStyle;
+import org.ackmark.results.text.TableStyle;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

@@ -18,7 +18,7 @@ import org.ackmark.quorum.net.WireOut;
 import org.ackmark.quorum.tcp.TcpNetwork;
 import org.ackmark.quorum.tcp.TcpOptions;
 import org.ackmark.results.ProbePoint;
-import org.ackmark.results.table.TableStyle;
+import org.ackmark.results.text.TableStyle;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;

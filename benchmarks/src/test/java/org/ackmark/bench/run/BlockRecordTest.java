@@ -19,7 +19,7 @@ import org.ackmark.results.Latency;
 import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.json.Redactor;
 import org.ackmark.results.table.ResultTable;
-import org.ackmark.results.table.TableStyle;
+import org.ackmark.results.text.TableStyle;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

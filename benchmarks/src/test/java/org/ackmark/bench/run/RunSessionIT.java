@@ -24,7 +24,7 @@ import org.ackmark.results.RunStatus;
 import org.ackmark.results.Status;
 import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.table.ResultTable;
-import org.ackmark.results.table.TableStyle;
+import org.ackmark.results.text.TableStyle;
 import org.junit.jupiter.api.Test;
 
 class RunSessionIT {

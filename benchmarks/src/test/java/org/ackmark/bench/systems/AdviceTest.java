@@ -10,7 +10,7 @@ import org.ackmark.bench.objective.Requirement;
 import org.ackmark.bench.systems.MeasuredVariant.Load;
 import org.ackmark.results.Latency;
 import org.ackmark.results.Objective.Outcome;
-import org.ackmark.results.table.TableStyle;
+import org.ackmark.results.text.TableStyle;
 import org.junit.jupiter.api.Test;
 
 class AdviceTest {

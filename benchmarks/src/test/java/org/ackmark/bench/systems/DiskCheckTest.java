@@ -22,7 +22,7 @@ import org.ackmark.results.ProbePoint;
 import org.ackmark.results.json.JsonText;
 import org.ackmark.results.latency.LatencyHistogram;
 import org.ackmark.results.latency.PackedHistogram;
-import org.ackmark.results.table.TableStyle;
+import org.ackmark.results.text.TableStyle;
 import org.junit.jupiter.api.Test;
 
 class DiskCheckTest {

@@ -21,7 +21,7 @@ import org.ackmark.results.systems.MeasuredSetting;
 import org.ackmark.results.systems.MeasuredSystems;
 import org.ackmark.results.systems.SettingCost;
 import org.ackmark.results.systems.Setup;
-import org.ackmark.results.table.TableStyle;
+import org.ackmark.results.text.TableStyle;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -24,7 +24,7 @@ import org.ackmark.results.crash.CrashResult;
 import org.ackmark.results.crash.CrashRow;
 import org.ackmark.results.crash.Losses;
 import org.ackmark.results.crash.Spread;
-import org.ackmark.results.table.TableStyle;
+import org.ackmark.results.text.TableStyle;
 import org.ackmark.results.tune.KnobCurve;
 import org.ackmark.results.tune.TuneResult;
 import org.ackmark.results.tune.TuneText;

@@ -6,8 +6,8 @@ import org.ackmark.results.Finding;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Run;
 import org.ackmark.results.crash.Losses;
-import org.ackmark.results.table.TableStyle;
-import org.ackmark.results.table.Wrapping;
+import org.ackmark.results.text.TableStyle;
+import org.ackmark.results.text.Wrapping;
 
 /**
  * The recommendations of a run of unreplicated logs: for each promise, the fastest log that keeps

@@ -17,8 +17,8 @@ import org.ackmark.results.answer.Contender.LoadLevel;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashRow;
 import org.ackmark.results.crash.Losses;
-import org.ackmark.results.summary.Phrases;
-import org.ackmark.results.table.LossWords;
+import org.ackmark.results.text.Phrases;
+import org.ackmark.results.crash.LossWords;
 
 /** Chooses among the logs of one run and words the choice. Immutable. */
 final class Choices {
@@ -191,7 +191,7 @@ final class Choices {
       return Optional.of(variant + " lost " + LossWords.found(row));
     }
     String died = crash == CrashClass.KERNEL ? "kernel" : "process";
-    return row.outcome().isTelling()
+    return row.outcome().isConclusive()
         ? Optional.of("%s lost nothing in simulated %s crashes".formatted(variant, died))
         : Optional.empty();
   }
@@ -200,7 +200,7 @@ final class Choices {
     return losses.results().stream()
         .flatMap(result -> result.rows().stream())
         .filter(row -> row.log().variant().equals(variant))
-        .filter(row -> row.crashClass() == crash && row.told())
+        .filter(row -> row.crashClass() == crash && row.hasVerdict())
         .findFirst();
   }
 

@@ -17,9 +17,9 @@ import org.ackmark.results.answer.Contender.LoadLevel;
 import org.ackmark.results.crash.Losses;
 import org.ackmark.results.summary.Groups;
 import org.ackmark.results.summary.Pace;
-import org.ackmark.results.table.Columns;
-import org.ackmark.results.table.Paragraphs;
-import org.ackmark.results.table.TableStyle;
+import org.ackmark.results.text.Columns;
+import org.ackmark.results.text.Paragraphs;
+import org.ackmark.results.text.TableStyle;
 
 /**
  * Compares the fastest third-party log under each load with each Ackmark variant that promises at

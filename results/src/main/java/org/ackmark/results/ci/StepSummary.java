@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import org.ackmark.results.compare.Comparison;
 import org.ackmark.results.compare.Margin;
-import org.ackmark.results.export.Markdown;
+import org.ackmark.results.text.Markdown;
 import org.ackmark.results.table.EffectCells;
 
 /**
@@ -15,7 +15,7 @@ import org.ackmark.results.table.EffectCells;
  */
 public final class StepSummary {
   /** The size limit of one step's summary; GitHub allows 1,024 KiB. */
-  public static final int MOST_BYTES = 1_000_000;
+  public static final int MAX_BYTES = 1_000_000;
 
   private static final int MAX_ROWS_SHOWN = 20;
   private static final int MAX_NOTES = 20;

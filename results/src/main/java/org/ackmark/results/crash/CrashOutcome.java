@@ -98,13 +98,13 @@ public record CrashOutcome(
   /**
    * Returns whether this many runs and distinct states are enough to report that nothing is lost.
    */
-  public static boolean isTelling(int runs, long states) {
+  public static boolean isConclusive(int runs, long states) {
     return runs >= MIN_RUNS && states >= MIN_STATES;
   }
 
   @JsonIgnore
-  public boolean isTelling() {
-    return isTelling(independentRuns, statesDistinct);
+  public boolean isConclusive() {
+    return isConclusive(independentRuns, statesDistinct);
   }
 
   /**

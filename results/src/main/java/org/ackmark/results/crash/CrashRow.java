@@ -93,14 +93,14 @@ public record CrashRow(
         other, crashClass, fileSystem, verdict, reason, lossProbabilityBound, outcome);
   }
 
-  public boolean isOfTheSame(CrashRow row) {
+  public boolean isSameCase(CrashRow row) {
     return log.variant().equals(row.log.variant())
         && crashClass == row.crashClass
         && fileSystem.equals(row.fileSystem);
   }
 
   /** Returns whether the row has a verdict: it was not skipped, and its controls passed. */
-  public boolean told() {
+  public boolean hasVerdict() {
     return verdict != CrashVerdict.NOT_JUDGED && verdict != CrashVerdict.SKIPPED;
   }
 

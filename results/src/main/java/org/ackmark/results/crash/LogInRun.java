@@ -19,6 +19,6 @@ public record LogInRun(String label, CrashedLog log, String fileSystem) {
 
   boolean isCoveredBy(CrashRow row) {
     boolean here = row.crashClass() == CrashClass.SIMULATED || row.fileSystem().equals(fileSystem);
-    return here && row.told() && row.log().equals(log);
+    return here && row.hasVerdict() && row.log().equals(log);
   }
 }

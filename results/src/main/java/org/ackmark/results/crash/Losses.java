@@ -29,7 +29,7 @@ public record Losses(List<CrashResult> results) {
     return broken(variant)
         .or(() ->
             rows(variant)
-                .filter(CrashRow::told)
+                .filter(CrashRow::hasVerdict)
                 .filter(row -> row.crashClass().compareTo(CrashClass.POWER) >= 0)
                 .min(
                     Comparator.comparing(CrashRow::crashClass)

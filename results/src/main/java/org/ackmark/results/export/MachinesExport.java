@@ -1,5 +1,6 @@
 package org.ackmark.results.export;
 
+import org.ackmark.results.text.Markdown;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -61,7 +61,7 @@ public record Selection(List<Observation> observations, Map<String, Integer> lef
     return text.toString();
   }
 
-  public boolean leftOutDoubtful() {
+  public boolean leftOutUnreliable() {
     return leftOut.containsKey(Status.DISTURBED.label())
         || leftOut.containsKey(Status.MISSED.label());
   }

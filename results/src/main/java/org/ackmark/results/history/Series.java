@@ -30,7 +30,7 @@ public record Series(
    * The minimum number of runs for change detection. With three before and three after, Student's t
    * detects a change of seven standard deviations; with two and three it needs twelve.
    */
-  public static final int LEAST_RUNS = 6;
+  public static final int MIN_RUNS = 6;
 
   public Series {
     sessions = List.copyOf(sessions);
@@ -44,7 +44,7 @@ public record Series(
   }
 
   public boolean enough() {
-    return validSessions().size() >= LEAST_RUNS;
+    return validSessions().size() >= MIN_RUNS;
   }
 
   /** Returns a copy with the change points above a relative size: 0.05 is 5 %. */

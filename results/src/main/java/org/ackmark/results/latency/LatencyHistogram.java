@@ -87,7 +87,7 @@ public final class LatencyHistogram {
    * Returns a quantile; empty if fewer than {@link Quantile#MIN_EXCEEDANCES} values lie beyond it.
    */
   public OptionalLong quantileNs(Quantile quantile) {
-    return count() < quantile.leastCount()
+    return count() < quantile.minCount()
         ? OptionalLong.empty()
         : OptionalLong.of(histogram.getValueAtPercentile(quantile.percentile()));
   }
@@ -117,8 +117,8 @@ public final class LatencyHistogram {
   private String missing() {
     String names =
         Arrays.stream(Quantile.values())
-            .filter(quantile -> count() < quantile.leastCount())
-            .map(q -> String.format(Locale.ROOT, "%s needs %,d", q.label(), q.leastCount()))
+            .filter(quantile -> count() < quantile.minCount())
+            .map(q -> String.format(Locale.ROOT, "%s needs %,d", q.label(), q.minCount()))
             .collect(Collectors.joining(", "));
     return names.isEmpty() ? null : String.format(Locale.ROOT, "%,d values; %s", count(), names);
   }

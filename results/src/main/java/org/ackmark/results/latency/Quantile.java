@@ -24,7 +24,7 @@ public enum Quantile {
   }
 
   /** Returns the minimum sample size for reporting this quantile. */
-  public long leastCount() {
+  public long minCount() {
     return MIN_EXCEEDANCES * 1000L / (1000 - perMille);
   }
 

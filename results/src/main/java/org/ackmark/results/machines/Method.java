@@ -2,7 +2,7 @@ package org.ackmark.results.machines;
 
 import java.math.BigDecimal;
 import org.ackmark.results.Run;
-import org.ackmark.results.summary.Phrases;
+import org.ackmark.results.text.Phrases;
 import org.ackmark.results.summary.Work;
 
 /**

@@ -1,7 +1,7 @@
 package org.ackmark.results.report;
 
 import java.util.List;
-import org.ackmark.results.table.Columns;
+import org.ackmark.results.text.Columns;
 
 /**
  * One kind of chart. Immutable; equal data give equal drawings.

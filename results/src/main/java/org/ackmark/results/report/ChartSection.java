@@ -3,7 +3,7 @@ package org.ackmark.results.report;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.ackmark.results.table.Columns;
+import org.ackmark.results.text.Columns;
 
 /** The report section of one chart, for all runs of the report. Not thread-safe. */
 final class ChartSection<P> {

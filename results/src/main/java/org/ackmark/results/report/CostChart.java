@@ -12,7 +12,7 @@ import org.ackmark.results.Guarantee;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.report.Lanes.Lane;
 import org.ackmark.results.summary.Summary;
-import org.ackmark.results.table.Columns;
+import org.ackmark.results.text.Columns;
 
 /** Draws the device cost of a commit as bars from zero: syncs, bytes and flushes. */
 final class CostChart extends Chart<CostChart.Row> {

@@ -13,7 +13,7 @@ import org.ackmark.results.ProbePoint;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Status;
 import org.ackmark.results.report.Plot.Spot;
-import org.ackmark.results.table.Columns;
+import org.ackmark.results.text.Columns;
 
 /** Draws the device's drift: its probes before, between and after the blocks. */
 final class DriftChart extends Chart<DriftChart.Data> {

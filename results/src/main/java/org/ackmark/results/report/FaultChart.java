@@ -16,8 +16,8 @@ import org.ackmark.results.Replication;
 import org.ackmark.results.report.Course.Interval;
 import org.ackmark.results.report.FaultCourse.Phase;
 import org.ackmark.results.summary.Pace;
-import org.ackmark.results.summary.Phrases;
-import org.ackmark.results.table.Columns;
+import org.ackmark.results.text.Phrases;
+import org.ackmark.results.text.Columns;
 
 /** Draws throughput and latency while a replica is slow, down or returning. */
 final class FaultChart extends Chart<FaultChart.Panel> {

@@ -10,7 +10,7 @@ import org.ackmark.results.Quantities;
 import org.ackmark.results.Replication;
 import org.ackmark.results.Status;
 import org.ackmark.results.report.Lanes.Lane;
-import org.ackmark.results.table.Columns;
+import org.ackmark.results.text.Columns;
 
 /** Draws measured commit times against those predicted from each node alone. */
 final class ForecastChart extends Chart<ForecastChart.Group> {

@@ -13,7 +13,7 @@ import org.ackmark.results.compare.Effect;
 import org.ackmark.results.compare.Verdict;
 import org.ackmark.results.report.Lanes.Band;
 import org.ackmark.results.report.Lanes.Lane;
-import org.ackmark.results.table.Columns;
+import org.ackmark.results.text.Columns;
 
 /** Draws a forest plot of a comparison: the effects, their intervals and the margin. */
 final class ForestChart extends Chart<ForestChart.Panel> {

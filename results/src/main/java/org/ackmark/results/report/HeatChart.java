@@ -10,7 +10,7 @@ import org.ackmark.results.Quantities;
 import org.ackmark.results.latency.Timing;
 import org.ackmark.results.report.Course.Interval;
 import org.ackmark.results.report.Plot.Spot;
-import org.ackmark.results.table.Columns;
+import org.ackmark.results.text.Columns;
 
 /** Draws a heat map of latency over time; a stronger tone means more commits. */
 final class HeatChart extends Chart<HeatChart.Panel> {

@@ -6,7 +6,7 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.report.Plot.Spot;
-import org.ackmark.results.table.Columns;
+import org.ackmark.results.text.Columns;
 import org.ackmark.results.tune.KnobCurve;
 import org.ackmark.results.tune.KnobCurve.Point;
 

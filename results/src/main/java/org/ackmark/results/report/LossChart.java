@@ -13,8 +13,8 @@ import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashOutcome;
 import org.ackmark.results.crash.CrashResult;
 import org.ackmark.results.crash.CrashRow;
-import org.ackmark.results.table.Columns;
-import org.ackmark.results.table.LossWords;
+import org.ackmark.results.text.Columns;
+import org.ackmark.results.crash.LossWords;
 
 /** The chart of commit cost against measured loss, with a row for each log. */
 final class LossChart extends Chart<LossChart.Data> {

@@ -6,7 +6,7 @@ import org.ackmark.results.Quantities;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashRow;
 import org.ackmark.results.report.Lanes.Lane;
-import org.ackmark.results.table.LossWords;
+import org.ackmark.results.crash.LossWords;
 
 /**
  * Draws costs on the left and losses on the right, with a row for each log and a band for each kind

@@ -14,7 +14,7 @@ import org.ackmark.results.Observation;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Run;
 import org.ackmark.results.Status;
-import org.ackmark.results.table.LossWords;
+import org.ackmark.results.crash.LossWords;
 import org.ackmark.results.table.MetricColumn;
 
 /** The whole page of one run, or of two side by side. Equal runs give an equal page. */

@@ -8,7 +8,7 @@ import org.ackmark.results.Guarantee;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.report.Lanes.Band;
 import org.ackmark.results.report.Lanes.Lane;
-import org.ackmark.results.table.Columns;
+import org.ackmark.results.text.Columns;
 
 /** Draws the cost of each guarantee: latency across, guarantees as bands, throughput as area. */
 final class ParetoChart extends Chart<ParetoChart.Panel> {

@@ -12,7 +12,7 @@ import org.ackmark.results.Status;
 import org.ackmark.results.latency.Timing;
 import org.ackmark.results.report.Plot.Spot;
 import org.ackmark.results.summary.Groups;
-import org.ackmark.results.table.Columns;
+import org.ackmark.results.text.Columns;
 
 /** Draws tail latency: percentiles on an axis that gives each nine the same room. */
 final class PercentileChart extends Chart<PercentileChart.Panel> {

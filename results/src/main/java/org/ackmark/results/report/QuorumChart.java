@@ -7,7 +7,7 @@ import org.ackmark.results.Quantities;
 import org.ackmark.results.Replication;
 import org.ackmark.results.report.Tiles.Tile;
 import org.ackmark.results.summary.Pace;
-import org.ackmark.results.table.Columns;
+import org.ackmark.results.text.Columns;
 
 /** Draws the cost of one more replica, one more acknowledgement and the next level. */
 final class QuorumChart extends Chart<QuorumChart.Group> {

@@ -15,7 +15,7 @@ import org.ackmark.results.crash.CrashRow;
 import org.ackmark.results.summary.Pace;
 import org.ackmark.results.summary.Summary;
 import org.ackmark.results.summary.WriteAmplification;
-import org.ackmark.results.table.LossWords;
+import org.ackmark.results.crash.LossWords;
 import org.ackmark.results.table.MetricColumn;
 
 /**

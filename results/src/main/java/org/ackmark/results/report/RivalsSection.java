@@ -2,7 +2,7 @@ package org.ackmark.results.report;
 
 import java.util.Optional;
 import org.ackmark.results.answer.Rivals;
-import org.ackmark.results.table.Columns;
+import org.ackmark.results.text.Columns;
 
 /**
  * Compares Ackmark's logs with the fastest third-party log under each load, and describes how the

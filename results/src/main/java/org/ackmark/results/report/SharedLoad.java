@@ -8,7 +8,7 @@ import java.util.function.Function;
 import org.ackmark.results.Point;
 import org.ackmark.results.ThreadKind;
 import org.ackmark.results.summary.Groups;
-import org.ackmark.results.summary.Phrases;
+import org.ackmark.results.text.Phrases;
 import org.ackmark.results.summary.Work;
 
 /** The work and load that all points in one panel of a chart share. */

@@ -9,7 +9,7 @@ import org.ackmark.results.Quantities;
 import org.ackmark.results.ThreadKind;
 import org.ackmark.results.report.Tiles.Tile;
 import org.ackmark.results.summary.Groups;
-import org.ackmark.results.table.Columns;
+import org.ackmark.results.text.Columns;
 
 /** Draws the effect of the group delay on group commit, for each number of writers. */
 final class SurfaceChart extends Chart<SurfaceChart.Surface> {

@@ -10,7 +10,7 @@ import java.util.stream.DoubleStream;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Status;
 import org.ackmark.results.report.Course.Interval;
-import org.ackmark.results.table.Columns;
+import org.ackmark.results.text.Columns;
 
 /** Draws throughput over time: the acknowledgements per second in each interval. */
 final class ThroughputChart extends Chart<ThroughputChart.Panel> {

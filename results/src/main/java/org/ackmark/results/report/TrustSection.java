@@ -10,7 +10,7 @@ import org.ackmark.results.environment.Environment;
 import org.ackmark.results.environment.Kernel;
 import org.ackmark.results.environment.Target;
 import org.ackmark.results.summary.DiskSpread;
-import org.ackmark.results.summary.Phrases;
+import org.ackmark.results.text.Phrases;
 
 /**
  * The report section on a run's conditions: what was measured, how reliably, on which machine, and

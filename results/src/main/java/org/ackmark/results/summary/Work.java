@@ -1,5 +1,6 @@
 package org.ackmark.results.summary;
 
+import org.ackmark.results.text.Phrases;
 import java.util.stream.Collectors;
 import org.ackmark.results.Parameters;
 import org.ackmark.results.Point;

@@ -1,5 +1,6 @@
 package org.ackmark.results.systems;
 
+import org.ackmark.results.crash.LossWords;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,14 +43,14 @@ public record SettingLoss(
   /** The minimum number of states for a run without a loss to count. */
   public static final int STATES = 10;
 
-  public static final String NONE = "none";
+  public static final String NONE = LossWords.NONE;
 
-  public static final String ALL_OF_THE_RUN = "all of the run";
+  public static final String ALL_OF_THE_RUN = LossWords.ALL_OF_THE_RUN;
 
   /** No limit is documented, and the runs could not show one. */
-  public static final String UNBOUNDED = "unbounded";
+  public static final String UNBOUNDED = LossWords.UNBOUNDED;
 
-  public static final String TOO_FEW = "too few";
+  public static final String TOO_FEW = LossWords.TOO_FEW;
 
   public static final String DAMAGED = "damaged";
 
@@ -130,7 +131,7 @@ public record SettingLoss(
   public String words() {
     if (lostNothing()) {
       long states = runs.stream().mapToLong(RunLoss::states).sum();
-      return CrashOutcome.isTelling(runs.size(), states) ? NONE : TOO_FEW;
+      return CrashOutcome.isConclusive(runs.size(), states) ? NONE : TOO_FEW;
     }
     if (max(RunLoss::wrong) > 0) {
       return DAMAGED;

@@ -18,7 +18,7 @@ public record Setup(String settings, String adds) {
    *
    * @param stored absent in older results, which match only {@link #UNSTATED}
    */
-  public boolean isThatOf(Setup stored) {
+  public boolean matches(Setup stored) {
     return equals(stored == null ? UNSTATED : stored);
   }
 }

@@ -1,5 +1,10 @@
 package org.ackmark.results.table;
 
+import org.ackmark.results.crash.LossWords;
+import org.ackmark.results.text.Footnotes;
+import org.ackmark.results.text.Grid;
+import org.ackmark.results.text.Columns;
+import org.ackmark.results.text.TableStyle;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;

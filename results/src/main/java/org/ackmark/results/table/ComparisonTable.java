@@ -1,5 +1,7 @@
 package org.ackmark.results.table;
 
+import org.ackmark.results.text.Grid;
+import org.ackmark.results.text.TableStyle;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -17,7 +19,7 @@ import org.ackmark.results.compare.Outcome;
 import org.ackmark.results.compare.Side;
 import org.ackmark.results.compare.Verdict;
 import org.ackmark.results.summary.Groups;
-import org.ackmark.results.summary.Phrases;
+import org.ackmark.results.text.Phrases;
 
 /**
  * Renders a comparison for a terminal: each effect, then its interval. Primary metrics have a

@@ -1,5 +1,7 @@
 package org.ackmark.results.table;
 
+import org.ackmark.results.crash.LossWords;
+import org.ackmark.results.text.Columns;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;

@@ -1,5 +1,8 @@
 package org.ackmark.results.table;
 
+import org.ackmark.results.text.Grid;
+import org.ackmark.results.text.Columns;
+import org.ackmark.results.text.TableStyle;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;

@@ -1,5 +1,9 @@
 package org.ackmark.results.table;
 
+import org.ackmark.results.text.Grid;
+import org.ackmark.results.text.Columns;
+import org.ackmark.results.text.Wrapping;
+import org.ackmark.results.text.TableStyle;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
@@ -15,7 +19,7 @@ import org.ackmark.results.history.LeftOut;
 import org.ackmark.results.history.Series;
 import org.ackmark.results.history.Session;
 import org.ackmark.results.summary.Groups;
-import org.ackmark.results.summary.Phrases;
+import org.ackmark.results.text.Phrases;
 import org.ackmark.results.summary.Work;
 
 /**
@@ -103,7 +107,7 @@ public final class HistoryTable {
           style.warning(
               "  changes are sought in %s runs or more; here %s"
                   .formatted(
-                      Series.LEAST_RUNS,
+                      Series.MIN_RUNS,
                       series.validSessions().size() == 1
                           ? "1 run counts"
                           : series.validSessions().size() + " runs count")));

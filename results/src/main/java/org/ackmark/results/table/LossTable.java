@@ -1,5 +1,11 @@
 package org.ackmark.results.table;
 
+import org.ackmark.results.crash.LossWords;
+import org.ackmark.results.text.Footnotes;
+import org.ackmark.results.text.Grid;
+import org.ackmark.results.text.Columns;
+import org.ackmark.results.text.Wrapping;
+import org.ackmark.results.text.TableStyle;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -151,7 +157,7 @@ public final class LossTable {
     if (has(CrashVerdict.BROKEN)) {
       define(lines, LossWords.BROKEN, "It lost more than it may, or did not come back as it was.");
     }
-    if (outcomes().anyMatch(outcome -> outcome.lostNothing() && !outcome.isTelling())) {
+    if (outcomes().anyMatch(outcome -> outcome.lostNothing() && !outcome.isConclusive())) {
       define(lines, LossWords.TOO_FEW, "Nothing was lost, in too few crashes to say so.");
     }
     if (!result.costs().isEmpty()) {
@@ -172,7 +178,7 @@ public final class LossTable {
   }
 
   private Stream<CrashOutcome> outcomes() {
-    return result.rows().stream().filter(CrashRow::told).map(CrashRow::outcome);
+    return result.rows().stream().filter(CrashRow::hasVerdict).map(CrashRow::outcome);
   }
 
   private boolean has(CrashVerdict verdict) {
@@ -273,7 +279,7 @@ public final class LossTable {
       Map<String, Long> states = new HashMap<>();
       long limitNs = 0;
       for (CrashRow row : rows) {
-        if (row.told()
+        if (row.hasVerdict()
             && row.outcome().lateStarts() > 0
             && some.stream().anyMatch(c -> c.of(row))) {
           states.merge(row.log().variant(), row.outcome().lateStarts(), Long::sum);
@@ -325,7 +331,7 @@ public final class LossTable {
     }
 
     private String lost(CrashRow row) {
-      return row.told() ? LossWords.lost(row) : footnotes.notAvailable(row.reason());
+      return row.hasVerdict() ? LossWords.lost(row) : footnotes.notAvailable(row.reason());
     }
 
     private List<String> lines(Grid grid) {

@@ -1,5 +1,8 @@
 package org.ackmark.results.table;
 
+import org.ackmark.results.text.Grid;
+import org.ackmark.results.text.Columns;
+import org.ackmark.results.text.TableStyle;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -1,5 +1,6 @@
 package org.ackmark.results.table;
 
+import org.ackmark.results.text.Columns;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -118,7 +119,7 @@ public record MetricColumn(
                 : "%s needs %s commits, so that %s are beyond it"
                     .formatted(
                         quantile.label(),
-                        Quantities.number(quantile.leastCount()),
+                        Quantities.number(quantile.minCount()),
                         Quantile.MIN_EXCEEDANCES));
   }
 

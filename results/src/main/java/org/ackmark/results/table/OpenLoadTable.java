@@ -1,5 +1,7 @@
 package org.ackmark.results.table;
 
+import org.ackmark.results.text.Columns;
+import org.ackmark.results.text.TableStyle;
 import java.util.Comparator;
 import java.util.List;
 import org.ackmark.results.Observation;

@@ -1,5 +1,9 @@
 package org.ackmark.results.table;
 
+import org.ackmark.results.text.Footnotes;
+import org.ackmark.results.text.Grid;
+import org.ackmark.results.text.Columns;
+import org.ackmark.results.text.TableStyle;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -11,7 +15,7 @@ import java.util.stream.Stream;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Replication;
 import org.ackmark.results.Status;
-import org.ackmark.results.summary.Phrases;
+import org.ackmark.results.text.Phrases;
 import org.ackmark.results.summary.Summary;
 import org.ackmark.results.summary.Work;
 

@@ -1,5 +1,9 @@
 package org.ackmark.results.table;
 
+import org.ackmark.results.crash.LossWords;
+import org.ackmark.results.text.Footnotes;
+import org.ackmark.results.text.Wrapping;
+import org.ackmark.results.text.TableStyle;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

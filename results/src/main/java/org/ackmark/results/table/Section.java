@@ -1,5 +1,8 @@
 package org.ackmark.results.table;
 
+import org.ackmark.results.text.Footnotes;
+import org.ackmark.results.text.Grid;
+import org.ackmark.results.text.TableStyle;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

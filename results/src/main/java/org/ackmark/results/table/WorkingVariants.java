@@ -1,5 +1,7 @@
 package org.ackmark.results.table;
 
+import org.ackmark.results.text.Wrapping;
+import org.ackmark.results.text.TableStyle;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.ackmark.results.Quantities;
-import org.ackmark.results.table.TableStyle;
-import org.ackmark.results.table.Wrapping;
+import org.ackmark.results.text.TableStyle;
+import org.ackmark.results.text.Wrapping;
 import org.ackmark.results.tune.TunedSetting.Place;
 
 /** Renders a tuning result for a terminal: the answer first, then why the others lost. Pure. */

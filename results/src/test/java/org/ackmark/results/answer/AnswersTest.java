@@ -25,7 +25,7 @@ import org.ackmark.results.crash.CrashRow;
 import org.ackmark.results.crash.CrashSamples;
 import org.ackmark.results.crash.CrashedLog;
 import org.ackmark.results.crash.Losses;
-import org.ackmark.results.table.TableStyle;
+import org.ackmark.results.text.TableStyle;
 import org.junit.jupiter.api.Test;
 
 class AnswersTest {

@@ -18,7 +18,7 @@ import org.ackmark.results.Samples;
 import org.ackmark.results.crash.CrashSamples;
 import org.ackmark.results.crash.Losses;
 import org.ackmark.results.table.ResultTable;
-import org.ackmark.results.table.TableStyle;
+import org.ackmark.results.text.TableStyle;
 import org.junit.jupiter.api.Test;
 
 /** Compares the README's sample of {@code ackmark run} with what the code prints in 100 columns. Values, variants and the number of rows may differ; headings, kinds of rows and sentences may not. */

@@ -65,7 +65,7 @@ class StepSummaryTest {
     Comparison huge = ComparisonSamples.regressed(20_000);
     String summary = render(huge);
     int bytes = summary.getBytes(StandardCharsets.UTF_8).length;
-    assertTrue(bytes <= StepSummary.MOST_BYTES && bytes > 900_000, bytes + " bytes");
+    assertTrue(bytes <= StepSummary.MAX_BYTES && bytes > 900_000, bytes + " bytes");
     assertTrue(summary.contains("</details>\n\nThe rest was left out"), "closed, and said");
     assertEquals(tags(summary, "<details>"), tags(summary, "</details>"));
   }
@@ -118,7 +118,7 @@ class StepSummaryTest {
   }
 
   private static String render(Comparison comparison) {
-    return StepSummary.render(ComparisonSamples.result(comparison), StepSummary.MOST_BYTES);
+    return StepSummary.render(ComparisonSamples.result(comparison), StepSummary.MAX_BYTES);
   }
 
   private static List<String> rows(String summary) {

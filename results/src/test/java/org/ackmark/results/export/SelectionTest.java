@@ -30,7 +30,7 @@ class SelectionTest {
     assertEquals(List.of(OK), selection.observations());
     assertEquals(
         "1 disturbed, 1 failed, 1 missed, 1 skipped, 1 without a figure", selection.leftOutText());
-    assertTrue(selection.leftOutDoubtful());
+    assertTrue(selection.leftOutUnreliable());
   }
 
   @Test
@@ -38,7 +38,7 @@ class SelectionTest {
     Selection selection = Selection.of(ALL, null, true);
     assertEquals(List.of(OK, DISTURBED, MISSED), selection.observations());
     assertEquals(Map.of("failed", 1, "skipped", 1, "without a figure", 1), selection.leftOut());
-    assertFalse(selection.leftOutDoubtful());
+    assertFalse(selection.leftOutUnreliable());
   }
 
   @Test

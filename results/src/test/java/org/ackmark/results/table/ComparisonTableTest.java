@@ -1,5 +1,6 @@
 package org.ackmark.results.table;
 
+import org.ackmark.results.text.TableStyle;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 

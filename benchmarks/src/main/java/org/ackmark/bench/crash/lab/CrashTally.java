@@ -76,7 +76,7 @@ public final class CrashTally {
 
   /** Returns whether there are enough states to conclude that a log loses nothing. */
   public synchronized boolean isTelling() {
-    return CrashOutcome.isTelling(runs, hashes.size());
+    return CrashOutcome.isConclusive(runs, hashes.size());
   }
 
   /**

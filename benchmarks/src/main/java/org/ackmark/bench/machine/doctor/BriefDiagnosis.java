@@ -6,7 +6,7 @@ import java.util.stream.Collectors;
 import org.ackmark.bench.process.TerminalWidth;
 import org.ackmark.results.Finding;
 import org.ackmark.results.Finding.Severity;
-import org.ackmark.results.table.Wrapping;
+import org.ackmark.results.text.Wrapping;
 
 /**
  * Renders a diagnosis with a line for each warning, and one line for all that is usual in a virtual

@@ -5,7 +5,7 @@ import java.util.stream.Collectors;
 import org.ackmark.bench.process.TerminalWidth;
 import org.ackmark.results.Finding;
 import org.ackmark.results.Finding.Severity;
-import org.ackmark.results.table.Wrapping;
+import org.ackmark.results.text.Wrapping;
 
 /** Renders a diagnosis for a terminal: problems first, and the rest as a count. */
 public final class DoctorText {

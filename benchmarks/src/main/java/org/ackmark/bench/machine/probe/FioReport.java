@@ -3,8 +3,8 @@ package org.ackmark.bench.machine.probe;
 import java.util.List;
 import java.util.Locale;
 import org.ackmark.results.Quantities;
-import org.ackmark.results.table.Columns;
-import org.ackmark.results.table.TableStyle;
+import org.ackmark.results.text.Columns;
+import org.ackmark.results.text.TableStyle;
 
 /**
  * The comparison of the probe with fio.

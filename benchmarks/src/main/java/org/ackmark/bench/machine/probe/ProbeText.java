@@ -8,9 +8,9 @@ import java.util.stream.Stream;
 import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.results.ProbePoint;
 import org.ackmark.results.Quantities;
-import org.ackmark.results.table.Columns;
-import org.ackmark.results.table.Paragraphs;
-import org.ackmark.results.table.TableStyle;
+import org.ackmark.results.text.Columns;
+import org.ackmark.results.text.Paragraphs;
+import org.ackmark.results.text.TableStyle;
 
 /**
  * Renders the device floor on one screen. Below 100 columns it omits the descriptions of the

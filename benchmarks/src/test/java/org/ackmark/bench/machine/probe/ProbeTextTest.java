@@ -16,7 +16,7 @@ import org.ackmark.bench.machine.CannedTree;
 import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.results.Latency;
 import org.ackmark.results.ProbePoint;
-import org.ackmark.results.table.TableStyle;
+import org.ackmark.results.text.TableStyle;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

@@ -1,4 +1,4 @@
-package org.ackmark.results.table;
+package org.ackmark.results.text;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -1,4 +1,4 @@
-package org.ackmark.results.summary;
+package org.ackmark.results.text;
 
 import java.util.List;
 import java.util.stream.Collectors;

@@ -1,4 +1,4 @@
-package org.ackmark.results.export;
+package org.ackmark.results.text;
 
 /** Escapes text for GitHub Markdown, also for use in a table cell. */
 public final class Markdown {

@@ -1,15 +1,9 @@
-package org.ackmark.results.table;
+package org.ackmark.results.crash;
 
 import java.util.ArrayList;
 import java.util.List;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.Quantities;
-import org.ackmark.results.crash.CrashClass;
-import org.ackmark.results.crash.CrashOutcome;
-import org.ackmark.results.crash.CrashRow;
-import org.ackmark.results.crash.CrashVerdict;
-import org.ackmark.results.crash.CrashedLog;
-import org.ackmark.results.systems.SettingLoss;
 
 /** Describes a log's measured and allowed loss in a word or two. Pure. */
 public final class LossWords {
@@ -33,23 +27,26 @@ public final class LossWords {
   /** Shown if more was lost than promised. Capitals stand out without colour. */
   public static final String BROKEN = "BROKEN";
 
-  /** Shown if nothing was lost in as many crashes as {@link CrashOutcome#isTelling} requires. */
-  public static final String NONE = SettingLoss.NONE;
+  /** Shown if nothing was lost in as many crashes as {@link CrashOutcome#isConclusive} requires. */
+  public static final String NONE = "none";
 
   /**
    * Shown if nothing limits the loss, so that its amount only reflects how often the test made the
    * log sync.
    */
-  public static final String UNBOUNDED = SettingLoss.UNBOUNDED;
+  public static final String UNBOUNDED = "unbounded";
 
   /** Shown if the amount only reflects the length of the run. */
   public static final String ALL_OF_RUN = "all of run";
 
-  static final String ALL_OF_RUN_MEANING =
+  /** The long form of {@link #ALL_OF_RUN}, for sentences. */
+  public static final String ALL_OF_THE_RUN = "all of the run";
+
+  public static final String ALL_OF_RUN_MEANING =
       "At least 3/4 of what a run had committed. No limit showed: a longer run may lose more.";
 
   /** Shown if nothing was lost, but in too few crashes to be conclusive. */
-  public static final String TOO_FEW = SettingLoss.TOO_FEW;
+  public static final String TOO_FEW = "too few";
 
   private LossWords() {}
 
@@ -88,7 +85,7 @@ public final class LossWords {
       return "an unbounded amount";
     }
     if (!row.broken() && row.outcome().lostAWholeRun()) {
-      return SettingLoss.ALL_OF_THE_RUN;
+      return ALL_OF_THE_RUN;
     }
     return isScaledDown(row)
         ? "up to " + amount(row.outcome()) + " (scaled down)"
@@ -96,14 +93,14 @@ public final class LossWords {
   }
 
   /** Returns whether the loss was bounded by a smaller limit than the one that the log states. */
-  static boolean isScaledDown(CrashRow row) {
+  public static boolean isScaledDown(CrashRow row) {
     return row.crashClass() == CrashClass.SIMULATED
         && row.verdict() == CrashVerdict.KEPT
         && !row.outcome().lostNothing();
   }
 
   /** Returns whether the log lost commits without a limit, in a test that cannot size the loss. */
-  static boolean isUnbounded(CrashRow row) {
+  public static boolean isUnbounded(CrashRow row) {
     return row.verdict() == CrashVerdict.NO_PROMISE
         && !row.outcome().lostNothing()
         && row.outcome().runsLostWhole() == null;
@@ -117,7 +114,7 @@ public final class LossWords {
   /** Formats the worst loss. A single lost record spans no time, so it is given in bytes. */
   private static String amount(CrashOutcome outcome) {
     if (outcome.lostNothing()) {
-      return outcome.isTelling() ? NONE : TOO_FEW;
+      return outcome.isConclusive() ? NONE : TOO_FEW;
     }
     if (outcome.lostAWholeRun()) {
       return ALL_OF_RUN;

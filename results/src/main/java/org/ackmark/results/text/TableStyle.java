@@ -1,4 +1,4 @@
-package org.ackmark.results.table;
+package org.ackmark.results.text;
 
 import java.util.List;
 
@@ -39,12 +39,12 @@ public record TableStyle(boolean colour, boolean unicode, int width) {
     return unicode ? text : text.replace('µ', 'u').replace('×', 'x').replace('÷', '/');
   }
 
-  String rule(String title, int length) {
+  public String rule(String title, int length) {
     String begin = rule(2) + " " + title + " ";
     return begin + rule(Math.max(2, length - begin.length()));
   }
 
-  String rule(int length) {
+  public String rule(int length) {
     return (unicode ? "─" : "-").repeat(length);
   }
 
@@ -52,11 +52,11 @@ public record TableStyle(boolean colour, boolean unicode, int width) {
     return unicode ? " · " : ", ";
   }
 
-  String tick() {
+  public String tick() {
     return unicode ? "✓" : "+";
   }
 
-  String ellipsis() {
+  public String ellipsis() {
     return unicode ? "…" : "~";
   }
 
@@ -76,11 +76,11 @@ public record TableStyle(boolean colour, boolean unicode, int width) {
     return colour ? "\u001b[1m" + text + "\u001b[0m" : text;
   }
 
-  String faint(String text) {
+  public String faint(String text) {
     return colour ? "\u001b[2m" + text + "\u001b[0m" : text;
   }
 
-  String warning(String text) {
+  public String warning(String text) {
     return colour ? "\u001b[33m" + text + "\u001b[0m" : text;
   }
 }

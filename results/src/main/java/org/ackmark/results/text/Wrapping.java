@@ -1,4 +1,4 @@
-package org.ackmark.results.table;
+package org.ackmark.results.text;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +26,7 @@ public final class Wrapping {
   }
 
   /** Returns a term in its own column, with its meaning wrapped beside it. */
-  static List<String> definition(String term, int termWidth, String meaning, int width) {
+  public static List<String> definition(String term, int termWidth, String meaning, int width) {
     String gap = " ".repeat(GAP);
     return beside(gap + term + " ".repeat(termWidth - term.length()) + gap, meaning, width);
   }

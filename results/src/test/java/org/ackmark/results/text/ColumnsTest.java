@@ -1,4 +1,4 @@
-package org.ackmark.results.table;
+package org.ackmark.results.text;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;

@@ -1,16 +1,16 @@
-package org.ackmark.results.table;
+package org.ackmark.results.text;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.ackmark.results.table.Columns.Column;
+import org.ackmark.results.text.Columns.Column;
 
 /**
  * Lays out cells in columns as wide as their widest cell. Gaps are two spaces wide, from the left,
  * as far as the line allows. If the line is too long even with narrow gaps, the names in the first
  * column are truncated.
  */
-final class Grid {
+public final class Grid {
   private static final int MIN_NAME_WIDTH = 8;
 
   private final List<? extends Column<?>> columns;
@@ -37,27 +37,27 @@ final class Grid {
     return Math.min(width, Math.max(MIN_NAME_WIDTH, wished));
   }
 
-  boolean fits() {
+  public boolean fits() {
     return fits;
   }
 
   /** Returns whether the lines fit without truncating a name. */
-  boolean fitsWhole() {
+  public boolean fitsWhole() {
     return whole;
   }
 
-  int length() {
+  public int length() {
     return lengthWithNarrowGaps() + wideGaps;
   }
 
-  List<String> head() {
+  public List<String> head() {
     return List.of(
         line(columns.stream().map(Column::above).toList()),
         line(columns.stream().map(Column::head).toList()));
   }
 
   /** Returns the non-blank heading lines and a rule, each after the margin. */
-  List<String> top(String margin) {
+  public List<String> top(String margin) {
     List<String> lines = new ArrayList<>();
     head().stream()
         .filter(line -> !line.isBlank())
@@ -66,12 +66,12 @@ final class Grid {
     return lines;
   }
 
-  List<String> body() {
+  public List<String> body() {
     return rows.stream().map(this::line).toList();
   }
 
   /** Returns a row whose cells from column {@code from} on are replaced by a rule with a reason. */
-  String struck(int row, int from, String why) {
+  public String struck(int row, int from, String why) {
     int start = Math.min(from, wideGaps) + from + IntStream.of(widths).limit(from).sum();
     String kept = body().get(row);
     String before = kept.substring(0, Math.min(start, kept.length()));

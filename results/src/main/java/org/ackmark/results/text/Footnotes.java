@@ -1,4 +1,4 @@
-package org.ackmark.results.table;
+package org.ackmark.results.text;
 
 import java.util.ArrayList;
 import java.util.Collection;
@@ -9,39 +9,39 @@ import java.util.Set;
 /**
  * The footnotes of a table, numbered by first use, and the names of the columns that did not fit.
  */
-final class Footnotes {
+public final class Footnotes {
   private final List<String> texts = new ArrayList<>();
   private final Set<String> withoutRoom = new LinkedHashSet<>();
 
   /** Returns an independent copy that continues the numbering. */
-  Footnotes copy() {
+  public Footnotes copy() {
     Footnotes copy = new Footnotes();
     copy.texts.addAll(texts);
     return copy;
   }
 
-  void leftOut(List<String> columns) {
+  public void leftOut(List<String> columns) {
     withoutRoom.addAll(columns);
   }
 
-  Set<String> withoutRoom() {
+  public Set<String> withoutRoom() {
     return withoutRoom;
   }
 
   /** Returns "n/a" with a footnote that gives the reason. */
-  String notAvailable(String why) {
+  public String notAvailable(String why) {
     return noted("n/a", why);
   }
 
   /** Returns the text with the number of a footnote that gives the reason. */
-  String noted(String text, String why) {
+  public String noted(String text, String why) {
     if (!texts.contains(why)) {
       texts.add(why);
     }
     return text + "[" + (texts.indexOf(why) + 1) + "]";
   }
 
-  List<String> lines(TableStyle style) {
+  public List<String> lines(TableStyle style) {
     List<String> lines = new ArrayList<>();
     for (int i = 0; i < texts.size(); i++) {
       lines.addAll(style.wrapped("[" + (i + 1) + "] " + texts.get(i), 4));

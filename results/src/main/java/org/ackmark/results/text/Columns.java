@@ -1,4 +1,4 @@
-package org.ackmark.results.table;
+package org.ackmark.results.text;
 
 import java.util.ArrayList;
 import java.util.Collection;
@@ -39,7 +39,7 @@ public final class Columns<R> {
     }
   }
 
-  static String name(String above, String head) {
+  public static String name(String above, String head) {
     if (above.endsWith("-")) {
       return above.substring(0, above.length() - 1) + head;
     }
@@ -83,7 +83,7 @@ public final class Columns<R> {
     return this;
   }
 
-  Columns<R> without(Collection<String> names) {
+  public Columns<R> without(Collection<String> names) {
     Columns<R> copy = new Columns<>(rows);
     columns.stream().filter(c -> !names.contains(c.name())).forEach(copy.columns::add);
     copy.mark = mark;
@@ -160,7 +160,7 @@ public final class Columns<R> {
   }
 
   /** Lays the table out for a terminal, leaving {@code margin} characters free in each line. */
-  Grid grid(int margin, TableStyle style) {
+  public Grid grid(int margin, TableStyle style) {
     return new Grid(columns, cells(), margin, style);
   }
 }
