@@ -22,7 +22,7 @@ public record Latency(Long p50Ns, Long p99Ns, Long p999Ns, Long maxNs, String pe
     Checks.atLeast(0, "p50Ns", p50Ns);
     long[] present = present(p50Ns, p99Ns, p999Ns, maxNs);
     if (!Arrays.equals(present, LongStream.of(present).sorted().toArray())) {
-      throw new IllegalArgumentException("p50Ns, p99Ns, p999Ns and maxNs must not fall");
+      throw new IllegalArgumentException("p50Ns, p99Ns, p999Ns and maxNs must not decrease");
     }
     boolean partial = present.length > 0 && present.length < 4;
     if (partial && percentilesSkipped == null) {

@@ -132,7 +132,7 @@ public record Observation(
           "status " + status.label() + " without commits, metrics or durationNs");
     }
     if (status == Status.SKIPPED && measured) {
-      throw new IllegalArgumentException("status skipped with figures");
+      throw new IllegalArgumentException("status skipped with measurements");
     }
   }
 }

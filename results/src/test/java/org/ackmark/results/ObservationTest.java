@@ -26,7 +26,7 @@ class ObservationTest {
   @Test
   void shouldRejectASkippedObservationWithMeasurements() {
     builder.cost(Samples.cost(10, 1));
-    assertRefused("status skipped with figures", () -> builder.skipped("no O_DIRECT"));
+    assertRefused("status skipped with measurements", () -> builder.skipped("no O_DIRECT"));
   }
 
   @Test
@@ -71,7 +71,7 @@ class ObservationTest {
   @Test
   void shouldRejectDecreasingPercentiles() {
     assertRefused(
-        "p50Ns, p99Ns, p999Ns and maxNs must not fall", () -> new Latency(5L, 4L, 6L, 7L, null));
+        "p50Ns, p99Ns, p999Ns and maxNs must not decrease", () -> new Latency(5L, 4L, 6L, 7L, null));
   }
 
   @Test

@@ -192,7 +192,7 @@ class HistoryCommandTest {
     assertEquals(ExitCode.OK.code(), invocation.code(), invocation.err());
     assertTrue(
         invocation.out().contains("left out: 2026-02-03T120000Z-nightly: "), invocation.out());
-    assertTrue(invocation.out().contains("200 MiB are too much"), invocation.out());
+    assertTrue(invocation.out().contains("200 MiB is too large"), invocation.out());
   }
 
   private void nights(int before, int after) {

@@ -37,7 +37,7 @@ class BlockRecordTest {
     assertEquals(2, marked.size(), table); // the row, and why
     assertTrue(marked.getFirst().startsWith("~ group  "), table);
     assertTrue(marked.getLast().contains("the disk did 500 syncs/s just before it"), table);
-    assertTrue(table.contains("moved between 500 and 5,000 syncs/s while this ran."), table);
+    assertTrue(table.contains("varied between 500 and 5,000 syncs/s during the run."), table);
   }
 
   @Test

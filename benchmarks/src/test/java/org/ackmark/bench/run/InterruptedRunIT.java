@@ -42,7 +42,7 @@ class InterruptedRunIT {
       assertTrue(said.contains("Interrupted; results so far: " + out), said);
       assertTrue(said.endsWith("Report: " + out.resolve("report.html")), said);
       String report = Files.readString(out.resolve("report.html"));
-      assertTrue(report.contains("The run did not come to its end"), "an interrupted run as whole");
+      assertTrue(report.contains("The run did not finish"), "an interrupted run as whole");
       RunDirectory results = RunDirectory.open(out);
       assertEquals(RunStatus.INTERRUPTED, results.run().status());
       assertTrue(results.run().endedAt() != null, "the end was not written");

@@ -47,7 +47,7 @@ final class Choices {
     List<String> notes = new ArrayList<>();
     if (contenders.stream().noneMatch(this::counts)) {
       notes.add(
-          "No answer: none of these figures can be trusted. Run it again when nothing else uses the"
+          "No answer: none of these results is reliable. Run it again when nothing else uses the"
               + " machine.");
       return new Answers(List.of(), notes);
     }
@@ -59,7 +59,7 @@ final class Choices {
       answers.add(answer(promise, choices));
     }
     if (once) {
-      notes.add("One block is all that this rests on: a small difference means nothing.");
+      notes.add("This rests on one block, so small differences mean nothing.");
     }
     leftOut().ifPresent(notes::add);
     if (losses.results().isEmpty()) {
@@ -134,7 +134,7 @@ final class Choices {
     String need = promise.need();
     if (choices.isEmpty()) {
       return new Answer(
-          need, List.of(), "no log that keeps this promise has figures that can be trusted.");
+          need, List.of(), "no log that keeps this promise has reliable results.");
     }
     List<Answer.Pick> picks =
         choices.stream()

@@ -50,7 +50,7 @@ public record Baseline(String name, String fingerprint, String profileHash, List
               .formatted(name, runs.size(), MIN_RUNS, days(runs), MIN_DAYS);
       case VALID -> "%s is valid: %s runs on %s days".formatted(name, runs.size(), days(runs));
       case EXPIRED ->
-          "%s has expired: its last run is of %s, more than %s days ago; promote new runs"
+          "%s has expired: its last run is from %s, more than %s days ago; promote new runs"
               .formatted(name, last().atZone(ZoneOffset.UTC).toLocalDate(), EXPIRY.toDays());
     };
   }

@@ -103,13 +103,13 @@ public final class BaselineStore {
 
   private static void requireValid(StoredRun run) {
     if (run.run().status() != RunStatus.COMPLETE || run.torn()) {
-      throw new ResultsException(run.path(), "is not complete: no baseline is made of it");
+      throw new ResultsException(run.path(), "is not complete: it can't join a baseline");
     }
     long valid = run.observations().stream().filter(o -> o.status() == Status.OK).count();
     if (2 * valid < run.observations().size()) {
       throw new ResultsException(
           run.path(),
-          "only %s of %s observations ran as intended: no baseline is made of it"
+          "only %s of %s observations ran as intended: it can't join a baseline"
               .formatted(valid, run.observations().size()));
     }
   }

@@ -76,7 +76,7 @@ public final class CalibrationFile {
   private static void same(Path file, String what, String calibrated, String run) {
     if (!calibrated.equals(run)) {
       throw new ResultsException(
-          file, "is of the " + what + " " + calibrated + ", the run of " + run);
+          file, "has the " + what + " " + calibrated + ", but the run has " + run);
     }
   }
 

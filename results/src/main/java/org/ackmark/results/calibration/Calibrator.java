@@ -64,7 +64,7 @@ public final class Calibrator {
     List<Effect> effects = comparison.judged().stream().filter(e -> e.samples() > 1).toList();
     if (effects.isEmpty()) {
       throw new IllegalArgumentException(
-          "run=" + stored.run().id() + ", has no two blocks that count");
+          "run=" + stored.run().id() + ", has fewer than two valid blocks");
     }
     int blocks = effects.stream().mapToInt(e -> blocksFor(bound(e))).max().orElseThrow();
     return new Calibration(

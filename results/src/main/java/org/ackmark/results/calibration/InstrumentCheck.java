@@ -78,7 +78,7 @@ public final class InstrumentCheck {
     this.blocks = List.copyOf(byBlock.values());
     if (blocksEach < 2 || blocks.size() < 2 * blocksEach) {
       throw new IllegalArgumentException(
-          "blocks=%s in run=%s, blocksEach=%s: two comparisons are the least"
+          "blocks=%s in run=%s, blocksEach=%s: too few for two comparisons"
               .formatted(blocks.size(), stored.run().id(), blocksEach));
     }
   }
@@ -98,7 +98,7 @@ public final class InstrumentCheck {
             .findFirst()
             .orElseThrow(() ->
                 new IllegalArgumentException(
-                    "arm=" + arm.name() + ", no block that counts holds it beside the base"));
+                    "arm=" + arm.name() + ", no valid block has both it and the base"));
     return new Checked(
         arm.name(),
         arm.role(),

@@ -115,7 +115,7 @@ final class Family {
   }
 
   private static String blind(LogEffect e) {
-    return "by a margin of %s a build that is a fifth slower would pass for the same: calibrate again, with more blocks or a quieter machine, or name a --margin"
+    return "a margin of %s would pass a build that is a fifth slower as the same: calibrate again, with more blocks or a quieter machine, or set --margin"
         .formatted(Margin.range(e.margin().percent()));
   }
 

@@ -19,16 +19,16 @@ record Overall(Verdict verdict, String advice) {
     boolean good = verdict == Verdict.SAME || verdict == Verdict.IMPROVED;
     String advice = null;
     if (good && status == RunStatus.INTERRUPTED) {
-      advice = "a run that was interrupted is no good news";
+      advice = "an interrupted run cannot pass";
     }
     for (Effect control : controls.reversed()) {
       String variant = control.point().variant();
       if (changed(verdict) && changed(control.verdict())) {
         advice =
-            "the control arm, the base once more, was found to differ from it too (%s): what was found is not confirmed"
+            "the control arm, a copy of the base, also differs from the base (%s): the change is not confirmed"
                 .formatted(variant);
       } else if (good && control.failure() != null) {
-        advice = "the control arm, the base once more, lacks " + variant + ": nothing is confirmed";
+        advice = "the control arm, a copy of the base, lacks " + variant + ": nothing is confirmed";
       }
     }
     return new Overall(advice == null ? verdict : Verdict.INCONCLUSIVE, advice);

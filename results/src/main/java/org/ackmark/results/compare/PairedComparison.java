@@ -56,7 +56,7 @@ public final class PairedComparison {
   public static List<Comparison> of(StoredRun stored, List<Arm> candidates, Margins margins) {
     for (Arm candidate : candidates) {
       if (stored.run().arms() == null || !stored.run().arms().contains(candidate)) {
-        throw new IllegalArgumentException("candidate=" + candidate + ", no arm of the run");
+        throw new IllegalArgumentException("candidate=" + candidate + ", not an arm of the run");
       }
     }
     List<Arm> bases = stored.run().arms(Arm.Role.BASE);
@@ -161,7 +161,7 @@ public final class PairedComparison {
     Gaps ran = gaps(point, base, candidate);
     Gaps gaps = lost == 0 ? ran : ran.lacking(metric, lost, pairs.size());
     if (values.isEmpty()) {
-      String why = gaps.complete() ? "no block that counts holds it for both arms" : null;
+      String why = gaps.complete() ? "no valid block has it for both arms" : null;
       double[] none = {};
       return LogEffect.none(point, metric, none, none, margin, why, gaps);
     }
@@ -192,7 +192,7 @@ public final class PairedComparison {
       return String.format(
           Locale.ROOT,
           "too few blocks (%s): with them no p is below %.2g, and with %s primary metrics one must"
-              + " be below %.2g; %s blocks are the least",
+              + " be below %.2g; at least %s blocks are needed",
           blocks.count(),
           smallest,
           size,
@@ -212,7 +212,7 @@ public final class PairedComparison {
       case INTERRUPTED ->
           notes.add(
               "the run was interrupted; only its blocks so far count, and ackmark run --resume"
-                  + " goes on with it");
+                  + " continues it");
       case FAILED -> notes.add("the run failed: " + run.reason());
     }
     return notes;

@@ -200,7 +200,7 @@ public final class SessionComparison {
     String why = new Gaps(coverage.lacking(point), coverage.disturbed(point)).with();
     return why != null
         ? why
-        : "%s runs of the base have a %s, %s must"
+        : "%s runs of the base have a %s, but %s are needed"
             .formatted(before.length, metric.label(), Baseline.MIN_RUNS);
   }
 
@@ -246,7 +246,7 @@ public final class SessionComparison {
         .findFirst()
         .ifPresent(r ->
             reasons.add(
-                "run %s shows only that each log works: its profile '%s' measures too briefly for figures"
+                "run %s shows only that each log works: its profile '%s' is too short to measure anything"
                     .formatted(r.run().id(), r.run().profileName())));
     return reasons;
   }
@@ -260,7 +260,7 @@ public final class SessionComparison {
     long days = Baseline.days(base);
     if (base.size() < Baseline.MIN_RUNS || days < Baseline.MIN_DAYS) {
       reasons.add(
-          "the base has %s of %s; a verdict can be given from %s runs of %s days on, which show how much runs differ anyway"
+          "the base has %s of %s; a verdict needs at least %s runs on %s days, to estimate the noise between runs"
               .formatted(
                   Quantities.count(base.size(), "run"),
                   Quantities.count(days, "day"),

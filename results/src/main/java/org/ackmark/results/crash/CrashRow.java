@@ -45,7 +45,7 @@ public record CrashRow(
       CrashVerdict judged = judged(log, crashClass, outcome);
       if (verdict != judged) {
         throw new IllegalArgumentException(
-            "verdict=" + verdict + ", but the figures say " + judged);
+            "verdict=" + verdict + ", but the outcome says " + judged);
       }
     }
     if (lossProbabilityBound != null && (outcome == null || !outcome.lostNothing())) {

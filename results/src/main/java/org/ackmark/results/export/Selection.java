@@ -16,7 +16,7 @@ import org.ackmark.results.Status;
  * @param leftOut the number of the arm's other observations, by reason
  */
 public record Selection(List<Observation> observations, Map<String, Integer> leftOut) {
-  private static final String WITHOUT_METRIC = "without a figure";
+  private static final String WITHOUT_METRIC = "without a metric";
 
   public Selection {
     observations = List.copyOf(observations);

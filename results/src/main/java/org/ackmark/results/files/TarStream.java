@@ -105,7 +105,7 @@ final class TarStream extends InputStream {
   }
 
   private static IOException notTar() {
-    return new IOException("it is damaged, or no tar or zip archive");
+    return new IOException("it is damaged, or not a tar or zip archive");
   }
 
   private static long number(byte[] header, int offset, int length) throws IOException {

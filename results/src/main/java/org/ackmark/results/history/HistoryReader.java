@@ -55,7 +55,7 @@ final class HistoryReader {
         if (!Files.exists(directory.resolve(RunDirectory.RUN))) {
           leaveOut(directory, "has no " + RunDirectory.RUN);
         } else if (RunDirectory.open(directory).run().status() == RunStatus.INTERRUPTED) {
-          leaveOut(directory, "interrupted, or still going on");
+          leaveOut(directory, "interrupted, or still running");
         } else {
           runs.add(StoredRun.read(directory));
         }

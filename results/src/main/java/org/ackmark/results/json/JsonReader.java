@@ -138,7 +138,7 @@ public final class JsonReader {
         line,
         String.format(
             Locale.ROOT,
-            "%,d MiB are too much for a file of a run: %,d MiB are the most",
+            "%,d MiB is too large for a file of a run: the limit is %,d MiB",
             size >> 20,
             max >> 20));
   }

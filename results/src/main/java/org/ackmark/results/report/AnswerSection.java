@@ -65,7 +65,7 @@ final class AnswerSection {
   private static Optional<String> finding(RunView run) {
     if (run.run().arms() != null && run.comparisons().isEmpty()) {
       return Optional.of(
-          "%s were measured side by side; ackmark compare tells how they differ"
+          "%s were measured side by side; ackmark compare shows how they differ"
               .formatted(Quantities.count(run.run().arms().size(), "build")));
     }
     Stream<Chart<?>> charts = Charts.ALL.stream();

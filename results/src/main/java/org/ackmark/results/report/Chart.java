@@ -44,7 +44,7 @@ public abstract class Chart<P> {
   static String shownOnly(List<?> shown, String which, List<?> all) {
     return shown.size() == all.size()
         ? ""
-        : "Shown are the %s %s, of %s.".formatted(shown.size(), which, all.size());
+        : "Showing the %s %s, of %s.".formatted(shown.size(), which, all.size());
   }
 
   /** Returns whether a drawing adds anything to the message. */

@@ -61,11 +61,8 @@ final class CostChart extends Chart<CostChart.Row> {
   CostChart() {
     super(
         "costs",
-        "What a commit asks of the device",
-        "Shorter is cheaper. Below 1 sync per commit, several commits share one. Above 1 byte"
-            + " per byte of record lies what headers and padding cost. Above 1 flush per sync"
-            + " lies what the file system adds; below, syncs that were under way together and"
-            + " became one, or did not reach the device.");
+        "Device work per commit",
+        "Shorter is cheaper. Below 1 sync per commit, several commits share one. Above 1 byte per byte of record is the overhead of headers and padding. Above 1 flush per sync, the file system adds flushes; below 1, concurrent syncs were merged or did not reach the device.");
   }
 
   @Override
@@ -107,7 +104,7 @@ final class CostChart extends Chart<CostChart.Row> {
   public String remark(List<Row> rows, List<Row> all) {
     return rows.size() <= MAX_ROWS
         ? ""
-        : "Drawn are the first %s of %s; the numbers are complete."
+        : "The first %s of %s are drawn; the table is complete."
             .formatted(MAX_ROWS, rows.size());
   }
 

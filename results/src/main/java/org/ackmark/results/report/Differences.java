@@ -21,10 +21,10 @@ final class Differences {
     String message =
         rows.isEmpty()
             ? "Machine, method and profile are the same in both runs"
-            : "The runs differ in %s, before any figure"
+            : "The setups of the runs differ in %s"
                 .formatted(Quantities.count(rows.size(), "fact"));
     Element section =
-        Html.section("differences", "Before the figures", message)
+        Html.section("differences", "Setup", message)
             .add(
                 Html.text(
                     "p",

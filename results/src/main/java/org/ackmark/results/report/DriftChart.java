@@ -64,8 +64,8 @@ final class DriftChart extends Chart<DriftChart.Data> {
   DriftChart() {
     super(
         "drift",
-        "Was the device the same all the time?",
-        "Each mark is a look at the bare device before, between or after the blocks. A level"
+        "Was the device stable?",
+        "Each mark is a probe of the bare device before, between or after the blocks. A level"
             + " line means that blocks can be compared; a shaded block was marked as disturbed.");
   }
 
@@ -110,18 +110,18 @@ final class DriftChart extends Chart<DriftChart.Data> {
     double min = medians.getMin();
     double max = medians.getMax();
     if (data.probes.size() == 1) {
-      return "The device took %s for one %s; it was looked at once"
+      return "The device took %s for one %s; it was probed once"
           .formatted(Quantities.time(min), data.method());
     }
     if (max / min < STABLE) {
       return String.format(
           Locale.ROOT,
-          "The device held still: one %s took %s, give or take %.0f %%",
+          "The device was stable: one %s took %s, give or take %.0f %%",
           data.method(),
           Quantities.time((min + max) / 2),
           Math.max(1, 50 * (max / min - 1)));
     }
-    return "The device did not hold still: one %s took between %s and %s"
+    return "The device was not stable: one %s took between %s and %s"
         .formatted(data.method(), Quantities.time(min), Quantities.time(max));
   }
 

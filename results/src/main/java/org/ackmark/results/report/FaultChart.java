@@ -78,11 +78,8 @@ final class FaultChart extends Chart<FaultChart.Panel> {
   FaultChart() {
     super(
         "faults",
-        "Does work go on when a replica fails?",
-        "Above, what was done per second in each interval, from zero; below, the 99th percentile"
-            + " of times, or thin, where they are too few for it, the longest. One line for each"
-            + " block, dashed where it did not run as intended; zero on the axis of time is when"
-            + " the fault began, and it lasts as long as the ground is tinted. A thick line at"
+        "Does work continue when a replica fails?",
+        "Above: the throughput in each interval, from zero. Below: the 99th percentile of latency, or the maximum as a thin line where samples are too few. One line for each block, dashed where it did not run as intended. The fault starts at time zero and lasts as long as the background is tinted. A thick line at"
             + " the bottom: nothing was acknowledged.");
   }
 
@@ -155,7 +152,7 @@ final class FaultChart extends Chart<FaultChart.Panel> {
                 + panel.percentLeft();
     return silence > 0
         ? "acknowledged nothing for %s, and its %s".formatted(Course.seconds(silence), throughput)
-        : "went on in every interval; its " + throughput;
+        : "kept working in every interval; its " + throughput;
   }
 
   @Override
@@ -164,7 +161,7 @@ final class FaultChart extends Chart<FaultChart.Panel> {
     String unrecorded =
         recorded.size() == all.size()
             ? ""
-            : "Of %s no course was recorded."
+            : "No time series was recorded for %s."
                 .formatted(Quantities.count(all.size() - recorded.size(), "point"));
     return Phrases.joined(" ", shownOnly(shown, "that suffered most", recorded), unrecorded);
   }

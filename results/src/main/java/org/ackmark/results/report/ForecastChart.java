@@ -102,11 +102,8 @@ final class ForecastChart extends Chart<ForecastChart.Group> {
   ForecastChart() {
     super(
         "forecast",
-        "Was it foreseen?",
-        "W of N replicas have to answer. Hollow: what the W-th fastest of the nodes takes for round"
-            + " trip and sync, each looked at alone, all at the same time. Filled: what commits"
-            + " took. The bar between them is what queueing adds, and the figure beside it how many"
-            + " times the prediction that makes; a broken line means faster than predicted. The"
+        "Measured against predicted",
+        "W of N replicas have to answer. Hollow: the predicted time, which is the round trip and sync of the W-th fastest node, with all nodes probed separately at the same time. Filled: the measured commit time. The bar between them is queueing, and the number beside it is measured divided by predicted; a broken line means faster than predicted. The"
             + " small bar splits the predicted median into network (left, pale) and sync (right,"
             + " strong).");
   }

@@ -87,8 +87,7 @@ final class ForestChart extends Chart<ForestChart.Panel> {
         "effects",
         "What the candidate changes",
         "Right is better, whatever the metric. A square is the estimate over the blocks, its"
-            + " line the 95 % interval, the grey band the change that does not matter, the small"
-            + " ticks the least change that would be found. Bold: the declared metric, which"
+            + " line the 95 % interval, the grey band the margin of irrelevant changes, the small ticks the smallest detectable change. Bold: the declared metric, which"
             + " alone is judged. Hollow: not judged, or the base against itself.");
   }
 
@@ -158,7 +157,7 @@ final class ForestChart extends Chart<ForestChart.Panel> {
     long same = judged.stream().filter(effect -> effect.verdict() == Verdict.SAME).count();
     return same == judged.size()
         ? "Nothing changed by more than its margin, in all %s that were judged".formatted(same)
-        : "Inconclusive: %s of %s can not be told from chance yet"
+        : "Inconclusive: %s of %s may still be chance"
             .formatted(judged.size() - same, judged.size());
   }
 
@@ -190,7 +189,7 @@ final class ForestChart extends Chart<ForestChart.Panel> {
         .number("effect", Row::percent)
         .text("95 % interval", Row::interval)
         .number("margin", row -> "±" + Quantities.percent(row.effect.marginPercent()))
-        .number("found from", row -> Quantities.percent(row.effect.detectablePercent()))
+        .number("detectable", row -> Quantities.percent(row.effect.detectablePercent()))
         .number("pairs", row -> Integer.toString(row.effect.samples()))
         .text("verdict", Row::verdict);
   }

@@ -90,10 +90,10 @@ final class HeatChart extends Chart<HeatChart.Panel> {
     Panel worst = panels.getFirst();
     String longest = Quantities.time(worst.worst().maxNs());
     if (worst.stall() < STANDS_OUT) {
-      return "No stall stands out: none is more than %s times as long as is usual"
+      return "No stall stands out: none is more than %s times as long as usual"
           .formatted(Quantities.times(worst.stall()));
     }
-    return "A stall of %s stands out, %s after the begin, %s times as long as is usual (%s)"
+    return "A stall of %s stands out, %s after the start, %s times as long as usual (%s)"
         .formatted(
             longest,
             Course.seconds(worst.worst().startSeconds()),

@@ -104,9 +104,7 @@ final class LossChart extends Chart<LossChart.Data> {
     super(
         "loss",
         "What an acknowledged write costs, and what it is worth",
-        "On the left what 99 in 100 commits take at most, on the right what a loss of power took"
-            + " in the worst crash that was tried. The upright line is what the variant promises to"
-            + " lose at most; an arrow, that nothing limits it. Bold: the fastest of its group.");
+        "Left: the 99th percentile of a commit. Right: the worst loss in the tested power cuts. The vertical line is the variant's promised limit; an arrow means that there is none. Bold: the fastest of its group.");
   }
 
   @Override

@@ -124,8 +124,7 @@ public final class Page {
       Html.fact(
           terms,
           "guarantee",
-          "What an acknowledged commit survives. Compare within a guarantee: across, figures answer"
-              + " different questions.");
+          "What an acknowledged commit survives. Compare within a guarantee: results of different guarantees answer different questions.");
       Html.fact(terms, "loss", LossWords.MEANING);
       Html.fact(terms, "simulated", LossWords.SIMULATED_MEANING);
       Html.fact(
@@ -141,13 +140,11 @@ public final class Page {
       Html.fact(
           terms,
           "block",
-          "One round in which everything is measured once, each in a fresh process. Figures are"
-              + " medians over the blocks; below a rate stand its least and its greatest block.");
+          "One round in which everything is measured once, each in a fresh process. Values are medians over the blocks; the range below a rate is from its slowest to its fastest block.");
       Html.fact(
           terms,
           "disturbed",
-          "The device changed so much during the block that its figures are marked, and enter"
-              + " medians only where there are no others.");
+          "The device changed so much during the block that its values are marked, and are used for medians only if there are no others.");
       return Html.section("guide", "How to read this", "What the words mean").add(terms);
     }
   }
@@ -181,7 +178,7 @@ public final class Page {
       if (run.git() == null) {
         return run.toolVersion();
       }
-      String dirty = run.git().dirty() ? ", with changes beside it" : "";
+      String dirty = run.git().dirty() ? ", with uncommitted changes" : "";
       return run.toolVersion() + ", commit " + run.git().commit() + dirty;
     }
 

@@ -127,7 +127,7 @@ final class PercentileChart extends Chart<PercentileChart.Panel> {
                     valid.size() < all.size() ? "ran as intended and " : "",
                     Words.survived(strongest),
                     longest(valid, oneIn)))
-        .orElse("There are too few commits to tell whose slow ones take longest");
+        .orElse("There are too few commits to compare the tails");
   }
 
   /** Names the curve with the longest tail, at a quantile that all curves reach. */

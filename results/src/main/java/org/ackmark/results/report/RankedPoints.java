@@ -90,7 +90,7 @@ record RankedPoints(Work work, List<Measured> points, RunView run) {
             does(fastest),
             faster(Pace.of(fastest.summary()) / Pace.of(slowest.summary())),
             slowest.name(),
-            once ? ", as far as one block can tell" : "");
+            once ? ", judging by one block" : "");
   }
 
   private static String does(Measured measured) {

@@ -90,7 +90,7 @@ final class RunNotes {
     if (view.run().status() == RunStatus.INTERRUPTED) {
       String reason = view.run().reason() == null ? "" : " (" + view.run().reason() + ")";
       sentences.add(
-          "The run did not come to its end%s: what is here is sound, the rest was not measured."
+          "The run did not finish%s: these results are valid, the rest was not measured."
               .formatted(reason));
     }
     view.comparisons().forEach(comparison -> sentences.add(found(comparison)));
@@ -141,13 +141,13 @@ final class RunNotes {
       return "Each rate was offered once: a small difference means nothing.";
     }
     if (blocks == 1) {
-      return "One block says nothing about how figures vary: a small difference means nothing.";
+      return "One block says nothing about how results vary: a small difference means nothing.";
     }
     return blocks < BLOCKS_FOR_INTERVALS
         ? blocks
-            + " blocks are too few to say how sure a figure is: a difference within the ranges"
+            + " blocks are too few for a confidence interval: a difference within the ranges"
             + " shown means nothing."
-        : "Figures are medians over %s blocks.".formatted(blocks);
+        : "Values are medians over %s blocks.".formatted(blocks);
   }
 
   private long marked() {

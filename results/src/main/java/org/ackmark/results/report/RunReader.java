@@ -185,7 +185,7 @@ public final class RunReader {
     List<String> gaps() {
       List<String> gaps = new ArrayList<>(faults.subList(0, Math.min(MAX_NAMED, faults.size())));
       if (faults.size() > MAX_NAMED) {
-        gaps.add(faults.size() - MAX_NAMED + " more histogram files can not be read.");
+        gaps.add(faults.size() - MAX_NAMED + " more histogram files cannot be read.");
       }
       return gaps;
     }

@@ -64,9 +64,9 @@ final class SurfaceChart extends Chart<SurfaceChart.Surface> {
   SurfaceChart() {
     super(
         "surface",
-        "Does it pay to wait for company?",
+        "Does a group delay pay?",
         "Down, a group waits longer for more commits to join it; to the right, more writes wait"
-            + " at once. The stronger the tone, the greater the figure.");
+            + " at once. The stronger the tone, the greater the value.");
   }
 
   private static long delayNs(Measured point) {

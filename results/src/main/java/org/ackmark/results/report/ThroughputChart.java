@@ -110,11 +110,11 @@ final class ThroughputChart extends Chart<ThroughputChart.Panel> {
     if (worst.unrest() < STEADY) {
       return String.format(
           Locale.ROOT,
-          "Throughput holds still: nothing moves by more than %.0f %%",
+          "Throughput is steady: nothing varies by more than %.0f %%",
           Math.max(1, 100 * worst.unrest()));
     }
     DoubleSummaryStatistics rates = worst.rates().summaryStatistics();
-    return "Least steady: %s moves between %s and %s commits/s"
+    return "Least steady: %s varies between %s and %s commits/s"
         .formatted(worst.title, Quantities.rate(rates.getMin()), Quantities.rate(rates.getMax()));
   }
 

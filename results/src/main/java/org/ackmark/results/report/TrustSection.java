@@ -33,9 +33,9 @@ final class TrustSection {
         verdict(run),
         run.environment()
             .map(TrustSection::machine)
-            .orElseGet(() -> Html.text("p", "quiet", "Nothing is known of the machine.")),
+            .orElseGet(() -> Html.text("p", "quiet", "Nothing is known about the machine.")),
         warnings.empty()
-            ? Html.text("p", "quiet", "The doctor found nothing to warn of.")
+            ? Html.text("p", "quiet", "The doctor found nothing to warn about.")
             : Element.of("div", "doctor").add(Html.text("h3", "The doctor warns")).add(warnings));
   }
 

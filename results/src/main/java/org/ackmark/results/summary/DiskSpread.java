@@ -45,8 +45,8 @@ public record DiskSpread(double minPerSecond, double maxPerSecond) {
     String min = rounded(minPerSecond);
     String max = rounded(maxPerSecond);
     return min.equals(max)
-        ? "The disk itself did " + max + " syncs/s all the time while this ran."
-        : "The disk itself moved between " + min + " and " + max + " syncs/s while this ran.";
+        ? "The disk itself did " + max + " syncs/s throughout the run."
+        : "The disk itself varied between " + min + " and " + max + " syncs/s during the run.";
   }
 
   /** Rounds to two digits; more would suggest that the speed is stable. */

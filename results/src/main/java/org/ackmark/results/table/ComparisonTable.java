@@ -51,7 +51,7 @@ public final class ComparisonTable {
     Groups.by(comparison.dropped(), d -> d.reason(), d -> "block " + (d.block() + 1))
         .forEach((reason, blocks) ->
             style
-                .wrapped("counts for no arm: " + counted(blocks, ", ") + ": " + reason, 2)
+                .wrapped("excluded for all arms: " + counted(blocks, ", ") + ": " + reason, 2)
                 .forEach(line -> lines.add(style.warning(line))));
     if (comparison.judged().stream().anyMatch(e -> e.detectablePercent() != null)) {
       style.wrapped(detectable(), 2).forEach(line -> lines.add(style.faint(line)));
@@ -203,7 +203,7 @@ public final class ComparisonTable {
 
   private String sentence(Effect effect) {
     if (effect.effectPercent() == null) {
-      return EffectCells.title(effect) + " has no figure to compare";
+      return EffectCells.title(effect) + " has no value to compare";
     }
     String head =
         "%s %s %s, %s"
@@ -222,6 +222,6 @@ public final class ComparisonTable {
       return "";
     }
     String unit = comparison.design() == Design.PAIRED_BLOCKS ? "more block" : "more run";
-    return ", about %s would tell".formatted(Quantities.count(effect.moreSamples(), unit));
+    return ", about %s would decide".formatted(Quantities.count(effect.moreSamples(), unit));
   }
 }

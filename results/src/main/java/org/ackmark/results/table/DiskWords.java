@@ -31,7 +31,7 @@ public final class DiskWords {
   public static List<String> reading(Machines machines) {
     List<String> sentences = new ArrayList<>();
     sentences.add(
-        "Commits/s at 1 and at %s writers are those of the fastest logs that lose nothing when the power fails; lost says what crashes took of them, or (promised) that their run has no record of crashes."
+        "Commits/s at 1 and at %s writers are those of the fastest logs that lose nothing when the power fails; lost is their loss in crash tests, or (promised) if their run has no crash results."
             .formatted(MeasuredDisk.MANY));
     if (machines.disks().stream().anyMatch(DiskWords::lacksPercentile)) {
       sentences.add(
@@ -49,7 +49,7 @@ public final class DiskWords {
             .toList();
     if (!units.isEmpty()) {
       sentences.add(
-          "Per price: commits/s at %s writers for each 1 of the price."
+          "Per price: commits/s at %s writers per unit of price."
               .formatted(MeasuredDisk.MANY));
     }
     if (units.size() > 1) {

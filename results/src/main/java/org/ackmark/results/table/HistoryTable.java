@@ -105,7 +105,7 @@ public final class HistoryTable {
     if (!series.enough()) {
       lines.add(
           style.warning(
-              "  changes are sought in %s runs or more; here %s"
+              "  change detection needs %s runs or more; here %s"
                   .formatted(
                       Series.MIN_RUNS,
                       series.validSessions().size() == 1

@@ -52,7 +52,7 @@ public final class LossTable {
   private String text() {
     Footnotes footnotes = new Footnotes();
     List<String> lines = new ArrayList<>();
-    lines.add(style.strong("what a crash takes of what was acknowledged" + style.dot() + effort()));
+    lines.add(style.strong("acknowledged writes lost in a crash" + style.dot() + effort()));
     lines.addAll(new LossGrid(result, style, footnotes).lines());
     addPart(lines, broken());
     addPart(lines, footnotes.lines(style).stream().map(style::faint).toList());
@@ -122,7 +122,7 @@ public final class LossTable {
         style.wrapped(style.tick() + " " + name, INDENT).forEach(lines::add);
       } else {
         style
-            .wrapped("! " + name + ", intended was: " + control.intended(), INDENT)
+            .wrapped("! " + name + ", expected: " + control.intended(), INDENT)
             .forEach(line -> lines.add(style.warning(line)));
       }
     }
@@ -140,7 +140,7 @@ public final class LossTable {
     define(
         lines,
         "a time",
-        "From the oldest lost record's acknowledgement to the newest's: so much is gone.");
+        "The span from the oldest lost acknowledgement to the newest.");
     if (outcomes().anyMatch(CrashOutcome::lostAWholeRun)) {
       define(lines, LossWords.ALL_OF_RUN, LossWords.ALL_OF_RUN_MEANING);
     }
@@ -155,7 +155,7 @@ public final class LossTable {
               + " not simulated.");
     }
     if (has(CrashVerdict.BROKEN)) {
-      define(lines, LossWords.BROKEN, "It lost more than it may, or did not come back as it was.");
+      define(lines, LossWords.BROKEN, "It lost more than it may, or did not recover correctly.");
     }
     if (outcomes().anyMatch(outcome -> outcome.lostNothing() && !outcome.isConclusive())) {
       define(lines, LossWords.TOO_FEW, "Nothing was lost, in too few crashes to say so.");
@@ -164,10 +164,9 @@ public final class LossTable {
       define(
           lines,
           "p99",
-          "Of the commits on the disk of --dir, 99 in 100 took no longer: from the arrival of the"
-              + " line 'begin' to that of 'ack', with what the driver and the pipe add.");
+          "The 99th percentile of a commit on the disk of --dir, from the line 'begin' to the line 'ack'. It includes the overhead of driver and pipe.");
     }
-    define(lines, "runs", "Recorded ones, that the states are made from." + bound());
+    define(lines, "runs", "The recorded runs that the states come from." + bound());
     return lines;
   }
 

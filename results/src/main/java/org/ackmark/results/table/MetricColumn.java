@@ -58,8 +58,8 @@ public record MetricColumn(
               Quantile.P50,
               "Time from submit to acknowledgement: half of the commits take no longer.",
               Latency::p50Ns),
-          ofTime(Quantile.P99, "The same for 99 in 100 commits.", Latency::p99Ns),
-          ofTime(Quantile.P999, "The same for 999 in 1000 commits.", Latency::p999Ns),
+          ofTime(Quantile.P99, "The time within which 99 in 100 commits are acknowledged.", Latency::p99Ns),
+          ofTime(Quantile.P999, "The time within which 999 in 1000 commits are acknowledged.", Latency::p999Ns),
           new MetricColumn(
               "syncs/",
               "commit",
@@ -73,7 +73,7 @@ public record MetricColumn(
               "ciency",
               false,
               "Commits/s as a share of what one write and one sync for the records of all writers"
-                  + " would give. 1 is ideal; above 1 several syncs were under way at once, or the"
+                  + " would give. 1 is ideal; above 1 several syncs were in flight at once, or the"
                   + " device was faster than when it was probed.",
               row -> row.cost().efficiency(),
               Quantities::ratio,
@@ -115,7 +115,7 @@ public record MetricColumn(
         Quantities::time,
         row ->
             row.latency().maxNs() == null
-                ? "no times were taken"
+                ? "latency was not measured"
                 : "%s needs %s commits, so that %s are beyond it"
                     .formatted(
                         quantile.label(),

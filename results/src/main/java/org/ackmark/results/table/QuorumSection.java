@@ -246,7 +246,7 @@ final class QuorumSection {
           row -> {
             Summary summary = measured.apply(row);
             return summary != null && summary.measured() && predictedNs(summary) == null
-                ? footnotes.notAvailable("not predicted: no node was looked at alone")
+                ? footnotes.notAvailable("not predicted: no node was measured alone")
                 : predicted.apply(row);
           });
     }
@@ -269,7 +269,7 @@ final class QuorumSection {
       }
       Number value = field.apply(summary);
       return value == null
-          ? footnotes.notAvailable("not measured, or too few to tell")
+          ? footnotes.notAvailable("not measured, or too few samples")
           : words.apply(value);
     };
   }

@@ -40,8 +40,7 @@ final class QuorumWords {
     if (summaries.stream().anyMatch(s -> s.metrics().containsKey(PREDICTED_P50_NS))) {
       terms.put(
           "predicted",
-          "What half of the commits should take at most: round trip and sync of the W-th of N"
-              + " nodes, each alone; above it lies queueing.");
+          "The expected median commit time: round trip and sync of the W-th of N nodes, each measured alone. Any excess is queueing.");
     }
     if (summaries.stream().anyMatch(QuorumWords::hedged)) {
       terms.put(
@@ -54,8 +53,7 @@ final class QuorumWords {
     if (summaries.stream().anyMatch(s -> Fault.of(s.point()).isPresent())) {
       terms.put(
           "fault",
-          "One replica was slow, down, or down and then back for a part of the time; figures are"
-              + " of all of it, so compare them with no others.");
+          "One replica was slow, down, or down and then back for a part of the time; the values cover the whole time, so do not compare them with others.");
     }
     return terms;
   }

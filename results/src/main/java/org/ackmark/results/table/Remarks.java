@@ -164,7 +164,7 @@ final class Remarks {
       return left + " of " + summary.observations() + " blocks left out, " + status;
     }
     return left == 0
-        ? status + " in every block, shown all the same"
-        : status + ", no block ran as intended, the others shown all the same";
+        ? status + " in every block, shown anyway"
+        : status + ", no block ran as intended, the others shown anyway";
   }
 }

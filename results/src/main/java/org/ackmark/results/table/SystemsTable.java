@@ -53,7 +53,7 @@ public final class SystemsTable {
     Columns<String> columns = Columns.of(List.copyOf(logs.keySet())).text("log", name -> name);
     FILE_SYSTEMS.forEach(type -> columns.number(type, name -> withRuns(logs.get(name), type)));
     return "\n"
-        + style.strong("What power cuts took of the other logs; ackmark systems explains it")
+        + style.strong("Losses of the other logs in power cuts; ackmark systems explains it")
         + "\n"
         + columns.render(style);
   }

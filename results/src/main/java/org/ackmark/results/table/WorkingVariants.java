@@ -44,7 +44,7 @@ public final class WorkingVariants {
     lines.addAll(Remarks.below(broken, style));
     lines.add("");
     style
-        .wrapped("Each ran only for a moment, so no figures are claimed; ackmark run measures.", 0)
+        .wrapped("Each ran only for a moment, so no results are shown; ackmark run measures.", 0)
         .forEach(line -> lines.add(style.faint(line)));
     return String.join("\n", lines) + "\n";
   }

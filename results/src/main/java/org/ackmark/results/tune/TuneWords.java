@@ -111,7 +111,7 @@ public final class TuneWords {
             ? ""
             : " at " + Quantities.number(setting.ratePerSecond()) + "/s";
     if (setting.p99Ns() == null) {
-      return "no figures" + at;
+      return "not measured" + at;
     }
     String range =
         setting.p99LowNs() == null || setting.p99HighNs() == null

@@ -117,14 +117,14 @@ class AnswersTest {
   @Test
   void shouldSayThatOneBlockProvesLittle() {
     blocks("group", 64, 90_000);
-    assertTrue(text().contains("One block is all that this rests on"), text());
+    assertTrue(text().contains("This rests on one block"), text());
   }
 
   @Test
   void shouldAnswerNothingFromDisturbedResults() {
     observations.add(observation("group", 64, 0, 90_000, Status.DISTURBED));
     assertTrue(answers().all().isEmpty());
-    assertTrue(text().contains("No answer: none of these figures can be trusted."), text());
+    assertTrue(text().contains("No answer: none of these results is reliable."), text());
   }
 
   @Test

@@ -29,7 +29,7 @@ class SelectionTest {
     Selection selection = Selection.of(ALL, null, false);
     assertEquals(List.of(OK), selection.observations());
     assertEquals(
-        "1 disturbed, 1 failed, 1 missed, 1 skipped, 1 without a figure", selection.leftOutText());
+        "1 disturbed, 1 failed, 1 missed, 1 skipped, 1 without a metric", selection.leftOutText());
     assertTrue(selection.leftOutUnreliable());
   }
 
@@ -37,7 +37,7 @@ class SelectionTest {
   void shouldKeepUnreliableObservationsOnlyIfAsked() {
     Selection selection = Selection.of(ALL, null, true);
     assertEquals(List.of(OK, DISTURBED, MISSED), selection.observations());
-    assertEquals(Map.of("failed", 1, "skipped", 1, "without a figure", 1), selection.leftOut());
+    assertEquals(Map.of("failed", 1, "skipped", 1, "without a metric", 1), selection.leftOut());
     assertFalse(selection.leftOutUnreliable());
   }
 

@@ -201,7 +201,7 @@ class HistoryTest {
     assertEquals(1, only(history).sessions().size());
     assertEquals(
         List.of(
-            new LeftOut(name(killed), null, "interrupted, or still going on"),
+            new LeftOut(name(killed), null, "interrupted, or still running"),
             new LeftOut(
                 name(foreign),
                 null,

@@ -57,7 +57,7 @@ class JsonReaderTest {
 
   private static void assertTooLarge(String start, Executable reading) {
     String message = assertThrows(ResultsException.class, reading).getMessage();
-    assertTrue(message.startsWith(start + " are too much"), message);
+    assertTrue(message.startsWith(start + " is too large"), message);
   }
 
   @Test

@@ -58,7 +58,7 @@ class HistogramFilesTest {
       hole.setLength(1L << 40);
     }
     ResultsException e = assertThrows(ResultsException.class, () -> HistogramFiles.readLog(file));
-    assertTrue(e.getMessage().contains("are too much"), e::getMessage);
+    assertTrue(e.getMessage().contains("is too large"), e::getMessage);
   }
 
   @Test

@@ -33,7 +33,7 @@ class MessageTest {
     says(
         run().add(ok("group", 0, 1_300)).add(ok("sync", 0, 1_000)),
         "With 64 callbacks, group commits 30 % faster than sync, at the same guarantee,"
-            + " as far as one block can tell");
+            + " judging by one block");
   }
 
   @Test
@@ -87,14 +87,14 @@ class MessageTest {
   void shouldSayWhetherTheDeviceWasStable() {
     says(
         run().add(ok("group", 0, 900)).probe(0, 400_000).probe(1, 404_000),
-        "The device held still: one fdatasync of 4 KiB took 402 µs, give or take 1 %");
+        "The device was stable: one fdatasync of 4 KiB took 402 µs, give or take 1 %");
   }
 
   @Test
   void shouldSayThatTheDeviceDrifted() {
     says(
         run().add(ok("group", 0, 900)).probe(0, 200_000).probe(1, 600_000),
-        "The device did not hold still: one fdatasync of 4 KiB took between 200 µs and 600 µs");
+        "The device was not stable: one fdatasync of 4 KiB took between 200 µs and 600 µs");
   }
 
   @Test
@@ -125,14 +125,14 @@ class MessageTest {
         run()
             .add(ok("group", 0, 900))
             .compared(SampleRun.effect("sync", 20.0, -10.0, 50.0, Verdict.INCONCLUSIVE)),
-        "Inconclusive: 1 of 1 can not be told from chance yet");
+        "Inconclusive: 1 of 1 may still be chance");
   }
 
   @Test
   void shouldNameAStallThatStandsOut() {
     says(
         run().offered("group", Guarantee.POWER_LOSS, 40_000, 90_000),
-        "A stall of 400 ms stands out, 7 s after the begin");
+        "A stall of 400 ms stands out, 7 s after the start");
   }
 
   private SampleRun run() {

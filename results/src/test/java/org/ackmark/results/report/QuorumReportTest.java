@@ -150,7 +150,7 @@ class QuorumReportTest {
   void shouldClaimNoSilenceWhereWritesContinued() {
     Path run = run().fault("down", 3, 2, 20_000, 0.5, 1).written();
     Element section = section(run, "faults");
-    says(section, "With one replica down, 3/2/2 SYNCED went on in every interval");
+    says(section, "With one replica down, 3/2/2 SYNCED kept working in every interval");
     assertTrue(Pattern.compile("fell to (49|50|51) %").matcher(section.getTextContent()).find());
     assertFalse(classes(section).contains("silent"));
   }
@@ -193,7 +193,7 @@ class QuorumReportTest {
   void shouldSayThatAFaultHasNoTimeSeries() {
     QuorumRun run = run().fault("down", 3, 3, 20_000, 0, 1);
     run.add(run.measured(QuorumRun.point("processes", 3, 2, "SYNCED", "slow"), 500_000, 20_000));
-    says(section(run.written(), "faults"), "Of 1 point no course was recorded.");
+    says(section(run.written(), "faults"), "No time series was recorded for 1 point.");
   }
 
   private static List<String> classes(Element section) {

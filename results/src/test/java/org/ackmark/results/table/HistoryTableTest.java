@@ -52,7 +52,7 @@ class HistoryTableTest {
 
     String text = render(few, TableStyle.plain());
 
-    assertTrue(text.contains("changes are sought in 6 runs or more; here 5 runs count"), text);
+    assertTrue(text.contains("change detection needs 6 runs or more; here 5 runs count"), text);
     assertTrue(text.endsWith("\n0 changes in 0 series\n"), text);
   }
 

@@ -59,7 +59,7 @@ class LossTableTest {
   void shouldMatchTheExpectedText() {
     String text =
         """
-        what a crash takes of what was acknowledged · 106,830 crash states
+        acknowledged writes lost in a crash · 106,830 crash states
                                     kill      power   power
           variant   may lose        ext4       ext4     xfs
           ── survives power loss ──────────────────────────
@@ -82,10 +82,10 @@ class LossTableTest {
 
         Each cell is the worst of its crash states:
           none        Every acknowledged record was there, in at least 30 states of 2 runs.
-          a time      From the oldest lost record's acknowledgement to the newest's: so much is gone.
+          a time      The span from the oldest lost acknowledgement to the newest.
           unbounded   Nothing limits it: a longer run would have lost more.
-          BROKEN      It lost more than it may, or did not come back as it was.
-          runs        Recorded ones, that the states are made from. After n without a loss fewer than 3 in n
+          BROKEN      It lost more than it may, or did not recover correctly.
+          runs        The recorded runs that the states come from. After n without a loss fewer than 3 in n
                       lose anything, with 95 % confidence.
         """;
     assertEquals(text, LossTable.render(result(), TableStyle.plain()));
@@ -109,7 +109,7 @@ class LossTableTest {
         """;
     String shown = LossTable.render(costing, TableStyle.plain());
     assertTrue(shown.contains(text), shown);
-    assertTrue(shown.contains("  p99         Of the commits"), shown);
+    assertTrue(shown.contains("  p99         The 99th percentile of a commit"), shown);
   }
 
   @Test

@@ -161,7 +161,7 @@ class QuorumSectionTest {
     assertTrue(text.contains("3 2 2 1 10,000 600 µs 422 µs 1.20 ms"), text);
     assertTrue(text.contains("5 3 3 2 5,000 950 µs n/a[1] 1.90 ms"), text);
     assertTrue(text.contains("[1] not predicted"), text);
-    assertTrue(text.contains("\n predicted What half of the commits should take"), text);
+    assertTrue(text.contains("\n predicted The expected median commit time"), text);
   }
 
   @Test
@@ -191,7 +191,7 @@ class QuorumSectionTest {
     String text = ResultTable.of(all).render(TableStyle.plain());
     assertEquals(2, text.split("records of 256 B", -1).length - 1, text);
     assertTrue(text.contains("fault down"), text);
-    assertTrue(squeezed(text).contains("compare them with no others"), text);
+    assertTrue(squeezed(text).contains("do not compare them with others"), text);
     assertFalse(ResultTable.of(table()).render(TableStyle.plain()).contains("fault"), text);
   }
 }

@@ -61,11 +61,11 @@ class ResultTableTest {
                          said, or as callbacks to one thread.
           commits/s      Acknowledged commits per second, of all writers together.
           p50            Time from submit to acknowledgement: half of the commits take no longer.
-          p99            The same for 99 in 100 commits.
-          p99.9          The same for 999 in 1000 commits.
+          p99            The time within which 99 in 100 commits are acknowledged.
+          p99.9          The time within which 999 in 1000 commits are acknowledged.
           syncs/commit   1: each commit has a sync of its own. 0.02: fifty commits share one.
           efficiency     Commits/s as a share of what one write and one sync for the records of all writers
-                         would give. 1 is ideal; above 1 several syncs were under way at once, or the device
+                         would give. 1 is ideal; above 1 several syncs were in flight at once, or the device
                          was faster than when it was probed.
         """;
     assertEquals(text, ResultTable.of(quick()).render(TableStyle.plain()));
@@ -228,7 +228,7 @@ class ResultTableTest {
             .missed("900 of 1,000 commits per second");
     String text = ResultTable.of(List.of(missed)).render(TableStyle.plain());
     assertTrue(text.contains("\n< async"), text);
-    assertTrue(text.contains("missed in every block, shown all the same: 900 of 1,000"), text);
+    assertTrue(text.contains("missed in every block, shown anyway: 900 of 1,000"), text);
   }
 
   @Test
