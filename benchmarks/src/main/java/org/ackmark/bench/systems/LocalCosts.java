@@ -18,11 +18,11 @@ import org.ackmark.bench.session.KnownLosses;
 import org.ackmark.results.ResultsException;
 import org.ackmark.results.answer.Contender;
 import org.ackmark.results.compare.EnvironmentDifference;
+import org.ackmark.results.crash.LossWords;
 import org.ackmark.results.crash.Losses;
 import org.ackmark.results.environment.Environment;
 import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.files.StoredRun;
-import org.ackmark.results.crash.LossWords;
 
 /**
  * Finds what variants cost and lost on this machine. For each variant, takes the newest undisturbed

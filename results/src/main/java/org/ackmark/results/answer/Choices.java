@@ -16,9 +16,9 @@ import org.ackmark.results.Run;
 import org.ackmark.results.answer.Contender.LoadLevel;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashRow;
+import org.ackmark.results.crash.LossWords;
 import org.ackmark.results.crash.Losses;
 import org.ackmark.results.text.Phrases;
-import org.ackmark.results.crash.LossWords;
 
 /** Chooses among the logs of one run and words the choice. Immutable. */
 final class Choices {
@@ -133,8 +133,7 @@ final class Choices {
   private Answer answer(AnswerPromise promise, List<Choice> choices) {
     String need = promise.need();
     if (choices.isEmpty()) {
-      return new Answer(
-          need, List.of(), "no log that keeps this promise has reliable results.");
+      return new Answer(need, List.of(), "no log that keeps this promise has reliable results.");
     }
     List<Answer.Pick> picks =
         choices.stream()

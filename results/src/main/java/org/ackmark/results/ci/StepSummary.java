@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Locale;
 import org.ackmark.results.compare.Comparison;
 import org.ackmark.results.compare.Margin;
-import org.ackmark.results.text.Markdown;
 import org.ackmark.results.table.EffectCells;
+import org.ackmark.results.text.Markdown;
 
 /**
  * Writes the Markdown of a GitHub Actions step summary: the verdict, the worst points in a table,

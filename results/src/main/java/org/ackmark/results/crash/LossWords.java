@@ -8,9 +8,10 @@ import org.ackmark.results.Quantities;
 /** Describes a log's measured and allowed loss in a word or two. Pure. */
 public final class LossWords {
   public static final String MEANING =
-      "The worst loss in the tested power cuts, from the oldest lost commit to the"
-          + " newest. unbounded: it never syncs by itself, so an amount would only reflect the length of the test. all of run: it lost nearly all that the test wrote. all: it has no"
-          + " files, so it was not tested.";
+      "The worst loss in the tested power cuts, from the oldest lost commit to the newest."
+          + " unbounded: it never syncs by itself, so an amount would only reflect the length of"
+          + " the test. all of run: it lost nearly all that the test wrote. all: it has no files,"
+          + " so it was not tested.";
 
   public static final String SIMULATED_MEANING =
       "Power cuts on a model of a disk that may drop, tear and reorder whatever was not synced. The"

@@ -1,6 +1,5 @@
 package org.ackmark.results.export;
 
-import org.ackmark.results.text.Markdown;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,6 +11,7 @@ import org.ackmark.results.machines.Machines;
 import org.ackmark.results.machines.RankedDisk;
 import org.ackmark.results.table.DiskColumn;
 import org.ackmark.results.table.DiskWords;
+import org.ackmark.results.text.Markdown;
 
 /** Exports a table of disks: exact values for programs, rounded ones in Markdown. Pure. */
 public final class MachinesExport {

@@ -154,7 +154,10 @@ public final class RunDirectory {
     if (!version.equals(SchemaVersion.CURRENT.toString())) {
       throw new ResultsException(
           path.resolve(RUN),
-          "the run is read-only: another release stored it in format " + version + ", and this one writes " + SchemaVersion.CURRENT);
+          "the run is read-only: another release stored it in format "
+              + version
+              + ", and this one writes "
+              + SchemaVersion.CURRENT);
     }
     return new RunDirectory(path, redactor, SchemaVersion.CURRENT);
   }

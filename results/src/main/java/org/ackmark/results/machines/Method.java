@@ -2,8 +2,8 @@ package org.ackmark.results.machines;
 
 import java.math.BigDecimal;
 import org.ackmark.results.Run;
-import org.ackmark.results.text.Phrases;
 import org.ackmark.results.summary.Work;
+import org.ackmark.results.text.Phrases;
 
 /**
  * How a run measured. Results of different methods are not ranked against each other. Immutable.

@@ -7,8 +7,8 @@ import org.ackmark.results.Objective;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.answer.Answer;
 import org.ackmark.results.answer.Answers;
-import org.ackmark.results.text.TableStyle;
 import org.ackmark.results.table.WorkingVariants;
+import org.ackmark.results.text.TableStyle;
 
 /** The opening of a report: the run's recommendations or its main finding. */
 final class AnswerSection {

@@ -62,7 +62,10 @@ final class CostChart extends Chart<CostChart.Row> {
     super(
         "costs",
         "Device work per commit",
-        "Shorter is cheaper. Below 1 sync per commit, several commits share one. Above 1 byte per byte of record is the overhead of headers and padding. Above 1 flush per sync, the file system adds flushes; below 1, concurrent syncs were merged or did not reach the device.");
+        "Shorter is cheaper. Below 1 sync per commit, several commits share one. Above 1 byte per"
+            + " byte of record is the overhead of headers and padding. Above 1 flush per sync, the"
+            + " file system adds flushes; below 1, concurrent syncs were merged or did not reach"
+            + " the device.");
   }
 
   @Override
@@ -104,8 +107,7 @@ final class CostChart extends Chart<CostChart.Row> {
   public String remark(List<Row> rows, List<Row> all) {
     return rows.size() <= MAX_ROWS
         ? ""
-        : "The first %s of %s are drawn; the table is complete."
-            .formatted(MAX_ROWS, rows.size());
+        : "The first %s of %s are drawn; the table is complete.".formatted(MAX_ROWS, rows.size());
   }
 
   @Override

@@ -16,8 +16,8 @@ import org.ackmark.results.Replication;
 import org.ackmark.results.report.Course.Interval;
 import org.ackmark.results.report.FaultCourse.Phase;
 import org.ackmark.results.summary.Pace;
-import org.ackmark.results.text.Phrases;
 import org.ackmark.results.text.Columns;
+import org.ackmark.results.text.Phrases;
 
 /** Draws throughput and latency while a replica is slow, down or returning. */
 final class FaultChart extends Chart<FaultChart.Panel> {
@@ -79,8 +79,11 @@ final class FaultChart extends Chart<FaultChart.Panel> {
     super(
         "faults",
         "Does work continue when a replica fails?",
-        "Above: the throughput in each interval, from zero. Below: the 99th percentile of latency, or the maximum as a thin line where samples are too few. One line for each block, dashed where it did not run as intended. The fault starts at time zero and lasts as long as the background is tinted. A thick line at"
-            + " the bottom: nothing was acknowledged.");
+        "Above: the throughput in each interval, from zero. Below: the 99th percentile of latency,"
+            + " or the maximum as a thin line where samples are too few. One line for each block,"
+            + " dashed where it did not run as intended. The fault starts at time zero and lasts as"
+            + " long as the background is tinted. A thick line at the bottom: nothing was"
+            + " acknowledged.");
   }
 
   @Override

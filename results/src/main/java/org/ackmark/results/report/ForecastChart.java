@@ -103,9 +103,12 @@ final class ForecastChart extends Chart<ForecastChart.Group> {
     super(
         "forecast",
         "Measured against predicted",
-        "W of N replicas have to answer. Hollow: the predicted time, which is the round trip and sync of the W-th fastest node, with all nodes probed separately at the same time. Filled: the measured commit time. The bar between them is queueing, and the number beside it is measured divided by predicted; a broken line means faster than predicted. The"
-            + " small bar splits the predicted median into network (left, pale) and sync (right,"
-            + " strong).");
+        "W of N replicas have to answer. Hollow: the predicted time, which is the round trip and"
+            + " sync of the W-th fastest node, with all nodes probed separately at the same time."
+            + " Filled: the measured commit time. The bar between them is queueing, and the number"
+            + " beside it is measured divided by predicted; a broken line means faster than"
+            + " predicted. The small bar splits the predicted median into network (left, pale) and"
+            + " sync (right, strong).");
   }
 
   @Override

@@ -86,9 +86,10 @@ final class ForestChart extends Chart<ForestChart.Panel> {
     super(
         "effects",
         "What the candidate changes",
-        "Right is better, whatever the metric. A square is the estimate over the blocks, its"
-            + " line the 95 % interval, the grey band the margin of irrelevant changes, the small ticks the smallest detectable change. Bold: the declared metric, which"
-            + " alone is judged. Hollow: not judged, or the base against itself.");
+        "Right is better, whatever the metric. A square is the estimate over the blocks, its line"
+            + " the 95 % interval, the grey band the margin of irrelevant changes, the small ticks"
+            + " the smallest detectable change. Bold: the declared metric, which alone is judged."
+            + " Hollow: not judged, or the base against itself.");
   }
 
   @Override

@@ -10,8 +10,8 @@ import org.ackmark.results.Quantities;
 import org.ackmark.results.Status;
 import org.ackmark.results.report.Plot.Spot;
 import org.ackmark.results.summary.Groups;
-import org.ackmark.results.text.Phrases;
 import org.ackmark.results.text.Columns;
+import org.ackmark.results.text.Phrases;
 
 /** Draws response time against the offered rate, and marks the rates that were not sustained. */
 final class LoadChart extends Chart<LoadChart.Sweep> {

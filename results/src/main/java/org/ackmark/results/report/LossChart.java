@@ -13,8 +13,8 @@ import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashOutcome;
 import org.ackmark.results.crash.CrashResult;
 import org.ackmark.results.crash.CrashRow;
-import org.ackmark.results.text.Columns;
 import org.ackmark.results.crash.LossWords;
+import org.ackmark.results.text.Columns;
 
 /** The chart of commit cost against measured loss, with a row for each log. */
 final class LossChart extends Chart<LossChart.Data> {
@@ -104,7 +104,9 @@ final class LossChart extends Chart<LossChart.Data> {
     super(
         "loss",
         "What an acknowledged write costs, and what it is worth",
-        "Left: the 99th percentile of a commit. Right: the worst loss in the tested power cuts. The vertical line is the variant's promised limit; an arrow means that there is none. Bold: the fastest of its group.");
+        "Left: the 99th percentile of a commit. Right: the worst loss in the tested power cuts. The"
+            + " vertical line is the variant's promised limit; an arrow means that there is none."
+            + " Bold: the fastest of its group.");
   }
 
   @Override

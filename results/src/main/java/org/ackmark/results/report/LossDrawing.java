@@ -5,8 +5,8 @@ import java.util.stream.Stream;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashRow;
-import org.ackmark.results.report.Lanes.Lane;
 import org.ackmark.results.crash.LossWords;
+import org.ackmark.results.report.Lanes.Lane;
 
 /**
  * Draws costs on the left and losses on the right, with a row for each log and a band for each kind

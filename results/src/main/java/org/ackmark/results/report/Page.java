@@ -124,7 +124,8 @@ public final class Page {
       Html.fact(
           terms,
           "guarantee",
-          "What an acknowledged commit survives. Compare within a guarantee: results of different guarantees answer different questions.");
+          "What an acknowledged commit survives. Compare within a guarantee: results of different"
+              + " guarantees answer different questions.");
       Html.fact(terms, "loss", LossWords.MEANING);
       Html.fact(terms, "simulated", LossWords.SIMULATED_MEANING);
       Html.fact(
@@ -140,11 +141,14 @@ public final class Page {
       Html.fact(
           terms,
           "block",
-          "One round in which everything is measured once, each in a fresh process. Values are medians over the blocks; the range below a rate is from its slowest to its fastest block.");
+          "One round in which everything is measured once, each in a fresh process. Values are"
+              + " medians over the blocks; the range below a rate is from its slowest to its"
+              + " fastest block.");
       Html.fact(
           terms,
           "disturbed",
-          "The device changed so much during the block that its values are marked, and are used for medians only if there are no others.");
+          "The device changed so much during the block that its values are marked, and are used for"
+              + " medians only if there are no others.");
       return Html.section("guide", "How to read this", "What the words mean").add(terms);
     }
   }

@@ -8,8 +8,8 @@ import java.util.function.Function;
 import org.ackmark.results.Fault;
 import org.ackmark.results.Replication;
 import org.ackmark.results.summary.Groups;
-import org.ackmark.results.text.Phrases;
 import org.ackmark.results.summary.Work;
+import org.ackmark.results.text.Phrases;
 
 /** Orders, groups and names replicated points for the charts. */
 final class Quorums {

@@ -12,10 +12,10 @@ import org.ackmark.results.Quantities;
 import org.ackmark.results.Status;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashRow;
+import org.ackmark.results.crash.LossWords;
 import org.ackmark.results.summary.Pace;
 import org.ackmark.results.summary.Summary;
 import org.ackmark.results.summary.WriteAmplification;
-import org.ackmark.results.crash.LossWords;
 import org.ackmark.results.table.MetricColumn;
 
 /**

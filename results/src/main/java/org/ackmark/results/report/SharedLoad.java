@@ -8,8 +8,8 @@ import java.util.function.Function;
 import org.ackmark.results.Point;
 import org.ackmark.results.ThreadKind;
 import org.ackmark.results.summary.Groups;
-import org.ackmark.results.text.Phrases;
 import org.ackmark.results.summary.Work;
+import org.ackmark.results.text.Phrases;
 
 /** The work and load that all points in one panel of a chart share. */
 record SharedLoad(Work work, ThreadKind threadKind, int writers) {

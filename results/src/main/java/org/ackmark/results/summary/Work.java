@@ -1,11 +1,11 @@
 package org.ackmark.results.summary;
 
-import org.ackmark.results.text.Phrases;
 import java.util.stream.Collectors;
 import org.ackmark.results.Parameters;
 import org.ackmark.results.Point;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Replication;
+import org.ackmark.results.text.Phrases;
 
 /**
  * The workload that two points must share to be comparable. It excludes the number of replicas and

@@ -1,6 +1,5 @@
 package org.ackmark.results.systems;
 
-import org.ackmark.results.crash.LossWords;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,6 +9,7 @@ import org.ackmark.results.Quantities;
 import org.ackmark.results.crash.CrashControl;
 import org.ackmark.results.crash.CrashOutcome;
 import org.ackmark.results.crash.FailingState;
+import org.ackmark.results.crash.LossWords;
 
 /**
  * The losses of a system with one setting on one file system, over all runs so far. Immutable.

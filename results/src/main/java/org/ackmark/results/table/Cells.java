@@ -1,10 +1,5 @@
 package org.ackmark.results.table;
 
-import org.ackmark.results.crash.LossWords;
-import org.ackmark.results.text.Footnotes;
-import org.ackmark.results.text.Grid;
-import org.ackmark.results.text.Columns;
-import org.ackmark.results.text.TableStyle;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -15,8 +10,13 @@ import org.ackmark.results.Quantities;
 import org.ackmark.results.ThreadKind;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashRow;
+import org.ackmark.results.crash.LossWords;
 import org.ackmark.results.crash.Losses;
 import org.ackmark.results.summary.Summary;
+import org.ackmark.results.text.Columns;
+import org.ackmark.results.text.Footnotes;
+import org.ackmark.results.text.Grid;
+import org.ackmark.results.text.TableStyle;
 
 /** Builds the cells of a run's main table and their footnotes. */
 final class Cells {

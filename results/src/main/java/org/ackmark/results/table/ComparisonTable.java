@@ -1,7 +1,5 @@
 package org.ackmark.results.table;
 
-import org.ackmark.results.text.Grid;
-import org.ackmark.results.text.TableStyle;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -19,7 +17,9 @@ import org.ackmark.results.compare.Outcome;
 import org.ackmark.results.compare.Side;
 import org.ackmark.results.compare.Verdict;
 import org.ackmark.results.summary.Groups;
+import org.ackmark.results.text.Grid;
 import org.ackmark.results.text.Phrases;
+import org.ackmark.results.text.TableStyle;
 
 /**
  * Renders a comparison for a terminal: each effect, then its interval. Primary metrics have a

@@ -1,18 +1,18 @@
 package org.ackmark.results.table;
 
-import org.ackmark.results.crash.LossWords;
-import org.ackmark.results.text.Columns;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.crash.CrashClass;
+import org.ackmark.results.crash.LossWords;
 import org.ackmark.results.environment.Device;
 import org.ackmark.results.machines.DurableLog;
 import org.ackmark.results.machines.MeasuredDisk;
 import org.ackmark.results.machines.RankedDisk;
 import org.ackmark.results.summary.Work;
+import org.ackmark.results.text.Columns;
 
 /** The columns of a table of disks, in order. Some are only displayed, some only exported. */
 public enum DiskColumn {

@@ -49,8 +49,7 @@ public final class DiskWords {
             .toList();
     if (!units.isEmpty()) {
       sentences.add(
-          "Per price: commits/s at %s writers per unit of price."
-              .formatted(MeasuredDisk.MANY));
+          "Per price: commits/s at %s writers per unit of price.".formatted(MeasuredDisk.MANY));
     }
     if (units.size() > 1) {
       sentences.add("Do not compare them in different units: " + String.join(", ", units) + ".");

@@ -1,8 +1,5 @@
 package org.ackmark.results.table;
 
-import org.ackmark.results.text.Grid;
-import org.ackmark.results.text.Columns;
-import org.ackmark.results.text.TableStyle;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -10,6 +7,9 @@ import java.util.Map;
 import org.ackmark.results.Point;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.compare.Effect;
+import org.ackmark.results.text.Columns;
+import org.ackmark.results.text.Grid;
+import org.ackmark.results.text.TableStyle;
 
 /** Formats the cells of a comparison, for a terminal and for a build server. Pure. */
 public final class EffectCells {

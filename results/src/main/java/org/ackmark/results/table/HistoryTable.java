@@ -1,9 +1,5 @@
 package org.ackmark.results.table;
 
-import org.ackmark.results.text.Grid;
-import org.ackmark.results.text.Columns;
-import org.ackmark.results.text.Wrapping;
-import org.ackmark.results.text.TableStyle;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
@@ -19,8 +15,12 @@ import org.ackmark.results.history.LeftOut;
 import org.ackmark.results.history.Series;
 import org.ackmark.results.history.Session;
 import org.ackmark.results.summary.Groups;
-import org.ackmark.results.text.Phrases;
 import org.ackmark.results.summary.Work;
+import org.ackmark.results.text.Columns;
+import org.ackmark.results.text.Grid;
+import org.ackmark.results.text.Phrases;
+import org.ackmark.results.text.TableStyle;
+import org.ackmark.results.text.Wrapping;
 
 /**
  * Renders a history for a terminal: a table for each series, a dotted line at each change point,

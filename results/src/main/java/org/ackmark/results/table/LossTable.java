@@ -1,11 +1,5 @@
 package org.ackmark.results.table;
 
-import org.ackmark.results.crash.LossWords;
-import org.ackmark.results.text.Footnotes;
-import org.ackmark.results.text.Grid;
-import org.ackmark.results.text.Columns;
-import org.ackmark.results.text.Wrapping;
-import org.ackmark.results.text.TableStyle;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -27,6 +21,12 @@ import org.ackmark.results.crash.CrashRow;
 import org.ackmark.results.crash.CrashVerdict;
 import org.ackmark.results.crash.CrashedLog;
 import org.ackmark.results.crash.FailingState;
+import org.ackmark.results.crash.LossWords;
+import org.ackmark.results.text.Columns;
+import org.ackmark.results.text.Footnotes;
+import org.ackmark.results.text.Grid;
+import org.ackmark.results.text.TableStyle;
+import org.ackmark.results.text.Wrapping;
 
 /**
  * Renders crash results for a terminal: each log's measured and allowed loss, followed by the
@@ -137,10 +137,7 @@ public final class LossTable {
         LossWords.NONE,
         "Every acknowledged record was there, in at least %s states of %s runs."
             .formatted(CrashOutcome.MIN_STATES, CrashOutcome.MIN_RUNS));
-    define(
-        lines,
-        "a time",
-        "The span from the oldest lost acknowledgement to the newest.");
+    define(lines, "a time", "The span from the oldest lost acknowledgement to the newest.");
     if (outcomes().anyMatch(CrashOutcome::lostAWholeRun)) {
       define(lines, LossWords.ALL_OF_RUN, LossWords.ALL_OF_RUN_MEANING);
     }
@@ -164,7 +161,8 @@ public final class LossTable {
       define(
           lines,
           "p99",
-          "The 99th percentile of a commit on the disk of --dir, from the line 'begin' to the line 'ack'. It includes the overhead of driver and pipe.");
+          "The 99th percentile of a commit on the disk of --dir, from the line 'begin' to the line"
+              + " 'ack'. It includes the overhead of driver and pipe.");
     }
     define(lines, "runs", "The recorded runs that the states come from." + bound());
     return lines;

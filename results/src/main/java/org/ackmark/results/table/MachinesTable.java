@@ -1,13 +1,13 @@
 package org.ackmark.results.table;
 
-import org.ackmark.results.text.Grid;
-import org.ackmark.results.text.Columns;
-import org.ackmark.results.text.TableStyle;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.ackmark.results.machines.Machines;
 import org.ackmark.results.machines.RankedDisk;
+import org.ackmark.results.text.Columns;
+import org.ackmark.results.text.Grid;
+import org.ackmark.results.text.TableStyle;
 
 /**
  * Renders ranked disks for a terminal: results, then their causes, then the hardware. Columns that

@@ -1,6 +1,5 @@
 package org.ackmark.results.table;
 
-import org.ackmark.results.text.Columns;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -12,6 +11,7 @@ import org.ackmark.results.Quantities;
 import org.ackmark.results.latency.Quantile;
 import org.ackmark.results.summary.Pace;
 import org.ackmark.results.summary.Summary;
+import org.ackmark.results.text.Columns;
 
 /**
  * A metric column in the main table of a run. Terminal, report, legend and glossary take their
@@ -58,8 +58,14 @@ public record MetricColumn(
               Quantile.P50,
               "Time from submit to acknowledgement: half of the commits take no longer.",
               Latency::p50Ns),
-          ofTime(Quantile.P99, "The time within which 99 in 100 commits are acknowledged.", Latency::p99Ns),
-          ofTime(Quantile.P999, "The time within which 999 in 1000 commits are acknowledged.", Latency::p999Ns),
+          ofTime(
+              Quantile.P99,
+              "The time within which 99 in 100 commits are acknowledged.",
+              Latency::p99Ns),
+          ofTime(
+              Quantile.P999,
+              "The time within which 999 in 1000 commits are acknowledged.",
+              Latency::p999Ns),
           new MetricColumn(
               "syncs/",
               "commit",

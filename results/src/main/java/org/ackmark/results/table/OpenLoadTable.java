@@ -1,7 +1,5 @@
 package org.ackmark.results.table;
 
-import org.ackmark.results.text.Columns;
-import org.ackmark.results.text.TableStyle;
 import java.util.Comparator;
 import java.util.List;
 import org.ackmark.results.Observation;
@@ -9,6 +7,8 @@ import org.ackmark.results.Quantities;
 import org.ackmark.results.Status;
 import org.ackmark.results.summary.Groups;
 import org.ackmark.results.summary.Summary;
+import org.ackmark.results.text.Columns;
+import org.ackmark.results.text.TableStyle;
 
 /** Renders several logs under the same open load, each measured several times, lowest p99 first. */
 public final class OpenLoadTable {

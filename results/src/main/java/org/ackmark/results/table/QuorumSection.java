@@ -1,9 +1,5 @@
 package org.ackmark.results.table;
 
-import org.ackmark.results.text.Footnotes;
-import org.ackmark.results.text.Grid;
-import org.ackmark.results.text.Columns;
-import org.ackmark.results.text.TableStyle;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -15,9 +11,13 @@ import java.util.stream.Stream;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Replication;
 import org.ackmark.results.Status;
-import org.ackmark.results.text.Phrases;
 import org.ackmark.results.summary.Summary;
 import org.ackmark.results.summary.Work;
+import org.ackmark.results.text.Columns;
+import org.ackmark.results.text.Footnotes;
+import org.ackmark.results.text.Grid;
+import org.ackmark.results.text.Phrases;
+import org.ackmark.results.text.TableStyle;
 
 /** The table of one replicated workload: a row for each N, R and W, and columns for each level. */
 final class QuorumSection {

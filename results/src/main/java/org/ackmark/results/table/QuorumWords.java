@@ -40,7 +40,8 @@ final class QuorumWords {
     if (summaries.stream().anyMatch(s -> s.metrics().containsKey(PREDICTED_P50_NS))) {
       terms.put(
           "predicted",
-          "The expected median commit time: round trip and sync of the W-th of N nodes, each measured alone. Any excess is queueing.");
+          "The expected median commit time: round trip and sync of the W-th of N nodes, each"
+              + " measured alone. Any excess is queueing.");
     }
     if (summaries.stream().anyMatch(QuorumWords::hedged)) {
       terms.put(
@@ -53,7 +54,8 @@ final class QuorumWords {
     if (summaries.stream().anyMatch(s -> Fault.of(s.point()).isPresent())) {
       terms.put(
           "fault",
-          "One replica was slow, down, or down and then back for a part of the time; the values cover the whole time, so do not compare them with others.");
+          "One replica was slow, down, or down and then back for a part of the time; the values"
+              + " cover the whole time, so do not compare them with others.");
     }
     return terms;
   }

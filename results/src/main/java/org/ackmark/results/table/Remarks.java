@@ -1,6 +1,5 @@
 package org.ackmark.results.table;
 
-import org.ackmark.results.text.TableStyle;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -11,6 +10,7 @@ import org.ackmark.results.Status;
 import org.ackmark.results.summary.Groups;
 import org.ackmark.results.summary.Summary;
 import org.ackmark.results.summary.WriteAmplification;
+import org.ackmark.results.text.TableStyle;
 
 /** The remarks on points that did not run as intended or write too much, one line each. */
 final class Remarks {

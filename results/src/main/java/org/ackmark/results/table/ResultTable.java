@@ -1,9 +1,5 @@
 package org.ackmark.results.table;
 
-import org.ackmark.results.crash.LossWords;
-import org.ackmark.results.text.Footnotes;
-import org.ackmark.results.text.Wrapping;
-import org.ackmark.results.text.TableStyle;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -17,12 +13,16 @@ import org.ackmark.results.Replication;
 import org.ackmark.results.ThreadKind;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashRow;
+import org.ackmark.results.crash.LossWords;
 import org.ackmark.results.crash.Losses;
 import org.ackmark.results.summary.DiskSpread;
 import org.ackmark.results.summary.Groups;
 import org.ackmark.results.summary.Pace;
 import org.ackmark.results.summary.Summary;
 import org.ackmark.results.summary.Work;
+import org.ackmark.results.text.Footnotes;
+import org.ackmark.results.text.TableStyle;
+import org.ackmark.results.text.Wrapping;
 
 /**
  * Renders a run as one table for a terminal.

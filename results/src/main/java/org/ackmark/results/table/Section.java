@@ -1,8 +1,5 @@
 package org.ackmark.results.table;
 
-import org.ackmark.results.text.Footnotes;
-import org.ackmark.results.text.Grid;
-import org.ackmark.results.text.TableStyle;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -12,6 +9,9 @@ import org.ackmark.results.crash.Losses;
 import org.ackmark.results.summary.Groups;
 import org.ackmark.results.summary.Summary;
 import org.ackmark.results.summary.Work;
+import org.ackmark.results.text.Footnotes;
+import org.ackmark.results.text.Grid;
+import org.ackmark.results.text.TableStyle;
 
 /** The table of one workload. Only rows of the same workload are comparable. */
 final class Section {

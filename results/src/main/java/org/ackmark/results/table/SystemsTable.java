@@ -1,10 +1,5 @@
 package org.ackmark.results.table;
 
-import org.ackmark.results.crash.LossWords;
-import org.ackmark.results.text.Grid;
-import org.ackmark.results.text.Columns;
-import org.ackmark.results.text.Wrapping;
-import org.ackmark.results.text.TableStyle;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -14,10 +9,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.crash.CrashOutcome;
-import org.ackmark.results.text.Markdown;
+import org.ackmark.results.crash.LossWords;
 import org.ackmark.results.systems.MeasuredSetting;
 import org.ackmark.results.systems.SettingCost;
 import org.ackmark.results.systems.SettingLoss;
+import org.ackmark.results.text.Columns;
+import org.ackmark.results.text.Grid;
+import org.ackmark.results.text.Markdown;
+import org.ackmark.results.text.TableStyle;
+import org.ackmark.results.text.Wrapping;
 
 /** Renders the costs and losses of storage systems, for a terminal and as Markdown. Pure. */
 public final class SystemsTable {

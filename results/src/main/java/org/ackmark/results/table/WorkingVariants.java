@@ -1,7 +1,5 @@
 package org.ackmark.results.table;
 
-import org.ackmark.results.text.Wrapping;
-import org.ackmark.results.text.TableStyle;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -15,6 +13,8 @@ import org.ackmark.results.Observation;
 import org.ackmark.results.Replication;
 import org.ackmark.results.Status;
 import org.ackmark.results.summary.Summary;
+import org.ackmark.results.text.TableStyle;
+import org.ackmark.results.text.Wrapping;
 
 /**
  * Renders a run whose profile reports no measurements: which variants work on this machine, and why

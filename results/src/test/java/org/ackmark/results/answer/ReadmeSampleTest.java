@@ -21,7 +21,11 @@ import org.ackmark.results.table.ResultTable;
 import org.ackmark.results.text.TableStyle;
 import org.junit.jupiter.api.Test;
 
-/** Compares the README's sample of {@code ackmark run} with what the code prints in 100 columns. Values, variants and the number of rows may differ; headings, kinds of rows and sentences may not. */
+/**
+ * Compares the README's sample of {@code ackmark run} with what the code prints in 100 columns.
+ * Values, variants and the number of rows may differ; headings, kinds of rows and sentences may
+ * not.
+ */
 class ReadmeSampleTest {
   private static final String VARIANT = "\\b(memory|buffered|a?sync|group|mmap)(-[a-z]+)?\\b";
   private static final String FIGURE = "n/a|<?\\b\\d[\\d,]*(\\.\\d+)?( ([nµm]?s|[KMG]?i?B)\\b)?";

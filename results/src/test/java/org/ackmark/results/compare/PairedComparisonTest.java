@@ -76,7 +76,8 @@ class PairedComparisonTest {
             .toList();
     Comparison comparison = compared(Runs.paired(points, 5, 6, 0.01, base(), candidate(0.5)));
     assertNull(comparison.verdict());
-    assertTrue(comparison.noVerdict().contains("at least 9 blocks are needed"), comparison::noVerdict);
+    assertTrue(
+        comparison.noVerdict().contains("at least 9 blocks are needed"), comparison::noVerdict);
     assertTrue(comparison.judged().stream().allMatch(e -> e.verdict() == null));
     Comparison enough = compared(Runs.paired(points, 5, 9, 0.01, base(), candidate(0.5)));
     assertEquals(Verdict.REGRESSED, enough.verdict());

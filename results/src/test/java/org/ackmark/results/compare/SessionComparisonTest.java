@@ -43,7 +43,7 @@ class SessionComparisonTest {
   void shouldShowTwoRunsWithoutAVerdict() {
     Comparison comparison = compared(List.of(run("a", 0, 100_000)), List.of(run("b", 24, 50_000)));
     assertNull(comparison.verdict());
-    assertTrue(comparison.noVerdict().contains("from 3 runs of 2 days"), comparison::noVerdict);
+    assertTrue(comparison.noVerdict().contains("3 runs on 2 days"), comparison::noVerdict);
     assertEquals(-50, comparison.judged().getFirst().effectPercent(), 0.5);
   }
 

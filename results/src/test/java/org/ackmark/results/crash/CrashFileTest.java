@@ -87,8 +87,7 @@ class CrashFileTest {
         "\"independentRuns\" : 24|\"independentRuns\" : 0|independentRuns=0, must be at least 1",
         "\"KEPT\"|\"NO_PROMISE\"|verdict=NO_PROMISE, but the outcome says KEPT",
       })
-  void shouldRejectMalformedInput(String from, String to, String problem)
-      throws IOException {
+  void shouldRejectMalformedInput(String from, String to, String problem) throws IOException {
     CrashRow row = CrashRow.of(SYNC, CrashClass.POWER, "ext4", CrashSamples.nothingLost(24));
     CrashResult.write(directory, List.of(CrashSamples.result(row)));
     Path file = directory.file(CrashResult.FILE);

@@ -9,7 +9,11 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads the Go benchmark format by the rules of golang.org/x/perf/benchfmt (reader.go: Scan, parseKeyValueLine, parseBenchmarkLine, parseUnitLine; result.go: Name.Parts), and rejects what that reader would silently skip: any line that is neither in the format nor a comment. */
+/**
+ * Reads the Go benchmark format by the rules of golang.org/x/perf/benchfmt (reader.go: Scan,
+ * parseKeyValueLine, parseBenchmarkLine, parseUnitLine; result.go: Name.Parts), and rejects what
+ * that reader would silently skip: any line that is neither in the format nor a comment.
+ */
 final class BenchfmtReader {
   private static final Pattern KEY_VALUE = Pattern.compile("(\\p{Ll}[^\\s\\p{Lu}:]*):[ \\t]*(.*)");
   private static final Pattern PROCESSORS = Pattern.compile("(.*)(-\\d+)");

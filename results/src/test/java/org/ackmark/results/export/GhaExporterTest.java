@@ -81,7 +81,11 @@ class GhaExporterTest {
     return JSON.readTree(Format.GHA.export(List.of(run)).get(document).text());
   }
 
-  /** The rules of the action's extract.ts, version 1.22 (BenchmarkResult: name, value and unit, and two optional texts), without its coercions; and of its write.ts, which finds the earlier value by its name, so names must be unique. */
+  /**
+   * The rules of the action's extract.ts, version 1.22 (BenchmarkResult: name, value and unit, and
+   * two optional texts), without its coercions; and of its write.ts, which finds the earlier value
+   * by its name, so names must be unique.
+   */
   private static void assertTaken(JsonNode tree) {
     assertTrue(tree.isArray() && !tree.isEmpty());
     Set<String> names = new HashSet<>();

@@ -93,7 +93,9 @@ class JmhExporterTest {
     assertEquals("268435456", exported.at("/4/params/logBytes").textValue());
   }
 
-  /** The visualizer reads everything before the last dot as the class, and draws a chart for each. */
+  /**
+   * The visualizer reads everything before the last dot as the class, and draws a chart for each.
+   */
   @Test
   void shouldGiveEachBenchmarkItsOwnClassName() throws IOException {
     Map<String, Set<String>> methods = new HashMap<>();

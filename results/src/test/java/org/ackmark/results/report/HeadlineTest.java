@@ -19,7 +19,11 @@ import org.ackmark.results.Status;
 import org.ackmark.results.latency.Timing;
 import org.junit.jupiter.api.Test;
 
-/** Checks the headline of each chart against the data of generated runs that lack percentiles, blocks, counts and whole points. Each claim is read from its words and checked without the chart's code. */
+/**
+ * Checks the headline of each chart against the data of generated runs that lack percentiles,
+ * blocks, counts and whole points. Each claim is read from its words and checked without the
+ * chart's code.
+ */
 class HeadlineTest {
   private static final int RUNS = 400;
 

@@ -54,7 +54,9 @@ class LossReportTest {
     assertTrue(page.words().contains("not measured"), "of buffered nothing is known");
   }
 
-  /** The same values as above, except for three lost records: group no longer competes with sync. */
+  /**
+   * The same values as above, except for three lost records: group no longer competes with sync.
+   */
   @Test
   void shouldStrikeOutWhatLosesMoreThanItPromises() {
     ParsedPage page =

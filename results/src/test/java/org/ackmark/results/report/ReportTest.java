@@ -281,7 +281,7 @@ class ReportTest {
             .commit("group", Guarantee.POWER_LOSS, 1, 0, 900, 300_000, 1)
             .written(RunStatus.INTERRUPTED, "stopped by Ctrl-C or a signal");
     String words = ParsedPage.of(run).words();
-    assertTrue(words.contains("The run did not come to its end (stopped by Ctrl-C or a signal)"));
+    assertTrue(words.contains("The run did not finish (stopped by Ctrl-C or a signal)"));
     assertTrue(words.contains("The one observation ran as intended."));
   }
 

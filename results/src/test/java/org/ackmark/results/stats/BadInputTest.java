@@ -64,8 +64,8 @@ class BadInputTest {
         refused("confidence=0.0", () -> Power.power(1, 5, 0, 1, 0)),
         refused("effect=Infinity", () -> Power.power(1, 5, 0.9, Double.POSITIVE_INFINITY, 0)),
         refused("margin=-0.1", () -> Power.power(1, 5, 0.9, 1, -0.1)),
-        refused("most=1", () -> Power.blocksFor(1, 1, 0, 0.9, 0.8, 1)),
-        refused("most=2147483647", () -> Power.blocksFor(1, 1, 0, 0.9, 0.8, Integer.MAX_VALUE)),
+        refused("max=1", () -> Power.blocksFor(1, 1, 0, 0.9, 0.8, 1)),
+        refused("max=2147483647", () -> Power.blocksFor(1, 1, 0, 0.9, 0.8, Integer.MAX_VALUE)),
         refused("low=2.0, high=1.0", () -> new Interval(2, 1)),
         refused("low=NaN, high=1.0", () -> new Interval(Double.NaN, 1)));
   }

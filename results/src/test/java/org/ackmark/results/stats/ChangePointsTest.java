@@ -119,7 +119,8 @@ class ChangePointsTest {
     "1;2, 50, 0.001, -0.1, minMagnitude=-0.1",
     "1;2, 50, 0.001, NaN, minMagnitude=NaN"
   })
-  void shouldNameTheInvalidValue(String series, int window, double p, double magnitude, String words) {
+  void shouldNameTheInvalidValue(
+      String series, int window, double p, double magnitude, String words) {
     double[] values =
         Stream.of(series.split(";"))
             .filter(s -> !s.isEmpty())

@@ -1,6 +1,5 @@
 package org.ackmark.results.table;
 
-import org.ackmark.results.text.TableStyle;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -12,6 +11,7 @@ import org.ackmark.results.compare.PairedComparison;
 import org.ackmark.results.compare.Runs;
 import org.ackmark.results.compare.Runs.Change;
 import org.ackmark.results.files.StoredRun;
+import org.ackmark.results.text.TableStyle;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -37,7 +37,7 @@ class ComparisonTableTest {
   void shouldSayWhyItIsInconclusiveAndWhatWouldDecide() {
     String text = rendered(0.93, 120).replaceAll("\\s+", " ");
     assertTrue(text.contains("partly within the margin of -9.1 to +10.0 %"), text);
-    assertTrue(text.contains(" more blocks would tell"), text);
+    assertTrue(text.contains(" more blocks would decide"), text);
     assertFalse(text.contains("SAME"), text);
   }
 

@@ -1,6 +1,5 @@
 package org.ackmark.results.table;
 
-import org.ackmark.results.text.TableStyle;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -15,6 +14,7 @@ import org.ackmark.results.history.History;
 import org.ackmark.results.history.LeftOut;
 import org.ackmark.results.history.Series;
 import org.ackmark.results.history.Session;
+import org.ackmark.results.text.TableStyle;
 import org.junit.jupiter.api.Test;
 
 class HistoryTableTest {

@@ -1,6 +1,5 @@
 package org.ackmark.results.table;
 
-import org.ackmark.results.text.TableStyle;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -18,6 +17,7 @@ import org.ackmark.results.crash.CrashSamples;
 import org.ackmark.results.crash.CrashedLog;
 import org.ackmark.results.crash.Losses;
 import org.ackmark.results.crash.Spread;
+import org.ackmark.results.text.TableStyle;
 import org.junit.jupiter.api.Test;
 
 class LossTableTest {

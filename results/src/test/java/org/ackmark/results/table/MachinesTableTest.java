@@ -1,6 +1,5 @@
 package org.ackmark.results.table;
 
-import org.ackmark.results.text.TableStyle;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -11,6 +10,7 @@ import org.ackmark.results.machines.DiskRun;
 import org.ackmark.results.machines.Machines;
 import org.ackmark.results.machines.MachinesReader;
 import org.ackmark.results.machines.Price;
+import org.ackmark.results.text.TableStyle;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

@@ -1,6 +1,5 @@
 package org.ackmark.results.table;
 
-import org.ackmark.results.text.TableStyle;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -16,6 +15,7 @@ import org.ackmark.results.Parameters;
 import org.ackmark.results.Point;
 import org.ackmark.results.Replication;
 import org.ackmark.results.Samples;
+import org.ackmark.results.text.TableStyle;
 import org.junit.jupiter.api.Test;
 
 class QuorumSectionTest {

@@ -1,6 +1,5 @@
 package org.ackmark.results.table;
 
-import org.ackmark.results.text.TableStyle;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -21,6 +20,7 @@ import org.ackmark.results.Samples;
 import org.ackmark.results.ThreadKind;
 import org.ackmark.results.crash.CrashSamples;
 import org.ackmark.results.crash.Losses;
+import org.ackmark.results.text.TableStyle;
 import org.junit.jupiter.api.Test;
 
 class ResultTableTest {

@@ -1,6 +1,5 @@
 package org.ackmark.results.table;
 
-import org.ackmark.results.text.TableStyle;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -15,6 +14,7 @@ import org.ackmark.results.systems.SettingCost;
 import org.ackmark.results.systems.SettingLoss;
 import org.ackmark.results.systems.Setup;
 import org.ackmark.results.systems.SystemsSamples;
+import org.ackmark.results.text.TableStyle;
 import org.junit.jupiter.api.Test;
 
 class SystemsTableTest {
