@@ -16,6 +16,7 @@ import org.ackmark.bench.subject.VariantSetup;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Replication;
 import org.ackmark.results.ResultsException;
+import org.ackmark.results.SchemaVersion;
 import org.ackmark.results.crash.CrashArchive;
 import org.ackmark.results.crash.CrashResult;
 import org.ackmark.results.crash.LogInRun;
@@ -104,6 +105,11 @@ public record KnownLosses(List<Path> folders) {
       return; // not a run, or a run without a log that can be crashed
     }
     try {
+      RunDirectory stored = RunDirectory.open(run);
+      boolean readOnly = !stored.run().schemaVersion().equals(SchemaVersion.CURRENT);
+      if (readOnly && CrashResult.read(stored).containsAll(read(run).results())) {
+        return; // nothing newer is known, so the reader misses nothing
+      }
       RunDirectory results = RunDirectory.reopen(run, Redactor.none());
       copied(results.list(LOGS, LogInRun.class), results, notes);
     } catch (ResultsException e) {

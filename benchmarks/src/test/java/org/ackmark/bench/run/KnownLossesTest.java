@@ -25,6 +25,7 @@ import org.ackmark.results.Observation;
 import org.ackmark.results.Parameters;
 import org.ackmark.results.Point;
 import org.ackmark.results.Run;
+import org.ackmark.results.SchemaVersion;
 import org.ackmark.results.ThreadKind;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashOutcome;
@@ -101,6 +102,21 @@ class KnownLossesTest {
     new KnownLosses(List.of(later)).renew(results.path(), new PrintStream(notes));
     List<CrashResult> known = CrashResult.read(RunDirectory.open(results.path()));
     assertTrue(new Losses(known).of("async").isPresent(), notes.toString(StandardCharsets.UTF_8));
+  }
+
+  @Test
+  void shouldMentionAnOlderFormatOnlyIfItHidesNewerLosses() throws Exception {
+    Path later = folder.resolve("later");
+    Files.move(folder.resolve("runs"), later);
+    losses(null);
+    Path file = results.file(RunDirectory.RUN);
+    Files.writeString(
+        file, Files.readString(file).replace("\"" + SchemaVersion.CURRENT + "\"", "\"1.2\""));
+    new KnownLosses(List.of()).renew(results.path(), new PrintStream(notes));
+    assertEquals("", notes.toString(StandardCharsets.UTF_8));
+    new KnownLosses(List.of(later)).renew(results.path(), new PrintStream(notes));
+    String said = notes.toString(StandardCharsets.UTF_8);
+    assertTrue(said.contains("read-only: another release stored it in format 1.2"), said);
   }
 
   private Losses losses(String arm, String... overrides) {
