@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.machine.doctor.WorkDirectory;
 import org.ackmark.bench.process.ClassPath;
+import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.bench.subject.Logs;
-import org.ackmark.bench.subject.VariantSetup;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.spi.LogProvider;
 
@@ -90,7 +90,7 @@ final class OwnLogs {
       throw new UsageException(
           "%s returns the name '%s': a log needs one without '/'".formatted(type, name));
     }
-    if (Stream.concat(Variant.labels().stream(), Stream.of(VariantSetup.RATIS.label()))
+    if (Stream.concat(Variant.labels().stream(), Stream.of(LogSpec.RATIS))
         .anyMatch(name::equalsIgnoreCase)) {
       throw new UsageException(
           "%s is named '%s', like a variant of Ackmark: return another name".formatted(type, name));

@@ -1,7 +1,6 @@
 package org.ackmark.bench.floor;
 
-import java.util.Optional;
-import org.ackmark.bench.replicas.Replication;
+import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.ThreadKind;
 import org.ackmark.wal.Level;
@@ -11,29 +10,23 @@ import org.ackmark.wal.io.FileMethod;
 /**
  * The log that is compared with the floor. Immutable.
  *
+ * @param log a built-in log
  * @param writers number of commits under way at the same time
- * @param replication replication of the log; empty for a single log
  */
-record Contest(
-    Variant variant,
-    ThreadKind kind,
-    int writers,
-    int recordBytes,
-    Optional<Replication> replication) {
+record Contest(LogSpec log, ThreadKind kind, int writers, int recordBytes) {
 
   /** Whether a commit's time can be split: only if replicas acknowledge after a sync. */
   boolean parted() {
-    return replication.filter(on -> on.quorum().level() == Level.SYNCED).isPresent();
+    return log.replication().isPresent() && log.level() == Level.SYNCED;
   }
 
-  String name() {
-    return variant.label() + replication.map(on -> " " + on.label()).orElse("");
+  Variant variant() {
+    return log.options().orElseThrow().variant();
   }
 
   /** Returns how the floor makes its writes durable: like the log, or else with fdatasync. */
   FileMethod floorMethod() {
-    FileMethod own = variant.fileMethod();
-    return own == null || own == FileMethod.DIRECT ? FileMethod.FDATASYNC : own;
+    return log.fileMethod().filter(own -> own != FileMethod.DIRECT).orElse(FileMethod.FDATASYNC);
   }
 
   /** Returns the size of one write of the floor, which holds a record of each writer. */
@@ -41,14 +34,8 @@ record Contest(
     return (long) writers * recordBytes;
   }
 
-  Guarantee guarantee() {
-    org.ackmark.wal.Guarantee promised =
-        replication.map(on -> on.guarantee(variant)).orElse(variant.guarantee());
-    return Guarantee.valueOf(promised.name());
-  }
-
   /** Returns whether log and floor give the same guarantee, so that the ratio is an efficiency. */
   boolean fair() {
-    return guarantee() == Guarantee.POWER_LOSS;
+    return log.guarantee() == Guarantee.POWER_LOSS;
   }
 }

@@ -12,8 +12,8 @@ final class PairedJson {
   static String render(Contest contest, Pairing pairing) {
     Map<String, Object> tree = new LinkedHashMap<>();
     tree.put("variant", contest.variant().label());
-    contest.replication().ifPresent(on -> tree.put("replication", on.label()));
-    tree.put("guarantee", contest.guarantee());
+    contest.log().replication().ifPresent(on -> tree.put("replication", on.label()));
+    tree.put("guarantee", contest.log().guarantee());
     tree.put("threadKind", contest.kind().label());
     tree.put("writers", contest.writers());
     tree.put("recordBytes", contest.recordBytes());

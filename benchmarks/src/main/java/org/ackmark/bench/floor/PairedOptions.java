@@ -15,8 +15,10 @@ import org.ackmark.bench.machine.probe.DirectTrial;
 import org.ackmark.bench.replicas.Placement;
 import org.ackmark.bench.replicas.Protocol;
 import org.ackmark.bench.replicas.Replication;
+import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.ThreadKind;
 import org.ackmark.wal.Variant;
+import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.io.PosixDisk;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -109,7 +111,8 @@ final class PairedOptions {
     Optional<Replication> floored =
         Optional.ofNullable(replication)
             .map(text -> OptionValues.read("--replication", text, PairedOptions::floored));
-    return new Contest(variant, threads, writers, (int) recordBytes, floored);
+    return new Contest(
+        LogSpec.of(WalOptions.of(variant)).on(floored), threads, writers, (int) recordBytes);
   }
 
   private static Replication floored(String label) {
@@ -125,7 +128,7 @@ final class PairedOptions {
 
   void run(Contest contest, WorkDirectory work, Terminal terminal, boolean json)
       throws IOException, InterruptedException {
-    int replicas = contest.replication().map(each -> each.quorum().n()).orElse(1);
+    int replicas = contest.log().replicas();
     int logs = contest.parted() ? 2 * replicas : replicas;
     work.requireFree(logs * SingleLog.occupiedBytes(contest));
     Path folder = work.folder("against");
@@ -145,7 +148,7 @@ final class PairedOptions {
 
   private static Sides sides(Path folder, Contest contest)
       throws IOException, InterruptedException {
-    return contest.replication().isPresent()
+    return contest.log().replication().isPresent()
         ? ReplicatedLog.open(folder, contest)
         : SingleLog.open(new PosixDisk(folder), new PosixDisk(folder.resolve("log")), contest);
   }

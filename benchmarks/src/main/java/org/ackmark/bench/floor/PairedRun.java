@@ -47,7 +47,7 @@ final class PairedRun {
   }
 
   private static int warmUpSlices(Contest contest) {
-    return contest.replication().isPresent() ? WARM_UP_SLICES_REPLICATED : 0;
+    return contest.log().replication().isPresent() ? WARM_UP_SLICES_REPLICATED : 0;
   }
 
   /**

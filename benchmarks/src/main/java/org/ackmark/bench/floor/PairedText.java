@@ -34,15 +34,15 @@ final class PairedText {
     text.paragraph(
         "%s against %s: %s (%s), records of %s, %s of slices"
             .formatted(
-                contest.name(),
-                contest.replication().isPresent() ? "its floor" : "the device floor",
+                contest.log().label(),
+                contest.log().replication().isPresent() ? "its floor" : "the device floor",
                 Quantities.count(contest.writers(), "writer"),
                 contest.kind().label(),
                 Quantities.size(contest.recordBytes()),
                 Quantities.count(pairing.pairs().size(), "pair")));
     text.paragraph(
         "an acknowledged commit of %s survives: %s"
-            .formatted(contest.name(), contest.guarantee().label()));
+            .formatted(contest.log().label(), contest.log().guarantee().label()));
     text.line("");
     text.table(
         Columns.of(lines(contest, pairing))
@@ -101,7 +101,7 @@ final class PairedText {
     if (!contest.fair()) {
       notes.add(
           "the floor syncs each write, %s acknowledges before a sync: it promises less"
-              .formatted(contest.name()));
+              .formatted(contest.log().label()));
     }
     if (!pairing.parts().isEmpty()) {
       notes.add(
@@ -118,7 +118,9 @@ final class PairedText {
 
   private static String floor(Contest contest) {
     String write = "one write of " + Quantities.size(contest.groupBytes()) + " " + how(contest);
-    return contest.replication().isPresent() ? write + " on each replica, and a round trip" : write;
+    return contest.log().replication().isPresent()
+        ? write + " on each replica, and a round trip"
+        : write;
   }
 
   private static String how(Contest contest) {

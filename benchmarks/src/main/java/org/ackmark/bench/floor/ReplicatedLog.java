@@ -19,7 +19,7 @@ import org.ackmark.wal.io.PosixDisk;
 record ReplicatedLog(Replicas replicas, Wal log, QuorumFloor floor, SyncTakenOut syncTakenOut)
     implements Sides {
   static ReplicatedLog open(Path folder, Contest contest) throws IOException, InterruptedException {
-    Replication replication = contest.replication().orElseThrow();
+    Replication replication = contest.log().replication().orElseThrow();
     Replicas replicas =
         new Replicas(
             replication, SingleLog.options(contest.variant()), folder, PosixDisk::new, null);

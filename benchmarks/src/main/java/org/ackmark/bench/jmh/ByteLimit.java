@@ -2,8 +2,7 @@ package org.ackmark.bench.jmh;
 
 import java.util.function.LongSupplier;
 import org.ackmark.bench.profile.DeviceAllowance;
-import org.ackmark.bench.replicas.Replication;
-import org.ackmark.bench.subject.MeasuredLog;
+import org.ackmark.bench.subject.LogSpec;
 
 /**
  * The numbers of bytes at which an iteration ends, over all replicas. Immutable.
@@ -15,18 +14,14 @@ import org.ackmark.bench.subject.MeasuredLog;
  */
 record ByteLimit(long loggedBytes, long deviceBytes, long minLoggedBytes) {
 
-  static ByteLimit of(Assignment assignment, boolean warmingUp) {
-    MeasuredLog log = assignment.log();
-    Replication replication = log.replication();
-    boolean ownFiles = log.foreignLog() != null || (replication != null && replication.onRatis());
-    DeviceAllowance limits =
-        DeviceAllowance.of(
-            log.options(), log.level(), ownFiles, log.recordBytes(), assignment.writers());
+  static ByteLimit of(Assignment assignment, LogSpec log, boolean warmingUp) {
+    long recordBytes = assignment.log().recordBytes();
+    DeviceAllowance limits = DeviceAllowance.of(log, recordBytes, assignment.writers());
     long bytes = warmingUp ? assignment.warmUpBytes() : assignment.bytes();
     double factor = warmingUp ? limits.warmUpFactor() : limits.measuredFactor();
-    long replicas = replication == null ? 1 : replication.quorum().n();
+
     return new ByteLimit(
-        bytes, (long) (bytes * factor), replicas * DeviceAllowance.MIN_RECORDS * log.recordBytes());
+        bytes, (long) (bytes * factor), recordBytes * DeviceAllowance.MIN_RECORDS * log.replicas());
   }
 
   boolean isReached(long logged, LongSupplier onDevice) {

@@ -7,7 +7,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.ackmark.bench.replicas.Replication;
-import org.ackmark.bench.subject.Logs;
+import org.ackmark.bench.subject.Handicap;
+import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.format.SegmentName;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -50,18 +51,19 @@ public class RecoveryBenchmark {
     @Param("16777216")
     public long logBytes;
 
-    private Assignment assignment;
+    private LogSpec spec;
     private Path crashed;
     private Wal opened;
 
     /** Writes the log, and copies its files before it is closed. */
     @Setup(Level.Trial)
     public void crash() throws Exception {
-      assignment =
+      Assignment assignment =
           assignment(directory ->
               Assignment.byHand(
                   variant, Replication.NONE, directory, recordBytes, 1, 0, 0, logBytes));
       Path directory = Path.of(assignment.log().directory());
+      spec = assignment.log().spec();
       crashed = directory.resolve("crashed");
       writeCrashed(assignment, directory.resolve("log"), crashed);
     }
@@ -78,7 +80,7 @@ public class RecoveryBenchmark {
   /** Opens the log: finds its end, and prepares it for the next record. */
   @Benchmark
   public long open(Log log) throws Exception {
-    log.opened = Logs.open(log.assignment.log(), log.crashed, Logs::disk);
+    log.opened = log.spec.open(log.crashed, Handicap.GIVEN::disk);
     return log.opened.appendedLsn();
   }
 

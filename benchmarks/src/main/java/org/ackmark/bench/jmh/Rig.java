@@ -18,12 +18,12 @@ import org.ackmark.bench.replicas.Fault;
 import org.ackmark.bench.replicas.Outage;
 import org.ackmark.bench.replicas.Replicas;
 import org.ackmark.bench.replicas.Replication;
+import org.ackmark.bench.subject.Handicap;
 import org.ackmark.bench.subject.HelperThread;
-import org.ackmark.bench.subject.Logs;
+import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.bench.subject.MeasuredLog;
 import org.ackmark.bench.subject.OpenedLog;
 import org.ackmark.bench.subject.Recycler;
-import org.ackmark.wal.Preallocation;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.WalCounters;
 import org.ackmark.wal.spi.ForeignWal;
@@ -43,6 +43,7 @@ final class Rig implements AutoCloseable {
   private static final long FAULT_INTERVAL_NS = 100_000_000;
 
   private final Assignment assignment;
+  private final LogSpec spec;
   private final OpenedLog opened;
   private final Meter meter;
 
@@ -60,6 +61,7 @@ final class Rig implements AutoCloseable {
     Path directory = Path.of(measured.directory());
     Replicas replicas = opened.replicas();
     this.assignment = assignment;
+    this.spec = measured.spec();
     this.opened = opened;
     this.meter =
         new Meter(
@@ -70,8 +72,8 @@ final class Rig implements AutoCloseable {
             replicas == null ? () -> 0 : replicas::requests,
             flushes(directory),
             UsageMeter.of(assignment));
-    boolean recycles = measured.options().preallocation() == Preallocation.RECYCLED;
-    this.recycler = opened.log() != null && recycles ? new Recycler(opened.log()) : null;
+
+    this.recycler = opened.log() != null && spec.recycles() ? new Recycler(opened.log()) : null;
     this.backgroundWriter =
         assignment.backgroundBytesPerSecond() == 0
             ? null
@@ -89,7 +91,7 @@ final class Rig implements AutoCloseable {
       return opened.replicas().roughlyWrittenBytes(measured.recordBytes());
     }
     WalCounters counted = opened.counters().get();
-    return measured.foreignLog() == null
+    return spec.provider().isEmpty()
         ? counted.writtenBytes()
         : counted.appends() * measured.recordBytes();
   }
@@ -115,12 +117,12 @@ final class Rig implements AutoCloseable {
   static Rig ofLog(Assignment assignment) throws IOException, InterruptedException {
     long mostBytes = assignment.warmUpBytes() + assignment.bytes();
     System.setProperty("ackmark.expectedBytes", Long.toString(mostBytes)); // see LogProvider.open
-    return new Rig(assignment, OpenedLog.log(assignment.log(), Logs::disk));
+    return new Rig(assignment, OpenedLog.log(assignment.log(), Handicap.GIVEN::disk));
   }
 
   /** Opens a store, and puts a value under each key. */
   static Rig ofStore(Assignment assignment) throws Exception {
-    Rig rig = new Rig(assignment, OpenedLog.store(assignment.log(), Logs::disk));
+    Rig rig = new Rig(assignment, OpenedLog.store(assignment.log(), Handicap.GIVEN::disk));
     rig.keys().fill(rig.opened.store(), new Writer(assignment.log().recordBytes(), 0).value());
     return rig;
   }
@@ -168,7 +170,7 @@ final class Rig implements AutoCloseable {
   /** Begins an iteration. The writers must be at rest. */
   void begin(IterationParams params) {
     boolean warmingUp = params.getType() == IterationType.WARMUP;
-    meter.begin(ByteLimit.of(assignment, warmingUp));
+    meter.begin(ByteLimit.of(assignment, spec, warmingUp));
     if (opened.replicas() != null && !warmingUp) {
       long iterationNs = params.getTime().convertTo(TimeUnit.NANOSECONDS);
       outage = opened.replicas().outage(iterationNs).orElse(null);

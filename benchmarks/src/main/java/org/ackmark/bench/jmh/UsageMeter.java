@@ -10,6 +10,7 @@ import org.ackmark.bench.machine.UsageCounter;
 import org.ackmark.bench.process.Folders;
 import org.ackmark.bench.replicas.Placement;
 import org.ackmark.bench.replicas.Replication;
+import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.bench.subject.MeasuredLog;
 import org.ackmark.wal.Level;
 
@@ -61,8 +62,8 @@ final class UsageMeter {
    * sync at once reaches the device during the turn of another.
    */
   static boolean ownsDeviceBytes(Assignment assignment) {
-    MeasuredLog log = assignment.log();
-    return log.options().variant().fileMethod() != null
+    LogSpec log = assignment.log().spec();
+    return log.hasFiles()
         && assignment.backgroundBytesPerSecond() == 0
         && (assignment.turns() == null || log.level() == Level.SYNCED);
   }

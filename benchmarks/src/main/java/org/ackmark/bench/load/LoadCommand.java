@@ -135,7 +135,7 @@ public final class LoadCommand extends RecordingCommand {
       print(json ? LoadJson.dryRun(plan) : LoadText.dryRun(plan));
       return dryRunVerdict(plan.session(), load);
     }
-    requireOpening(plan.subjects().stream().flatMap(each -> each.foreign().stream()).toList());
+    requireOpening(plan.subjects().stream().flatMap(each -> each.provider().stream()).toList());
     return record(
         plan.session(),
         load,

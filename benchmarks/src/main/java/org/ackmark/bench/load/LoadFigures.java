@@ -9,7 +9,7 @@ import org.ackmark.bench.machine.limit.MachineUse;
 import org.ackmark.bench.replicas.Replication;
 import org.ackmark.bench.session.BlockRecord;
 import org.ackmark.bench.session.Floors;
-import org.ackmark.bench.subject.LogSetup;
+import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.Conditions;
 import org.ackmark.results.Cost;
 import org.ackmark.results.Limit;
@@ -18,21 +18,20 @@ import org.ackmark.results.ObservationBuilder;
 import org.ackmark.results.Parameters;
 import org.ackmark.results.Point;
 import org.ackmark.wal.Level;
-import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.io.FileMethod;
 
 /**
  * The measurement of one rate as an observation. The point's number of writers is the largest
  * number of records under way. Immutable.
  *
+ * @param subject the log with the options that took effect
  * @param capacityPerSecond capacity of the log; 0 if not measured
  * @param number place in the run, counted from 0: each observation is a block of its own
  * @param lostCpuPercent share of the processor time that other processes used; null if not known
  */
 record LoadFigures(
     LoadPlan plan,
-    LogSetup subject,
-    WalOptions options,
+    LogSpec subject,
     long ratePerSecond,
     long capacityPerSecond,
     int number,
@@ -43,7 +42,7 @@ record LoadFigures(
   static final String BENCHMARK = "load";
   static final String CAPACITY = "capacityPerSecond";
 
-  static String fileName(LoadPlan plan, LogSetup subject, long ratePerSecond, int number) {
+  static String fileName(LoadPlan plan, LogSpec subject, long ratePerSecond, int number) {
     return String.join(
         "_",
         subject.label().replace(' ', '_'),
@@ -53,9 +52,9 @@ record LoadFigures(
         "block-" + (number + 1));
   }
 
-  static ObservationBuilder withoutRate(LoadPlan plan, LogSetup subject, int number) {
+  static ObservationBuilder withoutRate(LoadPlan plan, LogSpec subject, int number) {
     return Observation.of(point(plan, subject, 0), number, 0)
-        .knobs(subject.knobs(subject.options()))
+        .knobs(subject.knobs())
         .time(Instant.now(), 0);
   }
 
@@ -63,12 +62,11 @@ record LoadFigures(
   public Observation observation(Floors before, Floors after) {
     Long beforeNs = before.referenceP50Ns();
     Long afterNs = after == null ? null : after.referenceP50Ns();
-    boolean diskCounts = afterNs != null && subject.variant().syncs();
+    boolean diskCounts = afterNs != null && subject.syncs();
     Conditions conditions =
         new Conditions(diskCounts ? beforeNs : null, diskCounts ? afterNs : null, lostCpuPercent);
     ObservationBuilder builder =
-        Observation.of(point(plan, subject, ratePerSecond), number, 0)
-            .knobs(subject.knobs(options));
+        Observation.of(point(plan, subject, ratePerSecond), number, 0).knobs(subject.knobs());
     add(builder, CAPACITY, capacityPerSecond == 0 ? null : capacityPerSecond);
     if (failure() != null) {
       return builder.time(startedAt, 0).failed(failure());
@@ -98,7 +96,7 @@ record LoadFigures(
     LoadEvidence evidence = result.evidence();
     WatchedDisk.Calls calls = evidence.calls();
     double seconds = evidence.machine().elapsedNs() / 1e9;
-    boolean seenWhole = subject.replication().isEmpty() && subject.foreign().isEmpty();
+    boolean seenWhole = subject.replication().isEmpty() && subject.provider().isEmpty();
     LogUse log =
         new LogUse(
             calls.syncs() / seconds,
@@ -122,7 +120,7 @@ record LoadFigures(
   }
 
   /** Returns the point of a log at a rate; 0 if no rate was tried. */
-  static Point point(LoadPlan plan, LogSetup subject, long ratePerSecond) {
+  static Point point(LoadPlan plan, LogSpec subject, long ratePerSecond) {
     Map<String, Object> params = new HashMap<>();
     subject.replication().map(Replication::parameters).ifPresent(params::putAll);
     params.put("arrival", plan.arrival().label());
@@ -131,7 +129,7 @@ record LoadFigures(
     }
     return new Point(
         BENCHMARK,
-        subject.variant().label(),
+        subject.name(),
         subject.guarantee(),
         plan.bound(),
         plan.threads(),
@@ -147,7 +145,7 @@ record LoadFigures(
             ? null
             : (double) result.deviceFlushes() / result.syncs();
     Cost cost =
-        subject.known(
+        subject.knownCost(
             new Cost(
                 result.acknowledgedInTime(),
                 result.achievedPerSecond(),
@@ -167,9 +165,7 @@ record LoadFigures(
     MachineUse machine = result.evidence().machine();
     double secondsEach = machine.elapsedNs() / 1e9 / result.acknowledged();
     double bytesPerSecond =
-        machine.device() == null || !subject.variant().syncs()
-            ? 0
-            : machine.device().bytesPerSecond();
+        machine.device() == null || !subject.syncs() ? 0 : machine.device().bytesPerSecond();
     double cpus = machine.usedCpus() == null ? 0 : machine.usedCpus();
     return cost.withUsage(
         bytesPerSecond == 0 ? null : bytesPerSecond * secondsEach,

@@ -3,7 +3,7 @@ package org.ackmark.bench.load;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.ackmark.bench.replicas.Replication;
-import org.ackmark.bench.subject.LogSetup;
+import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.json.JsonText;
 
 /** Renders the outcome of a load as JSON. Pure. */
@@ -22,8 +22,8 @@ final class LoadJson {
 
   private static Map<String, Object> variant(VariantOutcome outcome) {
     Map<String, Object> tree = new LinkedHashMap<>();
-    LogSetup subject = outcome.subject();
-    tree.put("variant", subject.variant().label());
+    LogSpec subject = outcome.subject();
+    tree.put("variant", subject.name());
     subject.replication().map(Replication::label).ifPresent(on -> tree.put("replication", on));
     if (outcome.capacityPerSecond() > 0) {
       tree.put("capacityPerSecond", outcome.capacityPerSecond());

@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.objective.Slo;
-import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.profile.Profile;
 import org.ackmark.bench.profile.ProfileReader;
 import org.ackmark.bench.replicas.Fault;
@@ -17,10 +16,10 @@ import org.ackmark.bench.replicas.ReplicaHosts;
 import org.ackmark.bench.replicas.Replication;
 import org.ackmark.bench.session.Disturbance;
 import org.ackmark.bench.session.SessionOptions;
-import org.ackmark.bench.subject.LogSetup;
+import org.ackmark.bench.subject.LogFiles;
+import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.bench.subject.Logs;
 import org.ackmark.bench.subject.SpaceNeed;
-import org.ackmark.bench.subject.VariantSetup;
 import org.ackmark.results.Run;
 import org.ackmark.results.ThreadKind;
 import org.ackmark.wal.Preallocation;
@@ -41,7 +40,7 @@ import org.ackmark.wal.spi.LogProvider;
  */
 public record LoadPlan(
     SessionOptions session,
-    List<LogSetup> subjects,
+    List<LogSpec> subjects,
     List<String> overrides,
     Arrival arrival,
     List<Long> ratesPerSecond,
@@ -87,7 +86,7 @@ public record LoadPlan(
    * @throws UsageException if a key is no setting of a log, or the replicas can't be loaded like
    *     this
    */
-  public static List<LogSetup> subjects(
+  public static List<LogSpec> subjects(
       List<String> names,
       List<String> overrides,
       List<String> replication,
@@ -99,17 +98,17 @@ public record LoadPlan(
           "--log can't be replicated; leave out --quorum and the other options for replicas");
     }
     List<String> variants = names.stream().filter(name -> !foreignLogs.contains(name)).toList();
-    List<LogSetup> subjects = new ArrayList<>();
+    List<LogSpec> subjects = new ArrayList<>();
     if (!variants.isEmpty()) {
       List<String> keys = new ArrayList<>(List.of("variants=" + String.join(",", variants)));
       keys.addAll(replication);
       keys.addAll(overrides);
       Profile profile = ProfileReader.read(ALL_VARIANTS, keys).onlyVariants(variants);
       List<Optional<Replication>> replications =
-          profile.points().stream().map(Point::replication).distinct().toList();
+          profile.points().stream().map(point -> point.log().replication()).distinct().toList();
       replications.forEach(each -> requireLoadable(each, hosts));
-      for (VariantSetup variant : profile.variants()) {
-        replications.forEach(each -> subjects.add(new LogSetup(variant, each, Optional.empty())));
+      for (LogSpec log : profile.logs()) {
+        replications.forEach(each -> subjects.add(log.on(each)));
       }
     } else if (!overrides.isEmpty()) {
       throw new UsageException(
@@ -119,12 +118,11 @@ public record LoadPlan(
     return subjects;
   }
 
-  private static LogSetup foreign(String name) {
+  private static LogSpec foreign(String name) {
     LogProvider provider =
         Logs.foreign(name)
             .orElseThrow(() -> new UsageException("there is no foreign log '" + name + "'"));
-    return new LogSetup(
-        VariantSetup.foreign(name, provider.guarantee()), Optional.empty(), Optional.of(provider));
+    return LogSpec.of(provider);
   }
 
   private static void requireLoadable(Optional<Replication> replication, Optional<Hosts> hosts) {
@@ -149,12 +147,13 @@ public record LoadPlan(
     }
   }
 
-  public boolean grows(LogSetup log) {
-    return !cleansAll && log.options().preallocation() != Preallocation.RECYCLED;
+  public boolean grows(LogSpec log) {
+    return !cleansAll
+        && log.options().filter(it -> it.preallocation() != Preallocation.RECYCLED).isPresent();
   }
 
   /** Returns how much of the expected bytes a log stores at once. */
-  long storedBytes(LogSetup log, long expectedBytes) {
+  long storedBytes(LogSpec log, long expectedBytes) {
     return grows(log) ? expectedBytes : RateRunner.logBytes(log, expectedBytes);
   }
 
@@ -182,8 +181,9 @@ public record LoadPlan(
     long mostBytes =
         ratesPerSecond.stream().mapToLong(this::bytesAtRate).max().orElse(RateRunner.UNKNOWN_BYTES);
     SpaceNeed need = new SpaceNeed();
-    for (LogSetup log : subjects) {
-      need.add(log.folderName(), log.neededBytes(storedBytes(log, mostBytes)));
+    for (LogSpec log : subjects) {
+      LogFiles files = new LogFiles(log);
+      need.add(files.folderName(), files.neededBytes(storedBytes(log, mostBytes)));
     }
     return need.bytes(probeBytes);
   }
@@ -218,7 +218,7 @@ public record LoadPlan(
     if (needsCapacity()) {
       return OptionalLong.empty();
     }
-    int logs = subjects.stream().mapToInt(LogSetup::replicas).sum();
+    int logs = subjects.stream().mapToInt(LogSpec::replicas).sum();
     return OptionalLong.of(logs * ratesPerSecond.stream().mapToLong(this::bytesAtRate).sum());
   }
 
@@ -238,7 +238,7 @@ public record LoadPlan(
   public Map<String, Object> resolvedTree() {
     Map<String, Object> tree = new LinkedHashMap<>();
     tree.put("benchmark", LoadFigures.BENCHMARK);
-    tree.put("variants", subjects.stream().map(s -> s.variant().label()).distinct().toList());
+    tree.put("variants", subjects.stream().map(LogSpec::name).distinct().toList());
     List<String> replications = replications();
     if (!replications.isEmpty()) {
       tree.put("replications", replications);

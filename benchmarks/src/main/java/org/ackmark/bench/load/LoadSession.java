@@ -16,7 +16,7 @@ import org.ackmark.bench.session.ExperimentEnd;
 import org.ackmark.bench.session.ProgressLine;
 import org.ackmark.bench.session.Recording;
 import org.ackmark.bench.session.UsualConditions;
-import org.ackmark.bench.subject.LogSetup;
+import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.Observation;
 import org.ackmark.results.RunStatus;
 import org.ackmark.results.Status;
@@ -76,7 +76,7 @@ public final class LoadSession implements Experiment {
     Path parts = Files.createDirectories(recording.results().file("parts"));
     try {
       observer = new RateObserver(plan, probe, recording, parts, progress);
-      for (LogSetup subject : plan.subjects()) {
+      for (LogSpec subject : plan.subjects()) {
         OptionalLong capacity = observer.capacity(subject);
         if (capacity.isPresent()) {
           tryRates(subject, capacity.getAsLong());
@@ -90,7 +90,7 @@ public final class LoadSession implements Experiment {
     return ExperimentEnd.of(outcome.observations()).with(outcome.objectives());
   }
 
-  private void tryRates(LogSetup subject, long capacity) throws IOException, InterruptedException {
+  private void tryRates(LogSpec subject, long capacity) throws IOException, InterruptedException {
     Rates rates = plan.rates(capacity);
     Slo slo = plan.slo().orElse(null);
     List<RateTrial> trials = new ArrayList<>();

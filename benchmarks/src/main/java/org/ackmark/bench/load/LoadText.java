@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.ackmark.bench.subject.LogSetup;
+import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.Cost;
 import org.ackmark.results.Limit;
 import org.ackmark.results.Observation;
@@ -43,7 +43,7 @@ final class LoadText {
 
   static String dryRun(LoadPlan plan) {
     StringBuilder text = new StringBuilder();
-    for (LogSetup subject : plan.subjects()) {
+    for (LogSpec subject : plan.subjects()) {
       text.append(subject.label()).append(": ").append(rates(plan)).append(System.lineSeparator());
     }
     return text.append(announcement(plan)).append(System.lineSeparator()).toString();
@@ -59,7 +59,7 @@ final class LoadText {
         : "its capacity, then from 10 % to 110 % of it";
   }
 
-  static String capacity(LoadPlan plan, LogSetup subject, long perSecond) {
+  static String capacity(LoadPlan plan, LogSpec subject, long perSecond) {
     return String.format(
         Locale.ROOT,
         "%s: at most about %,d/s, in a closed loop of %,d records under way",

@@ -62,7 +62,7 @@ final class Measurement {
     Path own =
         measured.ownFolder(); // other replicas may be elsewhere, so their disks are not timed
     WatchedDisk disk =
-        new WatchedDisk(new PosixDisk(own), ticker, measured.level() == Level.SYNCED);
+        new WatchedDisk(new PosixDisk(own), ticker, measured.spec().level() == Level.SYNCED);
     try (OpenedLog opened =
             OpenedLog.log(measured, each -> each.equals(own) ? disk : new PosixDisk(each));
         Recycler _ = assignment.grows() ? null : new Recycler(opened.log());

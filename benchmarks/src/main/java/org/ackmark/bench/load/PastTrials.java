@@ -3,7 +3,7 @@ package org.ackmark.bench.load;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
-import org.ackmark.bench.subject.LogSetup;
+import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.Observation;
 
 /**
@@ -24,12 +24,12 @@ final class PastTrials {
   }
 
   /** Returns whether the next observation is of this log, at any rate. Drops all if not. */
-  boolean continueWith(LogSetup subject) {
+  boolean continueWith(LogSpec subject) {
     return !isEmpty() && continueWith(subject, RateTrial.ratePerSecond(next()));
   }
 
   /** Returns whether the next observation is of this log at this rate. Drops all if not. */
-  boolean continueWith(LogSetup subject, long ratePerSecond) {
+  boolean continueWith(LogSpec subject, long ratePerSecond) {
     if (!isEmpty() && !next().point().equals(LoadFigures.point(plan, subject, ratePerSecond))) {
       left.clear();
     }

@@ -10,11 +10,10 @@ import org.ackmark.bench.session.BlockRecord;
 import org.ackmark.bench.session.Floors;
 import org.ackmark.bench.session.ProgressLine;
 import org.ackmark.bench.session.Recording;
-import org.ackmark.bench.subject.LogSetup;
+import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.Observation;
 import org.ackmark.results.ProbePoint;
 import org.ackmark.results.Quantities;
-import org.ackmark.wal.io.FileMethod;
 
 /**
  * Measures one rate after another, and probes the device in between; each rate is its own block.
@@ -54,13 +53,13 @@ public final class RateObserver {
    * Measures the capacity of a log with the largest number of records under way. Returns 0 if the
    * rates do not depend on it, and empty if the log can't be loaded; an observation then says why.
    */
-  public OptionalLong capacity(LogSetup subject) throws IOException, InterruptedException {
+  public OptionalLong capacity(LogSpec subject) throws IOException, InterruptedException {
     if (past.continueWith(subject)) {
       return pastCapacity();
     }
     progress.pause("probing the device");
-    FileMethod method = subject.options().variant().fileMethod();
-    String refused = method != null ? before().refused(method) : null;
+    String refused =
+        subject.hasFiles() ? subject.fileMethod().map(before()::refused).orElse(null) : null;
     if (refused != null) {
       keep(LoadFigures.withoutRate(plan, subject, record.size()).skipped(refused));
       return OptionalLong.empty();
@@ -111,7 +110,7 @@ public final class RateObserver {
 
   /** Measures one rate. Blocks until it has ended. The capacity is 0 if not measured. */
   public RateTrial observe(
-      LogSetup subject, long ratePerSecond, long capacityPerSecond, long windowNs)
+      LogSpec subject, long ratePerSecond, long capacityPerSecond, long windowNs)
       throws IOException, InterruptedException {
     if (past.continueWith(subject, ratePerSecond)) {
       progress.skip();
@@ -128,8 +127,7 @@ public final class RateObserver {
     LoadFigures figures =
         new LoadFigures(
             plan,
-            subject,
-            ended.options(),
+            ended.log(),
             ratePerSecond,
             capacityPerSecond,
             number,

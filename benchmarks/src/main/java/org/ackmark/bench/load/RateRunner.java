@@ -13,7 +13,9 @@ import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.machine.LostCpu;
 import org.ackmark.bench.process.Folders;
 import org.ackmark.bench.session.Recording;
-import org.ackmark.bench.subject.LogSetup;
+import org.ackmark.bench.subject.LogFiles;
+import org.ackmark.bench.subject.LogSpec;
+import org.ackmark.bench.subject.MeasuredLog;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
@@ -47,30 +49,31 @@ final class RateRunner {
   }
 
   /**
-   * The result of a load, and the options that took effect. The lost share of the processor time is
-   * null if not known.
+   * The result of a load, and the log with the options that took effect. The lost share of the
+   * processor time is null if not known.
    */
-  record Ended(LoadResult result, WalOptions options, Double lostCpuPercent) {}
+  record Ended(LoadResult result, LogSpec log, Double lostCpuPercent) {}
 
   /**
    * Runs one load; a rate of 0 stands for as many as the bound allows, and writes no histograms.
    */
-  Ended run(LogSetup log, long ratePerSecond, long windowNs, String name)
+  Ended run(LogSpec log, long ratePerSecond, long windowNs, String name)
       throws IOException, InterruptedException {
     double seconds = (plan.warmUpNs() + windowNs) / 1e9;
     long expectedBytes =
         ratePerSecond == 0 ? UNKNOWN_BYTES : plan.logBytes(ratePerSecond * seconds);
     long logBytes = plan.storedBytes(log, expectedBytes);
-    Path folder = recording.folder(log.folderName());
-    recording.work().requireFree(log.neededBytes(logBytes) - bytesIn(folder));
-    WalOptions options = log.prepare(folder, logBytes);
+    LogFiles files = new LogFiles(log);
+    Path folder = recording.folder(files.folderName());
+    recording.work().requireFree(files.neededBytes(logBytes) - bytesIn(folder));
+    LogSpec prepared = files.prepare(folder, logBytes);
     if (used.add(folder)) {
       recording.settle(List.of(folder)); // wait for deletions and new segments
     }
     Measurement.Assignment assignment =
         new Measurement.Assignment(
-            log.measured(
-                options,
+            MeasuredLog.of(
+                prepared,
                 folder,
                 plan.recordBytes(),
                 plan.session().hosts().orElse(null),
@@ -89,7 +92,7 @@ final class RateRunner {
     LoadResult result = jvm.run(assignment);
     Double lostPercent = lostCpu.percentSince(before);
     recording.settle(List.of(folder));
-    return new Ended(result, options, lostPercent);
+    return new Ended(result, prepared, lostPercent);
   }
 
   /** Deletes the files of all loads so far, so that the next load creates new ones. */
@@ -110,11 +113,14 @@ final class RateRunner {
    * Returns how much of the expected bytes a log stores at once. A log that never syncs can't move
    * its low-water mark, and therefore recycles no segments; a foreign log keeps all records.
    */
-  static long logBytes(LogSetup log, long expectedBytes) {
-    WalOptions options = log.options();
+  static long logBytes(LogSpec log, long expectedBytes) {
+    if (log.options().isEmpty()) {
+      return expectedBytes;
+    }
+    WalOptions options = log.options().get();
     boolean recycles =
         log.level() == Level.SYNCED || options.variant().policy() == Variant.Policy.INTERVAL;
     long enough = Math.max(RECYCLED_BYTES, RECYCLED_SEGMENTS * options.segmentBytes());
-    return recycles && log.foreign().isEmpty() ? Math.min(expectedBytes, enough) : expectedBytes;
+    return recycles ? Math.min(expectedBytes, enough) : expectedBytes;
   }
 }

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.ackmark.bench.objective.Slo;
 import org.ackmark.bench.session.UsualConditions;
-import org.ackmark.bench.subject.LogSetup;
+import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.Objective;
 import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.Status;
@@ -21,7 +21,7 @@ import org.ackmark.results.Status;
  *     one; empty if there is none, or it is not known yet
  */
 record VariantOutcome(
-    LogSetup subject,
+    LogSpec subject,
     long capacityPerSecond,
     List<RateTrial> trials,
     Optional<Slo> slo,

@@ -3,7 +3,6 @@ package org.ackmark.bench.objective;
 import org.ackmark.bench.input.Label;
 import org.ackmark.bench.input.Rule;
 import org.ackmark.results.crash.CrashClass;
-import org.ackmark.wal.Guarantee;
 
 /** What may happen while writes are acknowledged. Each takes all that those before it do. */
 public enum CrashKind implements Label {
@@ -25,10 +24,6 @@ public enum CrashKind implements Label {
   /** Returns the class under which crash tests record this kind of crash. */
   public CrashClass crashClass() {
     return crashClass;
-  }
-
-  boolean coveredBy(Guarantee guarantee) {
-    return crashClass.coveredBy(org.ackmark.results.Guarantee.valueOf(guarantee.name()));
   }
 
   /** Returns whether surviving this crash implies surviving one of the other class. */

@@ -10,9 +10,9 @@ import org.ackmark.bench.replicas.Link;
 import org.ackmark.bench.replicas.Placement;
 import org.ackmark.bench.replicas.Protocol;
 import org.ackmark.bench.replicas.Replication;
+import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.quorum.Quorum;
 import org.ackmark.wal.Level;
-import org.ackmark.wal.Variant;
 
 /**
  * On how many machines the log is to be kept, and how many of them fail together. Immutable.
@@ -86,9 +86,9 @@ public record ReplicaTerms(int n, OptionalInt w, Failures failures, Placement pl
    * Whether an acknowledged record is there after that crash: on the machines that failed, as it
    * was synced far enough, or on another that has it.
    */
-  public boolean keeps(Replication replication, Variant variant, CrashKind crash) {
-    return crash.coveredBy(replication.guarantee(variant))
-        || failures == Failures.ONE && replication.quorum().w() > 1;
+  public boolean keeps(LogSpec log, CrashKind crash) {
+    return crash.crashClass().coveredBy(log.guarantee())
+        || failures == Failures.ONE && log.replication().orElseThrow().quorum().w() > 1;
   }
 
   /** What happens, to follow "when". */

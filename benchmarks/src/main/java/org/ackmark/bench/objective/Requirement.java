@@ -10,10 +10,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.input.NearestForm;
 import org.ackmark.bench.input.Quantity;
 import org.ackmark.bench.input.Rule;
+import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.crash.LossBound;
 import org.ackmark.wal.WalOptions;
 
@@ -122,7 +122,7 @@ public record Requirement(
 
   /** Returns whether a log with these options promises to lose no more than is tolerated. */
   public boolean isPromisedBy(WalOptions options) {
-    return TestedLog.of(options).log().mayLose(crash.crashClass()).within(mostLost);
+    return LogSpec.of(options).mayLose(crash.crashClass()).within(mostLost);
   }
 
   /** What happens in that crash, to follow "when". */

@@ -1,6 +1,6 @@
 package org.ackmark.bench.profile;
 
-import org.ackmark.bench.subject.VariantSetup;
+import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Preallocation;
 import org.ackmark.wal.Variant;
@@ -27,28 +27,20 @@ public record DeviceAllowance(double measuredFactor, double warmUpFactor) {
    * Returns the limits for a log. The compiler needs a number of commits, whatever they cost the
    * device, so the warm-up gets room for what its syncs add. A log that fills its segments with
    * zeros writes everything twice, and one that manages its own files may do so.
-   *
-   * @param level the level at which the log acknowledges
-   * @param ownFiles whether it is a foreign log or Ratis
    */
-  public static DeviceAllowance of(
-      WalOptions options, Level level, boolean ownFiles, long recordBytes, int writers) {
-    Preallocation files = options.preallocation();
-    boolean fills = files == Preallocation.ZERO_FILLED || files == Preallocation.PREPARED;
-    int copies = ownFiles || fills ? 2 : 1;
-    boolean alone = options.variant().policy() == Variant.Policy.PER_COMMIT;
+  public static DeviceAllowance of(LogSpec log, long recordBytes, int writers) {
+    int copies = log.options().map(DeviceAllowance::fills).orElse(true) ? 2 : 1;
+    boolean alone =
+        log.options().filter(it -> it.variant().policy() == Variant.Policy.PER_COMMIT).isPresent();
     double overhead =
-        level == Level.SYNCED ? SYNC_OVERHEAD_BYTES / (recordBytes * (alone ? 1 : writers)) : 0;
+        log.level() == Level.SYNCED
+            ? SYNC_OVERHEAD_BYTES / (recordBytes * (alone ? 1 : writers))
+            : 0;
     return new DeviceAllowance(copies, copies * Math.min(MAX_WARM_UP_FACTOR, 1 + overhead));
   }
 
-  public static DeviceAllowance of(Point point) {
-    VariantSetup setup = point.variant();
-    return of(
-        setup.options(),
-        point.replication().map(on -> on.quorum().level()).orElse(setup.variant().level()),
-        setup.isForeign() || setup.isRatis(),
-        point.recordBytes(),
-        point.writers());
+  private static boolean fills(WalOptions options) {
+    Preallocation files = options.preallocation();
+    return files == Preallocation.ZERO_FILLED || files == Preallocation.PREPARED;
   }
 }

@@ -3,43 +3,36 @@ package org.ackmark.bench.profile;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Optional;
-import org.ackmark.bench.replicas.Replication;
-import org.ackmark.bench.subject.VariantSetup;
+import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.ThreadKind;
 
 /**
- * One variant with one set of parameters, which is what one observation measures. A parameter that
- * the benchmark doesn't read keeps its default and is not part of the id. Immutable.
+ * One log with one set of parameters, which is what one observation measures. A parameter that the
+ * benchmark doesn't read keeps its default and is not part of the id. Immutable.
  *
  * @param values the parameters; one that is missing has its default
- * @param replication replication of the log or store; empty for a single one
  */
 public record Point(
-    VariantSetup variant,
-    Benchmark benchmark,
-    ThreadKind threadKind,
-    Map<Parameter, Long> values,
-    Optional<Replication> replication) {
+    LogSpec log, Benchmark benchmark, ThreadKind threadKind, Map<Parameter, Long> values) {
 
   public Point {
     values = Map.copyOf(values);
   }
 
-  /** Returns a point on a single log or store, with the default of each parameter. */
-  public static Point of(VariantSetup variant, Benchmark benchmark, ThreadKind threadKind) {
-    return new Point(variant, benchmark, threadKind, Map.of(), Optional.empty());
+  /** Returns a point with the default of each parameter. */
+  public static Point of(LogSpec log, Benchmark benchmark, ThreadKind threadKind) {
+    return new Point(log, benchmark, threadKind, Map.of());
   }
 
   /** Returns a copy in which a parameter has another value. */
   public Point with(Parameter parameter, long value) {
     Map<Parameter, Long> changed = new HashMap<>(values);
     changed.put(parameter, value);
-    return new Point(variant, benchmark, threadKind, changed, replication);
+    return new Point(log, benchmark, threadKind, changed);
   }
 
-  public Point replicated(Optional<Replication> other) {
-    return new Point(variant, benchmark, threadKind, values, other);
+  Point on(LogSpec other) {
+    return new Point(other, benchmark, threadKind, values);
   }
 
   public long value(Parameter parameter) {
@@ -59,7 +52,7 @@ public record Point(
    * id in every run and profile. It can be used as a file name.
    */
   public String id() {
-    StringBuilder id = new StringBuilder(variant.label()).append('_').append(benchmark.label());
+    StringBuilder id = new StringBuilder(log.name()).append('_').append(benchmark.label());
     if (benchmark.hasWriters()) {
       id.append('_').append(threadKind.label()).append('-').append(writers());
     }
@@ -67,13 +60,8 @@ public record Point(
         .map(each -> each.idPart().apply(value(each)))
         .filter(part -> !part.isEmpty())
         .forEach(part -> id.append('_').append(part));
-    replication.ifPresent(replicated -> id.append('_').append(replicated.label()));
+    log.replication().ifPresent(replicated -> id.append('_').append(replicated.label()));
     return id.toString();
-  }
-
-  /** Returns the number of replicas; 1 for a single log. */
-  public int replicas() {
-    return replication.map(replicated -> replicated.quorum().n()).orElse(1);
   }
 
   /** Returns the parameters that the benchmark reads, under the names that results use. */
@@ -83,7 +71,7 @@ public record Point(
       parameters.put("threadKind", threadKind.label());
     }
     Parameter.of(benchmark).forEach(each -> parameters.put(each.resultName(), value(each)));
-    replication.ifPresent(replicated -> parameters.putAll(replicated.parameters()));
+    log.replication().ifPresent(replicated -> parameters.putAll(replicated.parameters()));
     return parameters;
   }
 }

@@ -1,16 +1,22 @@
 package org.ackmark.bench.profile;
 
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Function;
 import org.ackmark.bench.input.NearestName;
 import org.ackmark.bench.input.ProfileException;
 import org.ackmark.bench.replicas.Replication;
-import org.ackmark.bench.subject.VariantSetup;
+import org.ackmark.bench.subject.LogSpec;
+import org.ackmark.bench.subject.MeasuredLog;
 import org.ackmark.results.ThreadKind;
+import org.ackmark.wal.WalOptions;
+import org.ackmark.wal.spi.LogProvider;
 
 /**
  * What a run measures, with all defaults filled in: variants × workloads, in blocks. Immutable.
@@ -22,6 +28,7 @@ import org.ackmark.results.ThreadKind;
  * @param blocks number of rounds in which every point runs once
  * @param seed seed for the order of points; empty if each run chooses its own
  * @param powerCutsNs time for simulated power cuts of each variant; 0 for none
+ * @param variants the single logs; Ratis is only named by the workloads that use it
  * @param leftOut variants and benchmarks that can't run with these options, each with the reason as
  *     the end of a sentence
  */
@@ -34,7 +41,7 @@ public record Profile(
     Limits limits,
     long powerCutsNs,
     Race race,
-    List<VariantSetup> variants,
+    List<ProfileEntry> variants,
     List<Workload> workloads,
     Map<String, String> leftOut) {
 
@@ -44,24 +51,32 @@ public record Profile(
     leftOut = Collections.unmodifiableMap(new LinkedHashMap<>(leftOut)); // keeps the order
   }
 
+  /** Returns the single logs that the profile lists, which is all but Ratis. */
+  public List<LogSpec> logs() {
+    return variants.stream().map(ProfileEntry::log).toList();
+  }
+
+  /** Returns the names of all logs: the built-in ones, Ratis, and the foreign ones. */
+  public List<String> labels() {
+    return perLog(ProfileEntry::label, LogSpec.RATIS);
+  }
+
+  /** Returns a value for each log, in the order that stored runs have. */
+  private <T> List<T> perLog(Function<ProfileEntry, T> ofEntry, T ofRatis) {
+    List<T> all = new ArrayList<>(variants.stream().map(ofEntry).toList());
+    if (workloads.stream().anyMatch(w -> w.variants().contains(LogSpec.RATIS))) {
+      all.add((int) logs().stream().filter(log -> log.provider().isEmpty()).count(), ofRatis);
+    }
+    return all;
+  }
+
   public List<Point> points() {
     return workloads.stream().flatMap(w -> w.points(variants).stream()).toList();
   }
 
   /** Returns a copy with a seed, which makes its {@code Schedule} repeatable. */
   public Profile withSeed(long chosen) {
-    return new Profile(
-        name,
-        description,
-        claimsFigures,
-        blocks,
-        OptionalLong.of(chosen),
-        limits,
-        powerCutsNs,
-        race,
-        variants,
-        workloads,
-        leftOut);
+    return copy(OptionalLong.of(chosen), variants, workloads, leftOut);
   }
 
   /**
@@ -73,11 +88,14 @@ public record Profile(
    */
   public Profile onlyVariants(List<String> names) {
     names.forEach(this::requireVariant);
-    List<VariantSetup> kept =
+    List<ProfileEntry> kept =
         variants.stream()
             .filter(v -> names.isEmpty() || names.stream().anyMatch(v::isNamed))
             .toList();
-    List<String> labels = kept.stream().map(VariantSetup::label).toList();
+    List<String> labels = new ArrayList<>(kept.stream().map(ProfileEntry::label).toList());
+    if (names.isEmpty() || names.contains(LogSpec.RATIS)) {
+      labels.add(LogSpec.RATIS);
+    }
     List<Workload> left =
         workloads.stream()
             .map(w -> w.withVariants(w.variants().stream().filter(labels::contains).toList()))
@@ -87,33 +105,40 @@ public record Profile(
     if (!names.isEmpty()) { // the user left out the other variants on purpose
       reasons.keySet().removeIf(each -> Benchmark.labelled(each).isEmpty());
     }
-    return new Profile(
-        name,
-        description,
-        claimsFigures,
-        blocks,
-        seed,
-        limits,
-        powerCutsNs,
-        race,
-        kept,
-        left,
-        reasons);
+    return copy(seed, kept, left, reasons);
   }
 
-  public Profile withVariants(List<VariantSetup> others, List<Workload> done) {
+  /** Returns whether a workload can run on foreign logs. */
+  public boolean takesForeignLogs() {
+    return workloads.stream().anyMatch(Workload::takesForeignLogs);
+  }
+
+  /** Returns a copy in which each workload that can run on foreign logs also runs on these. */
+  public Profile withForeignLogs(Collection<LogProvider> providers) {
+    List<ProfileEntry> all = new ArrayList<>(variants);
+    providers.forEach(
+        each -> all.add(new ProfileEntry(LogSpec.of(each), ProfileEntry.DEFAULT_METRIC)));
+    List<String> names = providers.stream().map(LogProvider::name).toList();
+    return copy(seed, all, workloads.stream().map(w -> w.withForeignLogs(names)).toList(), leftOut);
+  }
+
+  private Profile copy(
+      OptionalLong newSeed,
+      List<ProfileEntry> newVariants,
+      List<Workload> newWorkloads,
+      Map<String, String> newLeftOut) {
     return new Profile(
         name,
         description,
         claimsFigures,
         blocks,
-        seed,
+        newSeed,
         limits,
         powerCutsNs,
         race,
-        others,
-        done,
-        leftOut);
+        newVariants,
+        newWorkloads,
+        newLeftOut);
   }
 
   /** Returns a sentence for each variant or benchmark that was left out. */
@@ -144,7 +169,7 @@ public record Profile(
     if (race.openLoadPercent() > 0) {
       tree.put("openLoadPercent", race.openLoadPercent());
     }
-    tree.put("variants", variants().stream().map(Profile::variant).toList());
+    tree.put("variants", perLog(Profile::variant, ratis()));
     tree.put("workloads", workloads().stream().map(Profile::workload).toList());
     return tree;
   }
@@ -154,11 +179,10 @@ public record Profile(
       throw new ProfileException(
           "'%s' can't run with these options: %s".formatted(wanted, leftOut.get(wanted)));
     }
-    if (variants.stream().noneMatch(v -> v.isNamed(wanted))) {
-      List<String> labels = variants.stream().map(VariantSetup::label).toList();
+    if (!labels().contains(wanted) && variants.stream().noneMatch(v -> v.isNamed(wanted))) {
       throw new ProfileException(
           "profile '%s' has no variant '%s'; %s"
-              .formatted(name, wanted, NearestName.hint(wanted, labels)));
+              .formatted(name, wanted, NearestName.hint(wanted, labels())));
     }
   }
 
@@ -177,25 +201,30 @@ public record Profile(
     return tree;
   }
 
-  private static Map<String, Object> variant(VariantSetup setup) {
+  private static Map<String, Object> ratis() {
     Map<String, Object> tree = new LinkedHashMap<>();
-    tree.put("label", setup.label());
-    if (setup.isRatis()) {
-      tree.put("primaryMetric", setup.primaryMetric().label());
-      return tree;
-    }
-    tree.put("variant", setup.variant().label());
-    tree.put("guarantee", setup.variant().guarantee().name());
-    tree.put("primaryMetric", setup.primaryMetric().label());
-    Knob.sections().forEach(section -> putSection(tree, section, setup));
+    tree.put("label", LogSpec.RATIS);
+    tree.put("primaryMetric", ProfileEntry.DEFAULT_METRIC.label());
     return tree;
   }
 
-  private static void putSection(Map<String, Object> tree, String section, VariantSetup setup) {
+  /** A resumed run must have an equal tree, so a foreign log keeps its released form. */
+  private static Map<String, Object> variant(ProfileEntry entry) {
+    WalOptions options = MeasuredLog.storedOptions(entry.log());
+    Map<String, Object> tree = new LinkedHashMap<>();
+    tree.put("label", entry.label());
+    tree.put("variant", options.variant().label());
+    tree.put("guarantee", options.variant().guarantee().name());
+    tree.put("primaryMetric", entry.primaryMetric().label());
+    Knob.sections().forEach(section -> putSection(tree, section, options));
+    return tree;
+  }
+
+  private static void putSection(Map<String, Object> tree, String section, WalOptions options) {
     Map<String, Object> knobs = new LinkedHashMap<>();
     Knob.in(section).stream()
-        .filter(knob -> knob.readBy(setup.variant()))
-        .forEach(knob -> knobs.put(knob.resolvedName(), knob.value(setup.options())));
+        .filter(knob -> knob.readBy(options.variant()))
+        .forEach(knob -> knobs.put(knob.resolvedName(), knob.value(options)));
     if (!knobs.isEmpty()) {
       tree.put(section, knobs);
     }

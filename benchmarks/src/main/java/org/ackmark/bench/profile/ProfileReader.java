@@ -17,7 +17,6 @@ import org.ackmark.bench.input.ProfileException;
 import org.ackmark.bench.input.Rule;
 import org.ackmark.bench.input.YamlNode;
 import org.ackmark.bench.input.YamlNode.Mapping;
-import org.ackmark.bench.subject.VariantSetup;
 
 /**
  * Reads a profile and those that it extends. Each error is a {@link ProfileException} that names
@@ -116,7 +115,7 @@ public final class ProfileReader {
     OptionalLong seed = seed(fields);
     Limits limits = limits(fields.section("observation", OBSERVATION_KEYS));
     VariantReader reader = new VariantReader(tree, overrides);
-    List<VariantSetup> variants = reader.read(fields.requiredNode("variants"));
+    List<ProfileEntry> variants = reader.read(fields.requiredNode("variants"));
     Map<String, String> leftOut = new LinkedHashMap<>();
     List<Workload> workloads = workloads(fields, variants, blocks, overrides, leftOut);
     return new Profile(
@@ -161,7 +160,7 @@ public final class ProfileReader {
    */
   private static List<Workload> workloads(
       Fields fields,
-      List<VariantSetup> variants,
+      List<ProfileEntry> variants,
       int blocks,
       Mapping overrides,
       Map<String, String> leftOut) {
@@ -175,7 +174,7 @@ public final class ProfileReader {
       Workload workload = reader.read(item);
       points = points.add(workload.size());
       Axes.require(points, blocks, item.place());
-      List<Point> own = workload.points(withRatis(variants));
+      List<Point> own = workload.points(variants);
       if (Overrides.changesWorkloads(overrides)
           && !own.isEmpty()
           && own.stream().map(Point::id).allMatch(ids::contains)) {
@@ -196,12 +195,8 @@ public final class ProfileReader {
     return workloads.stream().filter(w -> !w.variants().isEmpty()).toList();
   }
 
-  private static List<VariantSetup> withRatis(List<VariantSetup> variants) {
-    return Stream.concat(variants.stream(), Stream.of(VariantSetup.RATIS)).toList();
-  }
-
-  private static List<VariantSetup> run(List<VariantSetup> variants, List<Workload> workloads) {
-    return withRatis(variants).stream()
+  private static List<ProfileEntry> run(List<ProfileEntry> variants, List<Workload> workloads) {
+    return variants.stream()
         .filter(variant -> workloads.stream().anyMatch(w -> w.variants().contains(variant.label())))
         .toList();
   }
@@ -213,7 +208,7 @@ public final class ProfileReader {
     }
   }
 
-  private static void requireUsed(Set<String> used, VariantSetup variant, Place place) {
+  private static void requireUsed(Set<String> used, ProfileEntry variant, Place place) {
     if (!used.contains(variant.label())) {
       throw new ProfileException(place, "no workload runs variant '" + variant.label() + "'");
     }

@@ -12,7 +12,7 @@ import org.ackmark.bench.input.Rule;
 import org.ackmark.bench.input.YamlNode;
 import org.ackmark.bench.input.YamlNode.Mapping;
 import org.ackmark.bench.input.YamlNode.Scalar;
-import org.ackmark.bench.subject.VariantSetup;
+import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.Metric;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
@@ -42,21 +42,22 @@ record VariantReader(Mapping profile, Mapping overrides) {
     return keys;
   }
 
-  List<VariantSetup> read(YamlNode node) {
+  List<ProfileEntry> read(YamlNode node) {
     knobs(profile, WalOptions.of(Variant.GROUP)); // checks settings that no variant reads
-    List<VariantSetup> setups =
+    List<ProfileEntry> setups =
         node instanceof Scalar scalar && scalar.text().equals(ALL)
             ? Variant.labels().stream().map(v -> setup(new Scalar(node.place(), v))).toList()
             : listed(node);
-    List<Variant> variants = setups.stream().map(VariantSetup::variant).toList();
+    List<Variant> variants =
+        setups.stream().map(each -> each.log().options().orElseThrow().variant()).toList();
     requireEffect(overrides, variants, "the variants of this profile");
     return setups;
   }
 
-  private List<VariantSetup> listed(YamlNode node) {
-    Map<String, VariantSetup> byLabel = new LinkedHashMap<>();
+  private List<ProfileEntry> listed(YamlNode node) {
+    Map<String, ProfileEntry> byLabel = new LinkedHashMap<>();
     for (YamlNode item : Fields.items("variants", node)) {
-      VariantSetup setup = setup(item);
+      ProfileEntry setup = setup(item);
       if (byLabel.put(setup.label(), setup) != null) {
         throw new ProfileException(
             item.place(),
@@ -67,7 +68,7 @@ record VariantReader(Mapping profile, Mapping overrides) {
     return List.copyOf(byLabel.values());
   }
 
-  private VariantSetup setup(YamlNode item) {
+  private ProfileEntry setup(YamlNode item) {
     Mapping entry =
         item instanceof Mapping mapping ? mapping : Fields.entry("variants", "variant", item);
     Fields fields = new Fields(entry, keys());
@@ -77,16 +78,16 @@ record VariantReader(Mapping profile, Mapping overrides) {
     WalOptions options = knobs(overrides, knobs(entry, ofProfile));
     String label =
         fields.one("label", LABEL.demanding(l -> fits(l, variant), OWN_NAME), variant.label());
-    return new VariantSetup(label, metric(entry), options);
+    return new ProfileEntry(LogSpec.of(label, options), metric(entry));
   }
 
   private static boolean fits(String label, Variant variant) {
-    return !label.equals(VariantSetup.RATIS.label())
+    return !label.equals(LogSpec.RATIS)
         && Variant.labelled(label).filter(named -> named != variant).isEmpty();
   }
 
   private Metric metric(Mapping entry) {
-    Metric metric = Metric.COMMITS_PER_SECOND;
+    Metric metric = ProfileEntry.DEFAULT_METRIC;
     for (Mapping layer : List.of(profile, entry, overrides)) {
       metric = new Fields(layer).one("primaryMetric", METRIC, metric);
     }

@@ -1,13 +1,14 @@
 package org.ackmark.bench.profile;
 
 import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.ackmark.bench.replicas.Replication;
-import org.ackmark.bench.subject.VariantSetup;
+import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.ThreadKind;
 
 /**
@@ -58,27 +59,54 @@ public record Workload(
     return new Workload(benchmark, labels, threadKinds, values, replications);
   }
 
-  /** Returns one point for each combination, variant by variant. */
-  List<Point> points(List<VariantSetup> setups) {
+  /** Returns a copy that also runs on these foreign logs, if it can. */
+  Workload withForeignLogs(List<String> names) {
+    return takesForeignLogs()
+        ? withVariants(Stream.concat(variants.stream(), names.stream()).toList())
+        : this;
+  }
+
+  /** Returns whether foreign logs can run it: it needs a single log and nothing else. */
+  boolean takesForeignLogs() {
+    return (benchmark == Benchmark.COMMIT || benchmark == Benchmark.APPEND) && !replicated();
+  }
+
+  /**
+   * Returns one point for each combination, log by log. Ratis comes last. It has its own log, so it
+   * is measured once, not once for each variant.
+   */
+  List<Point> points(List<ProfileEntry> entries) {
+    List<Point> points = new ArrayList<>();
+    for (ProfileEntry entry : entries) {
+      if (variants.contains(entry.label())) {
+        points.addAll(
+            pointsOf(
+                replications.stream()
+                    .filter(each -> each.filter(Replication::onRatis).isEmpty())
+                    .map(entry.log()::on)
+                    .toList()));
+      }
+    }
+    if (variants.contains(LogSpec.RATIS)) {
+      points.addAll(
+          pointsOf(
+              replications.stream()
+                  .flatMap(Optional::stream)
+                  .filter(Replication::onRatis)
+                  .map(LogSpec::ratis)
+                  .toList()));
+    }
+    return points;
+  }
+
+  /** Returns the points of one log in all its replications, which change fastest. */
+  private List<Point> pointsOf(List<LogSpec> logs) {
     Stream<Point> points =
-        setups.stream()
-            .filter(variant -> variants.contains(variant.label()))
-            .flatMap(
-                variant -> threadKinds.stream().map(kind -> Point.of(variant, benchmark, kind)));
+        threadKinds.stream().map(kind -> Point.of(logs.getFirst(), benchmark, kind));
     for (Parameter parameter : Parameter.ALL) {
       List<Long> axis = values.get(parameter);
       points = points.flatMap(point -> axis.stream().map(value -> point.with(parameter, value)));
     }
-    return points
-        .flatMap(point ->
-            replications.stream()
-                .filter(replication -> isOf(replication, point.variant()))
-                .map(point::replicated))
-        .toList();
-  }
-
-  /** Ratis has its own log, so it is measured once, not once for each variant. */
-  private static boolean isOf(Optional<Replication> replication, VariantSetup variant) {
-    return variant.isRatis() == replication.filter(Replication::onRatis).isPresent();
+    return points.flatMap(point -> logs.stream().map(point::on)).toList();
   }
 }

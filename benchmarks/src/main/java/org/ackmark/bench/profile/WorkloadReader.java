@@ -11,7 +11,7 @@ import org.ackmark.bench.input.ProfileException;
 import org.ackmark.bench.input.Rule;
 import org.ackmark.bench.input.YamlNode;
 import org.ackmark.bench.replicas.Replication;
-import org.ackmark.bench.subject.VariantSetup;
+import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.ThreadKind;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Variant;
@@ -21,7 +21,7 @@ import org.ackmark.wal.Variant;
  *
  * @param leftOut receives the variants that can't run a workload, and why
  */
-record WorkloadReader(List<VariantSetup> variants, Map<String, String> leftOut) {
+record WorkloadReader(List<ProfileEntry> variants, Map<String, String> leftOut) {
   Workload read(YamlNode item) {
     Fields fields = new Fields(item.mapping("a workload"), Workload.KEYS);
     Benchmark benchmark = fields.required("benchmark", Rule.constant(Benchmark.class));
@@ -45,7 +45,7 @@ record WorkloadReader(List<VariantSetup> variants, Map<String, String> leftOut) 
         replications.stream().map(each -> each.filter(Replication::onRatis).isPresent()).toList();
     Stream<String> ofVariants = onRatis.contains(false) ? run.stream() : Stream.of();
     return onRatis.contains(true)
-        ? Stream.concat(ofVariants, Stream.of(VariantSetup.RATIS.label())).toList()
+        ? Stream.concat(ofVariants, Stream.of(LogSpec.RATIS)).toList()
         : ofVariants.toList();
   }
 
@@ -83,7 +83,7 @@ record WorkloadReader(List<VariantSetup> variants, Map<String, String> leftOut) 
   }
 
   private List<String> variants(Benchmark benchmark, Fields fields) {
-    List<String> here = variants.stream().map(VariantSetup::label).toList();
+    List<String> here = variants.stream().map(ProfileEntry::label).toList();
     List<String> wanted = fields.many("variants", label(here), here);
     List<String> run = here.stream().filter(wanted::contains).toList();
     if (benchmark.needsFiles() && run.stream().anyMatch(this::isWithoutFiles)) {
@@ -103,7 +103,6 @@ record WorkloadReader(List<VariantSetup> variants, Map<String, String> leftOut) 
   }
 
   private boolean isWithoutFiles(String label) {
-    return variants.stream()
-        .anyMatch(v -> v.label().equals(label) && v.variant().fileMethod() == null);
+    return variants.stream().anyMatch(v -> v.label().equals(label) && !v.log().hasFiles());
   }
 }

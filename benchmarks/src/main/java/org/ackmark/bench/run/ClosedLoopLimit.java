@@ -13,7 +13,7 @@ import org.ackmark.bench.machine.limit.DeviceUse;
 import org.ackmark.bench.machine.limit.Limits;
 import org.ackmark.bench.machine.limit.LogUse;
 import org.ackmark.bench.machine.limit.MachineUse;
-import org.ackmark.bench.subject.LogSetup;
+import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.Cost;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.Limit;
@@ -43,7 +43,7 @@ record ClosedLoopLimit(int cpus, Double cpuQuota, WriteCaps caps, boolean copies
    *     or not only for this disk
    * @param smallSyncNs probed time of a small write and its sync; null if not known
    */
-  Limit of(LogSetup log, Cost cost, ForkResult result, Double syncNs, Long smallSyncNs) {
+  Limit of(LogSpec log, Cost cost, ForkResult result, Double syncNs, Long smallSyncNs) {
     double syncs = perSecond(cost, cost.syncsPerCommit());
     double busyShare = syncNs == null ? 0 : Math.min(1, syncs * syncNs / 1e9);
     Double flushes =

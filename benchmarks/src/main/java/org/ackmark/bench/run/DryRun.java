@@ -57,7 +57,7 @@ final class DryRun {
     entry.put("block", planned.block() - 1);
     entry.put("position", planned.position() - 1);
     entry.put("benchmark", planned.point().benchmark().label());
-    entry.put("variant", planned.point().variant().label());
+    entry.put("variant", planned.point().log().name());
     entry.putAll(planned.point().parameters());
     if (planned.arm() != null) {
       entry.put("arm", planned.arm());

@@ -10,7 +10,7 @@ import org.ackmark.bench.profile.Limits;
 import org.ackmark.bench.profile.Parameter;
 import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.profile.Profile;
-import org.ackmark.bench.subject.VariantSetup;
+import org.ackmark.bench.subject.LogFiles;
 import org.ackmark.results.Quantities;
 import org.ackmark.wal.Preallocation;
 import org.ackmark.wal.WalOptions;
@@ -44,11 +44,7 @@ record Estimate(Schedule schedule, long timeNs, long maxBytes) {
     Map<List<Object>, Double> byFolder = new HashMap<>();
     for (PlannedObservation planned : schedule.observations()) {
       Point point = planned.point();
-      List<Object> folder =
-          Arrays.asList(
-              planned.arm(),
-              point.variant().options().segmentBytes(),
-              point.replication().isEmpty());
+      List<Object> folder = Arrays.asList(planned.arm(), new LogFiles(point.log()).folderName());
       byFolder.merge(folder, CostModel.stockBytes(point, limits), Math::max);
     }
     return byFolder.values().stream().mapToDouble(Double::doubleValue).sum();
@@ -91,6 +87,9 @@ record Estimate(Schedule schedule, long timeNs, long maxBytes) {
     /** A foreign log may prepare this multiple of its records, for headers and padding. */
     private static final double FOREIGN_OVERHEAD = 1.25;
 
+    /** A foreign log is assumed to allocate segments of this size when it is opened. */
+    private static final long FOREIGN_SEGMENT_BYTES = 64L << 20;
+
     /** Large writes, and few logs prepare all that they may. */
     private static final double PREPARED_BYTES_PER_NS = 1;
 
@@ -108,10 +107,10 @@ record Estimate(Schedule schedule, long timeNs, long maxBytes) {
 
     double maxBytes(Point point, Limits limits) {
       double seconds = (limits.warmUpNs() + limits.timeNs()) / NS_PER_SECOND;
-      double fresh = recycles(point) ? 0 : segmentBytes(point);
+      double fresh = point.log().recycles() ? 0 : segmentBytes(point);
       double ofEach =
           fresh + preparedBytes(point, limits) + storedBytes(point) + deviceBytes(point, limits);
-      return (inFiles(point) ? point.replicas() * ofEach + BESIDE_BYTES : 0)
+      return (point.log().hasFiles() ? point.log().replicas() * ofEach + BESIDE_BYTES : 0)
           + point.value(Parameter.BACKGROUND_WRITER) * seconds;
     }
 
@@ -119,25 +118,30 @@ record Estimate(Schedule schedule, long timeNs, long maxBytes) {
      * Returns the bytes that a log may write before it is measured, into files that it will need.
      */
     private static double preparedBytes(Point point, Limits limits) {
-      WalOptions options = point.variant().options();
       double logged = limits.bytes() + limits.warmUpBytes();
-      if (point.variant().isForeign()) {
+      if (point.log().provider().isPresent()) {
         return logged * FOREIGN_OVERHEAD;
       }
+      if (point.log().fileMethod().isEmpty()) {
+        return 0;
+      }
+      WalOptions options = point.log().options().orElseThrow();
       long spares = Math.max(options.spareSegments(), SPARE_SEGMENTS);
-      boolean prepared = inFiles(point) && options.preallocation() == Preallocation.PREPARED;
+      boolean prepared = options.preallocation() == Preallocation.PREPARED;
       return prepared ? logged + storedBytes(point) + (double) spares * options.segmentBytes() : 0;
     }
 
     private static double filledBytes(Point point) {
-      return inFiles(point) ? point.replicas() * (segmentBytes(point) + storedBytes(point)) : 0;
+      return point.log().hasFiles()
+          ? point.log().replicas() * (segmentBytes(point) + storedBytes(point))
+          : 0;
     }
 
     private static double segmentBytes(Point point) {
-      if (point.variant().isRatis()) {
-        return 0; // Ratis allocates segments while it writes
+      if (point.log().options().isEmpty()) { // Ratis allocates segments while it writes
+        return point.log().provider().isPresent() ? SEGMENTS_FILLED * FOREIGN_SEGMENT_BYTES : 0;
       }
-      WalOptions options = point.variant().options();
+      WalOptions options = point.log().options().get();
       return switch (options.preallocation()) {
         case APPEND, SPARSE -> 0;
         case ZERO_FILLED, RECYCLED, PREPARED -> (double) SEGMENTS_FILLED * options.segmentBytes();
@@ -155,28 +159,20 @@ record Estimate(Schedule schedule, long timeNs, long maxBytes) {
     }
 
     private static double deviceBytes(Point point, Limits limits) {
-      DeviceAllowance device = DeviceAllowance.of(point);
+      DeviceAllowance device =
+          DeviceAllowance.of(point.log(), point.recordBytes(), point.writers());
       return point.benchmark().writesLog()
           ? device.measuredFactor() * limits.bytes() + device.warmUpFactor() * limits.warmUpBytes()
           : 0;
     }
 
     private static double stockBytes(Point point, Limits limits) {
+      if (!point.log().recycles()) {
+        return 0;
+      }
       double logged = point.benchmark().writesLog() ? limits.bytes() + limits.warmUpBytes() : 0;
-      double spare = (double) SPARE_SEGMENTS * point.variant().options().segmentBytes();
-      return recycles(point) ? point.replicas() * (logged + storedBytes(point) + spare) : 0;
-    }
-
-    private static boolean recycles(Point point) {
-      VariantSetup setup = point.variant();
-      return inFiles(point)
-          && !setup.isForeign()
-          && !setup.isRatis()
-          && setup.options().preallocation() == Preallocation.RECYCLED;
-    }
-
-    private static boolean inFiles(Point point) {
-      return point.variant().variant().fileMethod() != null;
+      double spare = (double) SPARE_SEGMENTS * point.log().options().orElseThrow().segmentBytes();
+      return point.log().replicas() * (logged + storedBytes(point) + spare);
     }
   }
 }

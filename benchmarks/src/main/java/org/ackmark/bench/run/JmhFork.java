@@ -123,7 +123,7 @@ record JmhFork(ArmHost host, Path resultFile, Path outputFile, long likelyBytes)
       parameters.put("work", point.benchmark().label());
       parameters.put("threadKind", point.threadKind().label());
       parameters.put("writers", point.writers());
-      point.replication().ifPresent(on -> parameters.put("replication", on.label()));
+      point.log().replication().ifPresent(on -> parameters.put("replication", on.label()));
       List<String> words = new ArrayList<>();
       words.add("^" + Pattern.quote(type.getName() + "." + method) + "$");
       words.addAll(List.of("-t", Integer.toString(threads ? point.writers() : 1)));

@@ -11,6 +11,7 @@ import org.ackmark.bench.session.BlockRecord;
 import org.ackmark.bench.session.Disturbance;
 import org.ackmark.bench.session.Floors;
 import org.ackmark.bench.session.UsualConditions;
+import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.Conditions;
 import org.ackmark.results.Cost;
 import org.ackmark.results.Guarantee;
@@ -18,12 +19,11 @@ import org.ackmark.results.Latency;
 import org.ackmark.results.Observation;
 import org.ackmark.results.ObservationBuilder;
 import org.ackmark.results.Quantities;
-import org.ackmark.wal.WalOptions;
 
 /**
  * One observation as its JVM reported it, before its block is judged. Immutable.
  *
- * @param options the options that took effect
+ * @param prepared the log with the options that took effect
  * @param skipped why it was not started; null if it was
  * @param result the JVM's result; null if skipped
  * @param latency service times; none if it failed
@@ -32,7 +32,7 @@ import org.ackmark.wal.WalOptions;
  */
 record ObservationAttempt(
     ObservedLog subject,
-    WalOptions options,
+    LogSpec prepared,
     Instant startedAt,
     String skipped,
     ForkResult result,
@@ -49,7 +49,7 @@ record ObservationAttempt(
   static ObservationAttempt skipped(ObservedLog subject, Instant startedAt, String reason) {
     return new ObservationAttempt(
         subject,
-        subject.options(),
+        subject.log(),
         startedAt,
         reason,
         null,
@@ -64,7 +64,7 @@ record ObservationAttempt(
   ObservationAttempt between(Long diskBeforeNs, Long diskAfterNs) {
     Conditions all = new Conditions(diskBeforeNs, diskAfterNs, conditions.lostCpuPercent());
     return new ObservationAttempt(
-        subject, options, startedAt, skipped, result, latency, all, limit);
+        subject, prepared, startedAt, skipped, result, latency, all, limit);
   }
 
   boolean failed() {
@@ -89,7 +89,7 @@ record ObservationAttempt(
    */
   @Override
   public Observation observation(Floors before, Floors after) {
-    ObservationBuilder builder = subject.observation(options);
+    ObservationBuilder builder = subject.observation(prepared);
     if (skipped != null) {
       return builder.time(startedAt, 0).skipped(skipped);
     }
@@ -160,7 +160,7 @@ record ObservationAttempt(
             result.count(Figure.WRITTEN_BYTES));
     return subject
         .log()
-        .known(cost, result.figures().containsKey(Figure.SYNCS), flushesPer(commits))
+        .knownCost(cost, result.figures().containsKey(Figure.SYNCS), flushesPer(commits))
         .with(
             flushesPer(result.count(Figure.SYNCS)),
             efficiency(cost.commitsPerSecond(), before, after),
@@ -179,7 +179,7 @@ record ObservationAttempt(
             ? conditions.diskBeforeP50Ns()
             : floors.referenceP50Ns();
     if (subject.log().guarantee() != Guarantee.POWER_LOSS
-        || subject.point().replication().isPresent()
+        || subject.log().replication().isPresent()
         || cost.syncsPerCommit() == null
         || smallNs == null) {
       return null;

@@ -22,6 +22,8 @@ import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.replicas.Hosts;
 import org.ackmark.bench.session.Floors;
 import org.ackmark.bench.session.Recording;
+import org.ackmark.bench.subject.LogSpec;
+import org.ackmark.bench.subject.MeasuredLog;
 import org.ackmark.bench.subject.SpaceNeed;
 import org.ackmark.results.Conditions;
 import org.ackmark.results.Guarantee;
@@ -31,7 +33,6 @@ import org.ackmark.results.latency.LatencyHistogram;
 import org.ackmark.results.latency.LatencyInterval;
 import org.ackmark.results.latency.Timing;
 import org.ackmark.wal.Preallocation;
-import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.io.FileMethod;
 import org.ackmark.wal.io.PosixDisk;
 
@@ -84,7 +85,7 @@ record ObservationRunner(
     List<ObservationAttempt> attempts = new ArrayList<>();
     for (ObservedLog arm : arms) {
       Preparation ready = prepare(arm, floors);
-      boolean probed = arm.arm() == null && arm.point().variant().syncs();
+      boolean probed = arm.arm() == null && arm.log().syncs();
       Long beforeNs = probed ? pulse.p50Ns() : null;
       ObservationAttempt attempt = measure(arm, ready, null, limits.timeNs());
       recording.settle(List.of(ready.folder));
@@ -134,13 +135,13 @@ record ObservationRunner(
     return attempts;
   }
 
-  private record Preparation(Path folder, WalOptions options, long logBytes, Instant startedAt) {}
+  private record Preparation(Path folder, LogSpec log, long logBytes, Instant startedAt) {}
 
   private Preparation prepare(ObservedLog subject, Floors floors) throws IOException {
     Instant startedAt = Instant.now();
     Path folder = recording.folder(subject.folderName());
     long logBytes = Math.min(logBytes(subject.point(), limits), reachableBytes(subject, floors));
-    return new Preparation(folder, subject.log().prepare(folder, logBytes), logBytes, startedAt);
+    return new Preparation(folder, subject.files().prepare(folder, logBytes), logBytes, startedAt);
   }
 
   /**
@@ -151,8 +152,12 @@ record ObservationRunner(
     Point point = subject.point();
     Long syncNs = floors.referenceP50Ns();
     boolean prepares =
-        subject.foreign().isPresent()
-            || subject.options().preallocation() == Preallocation.PREPARED;
+        subject.log().provider().isPresent()
+            || subject
+                .log()
+                .options()
+                .filter(it -> it.preallocation() == Preallocation.PREPARED)
+                .isPresent();
     boolean waits =
         point.benchmark() == Benchmark.COMMIT && subject.log().guarantee() == Guarantee.POWER_LOSS;
     if (!prepares || !waits || syncNs == null) {
@@ -166,7 +171,7 @@ record ObservationRunner(
   static void addNeed(ObservedLog subject, Limits limits, SpaceNeed need) {
     Point point = subject.point();
     long logBytes = logBytes(point, limits);
-    need.add(subject.folderName(), subject.log().neededBytes(logBytes));
+    need.add(subject.folderName(), subject.files().neededBytes(logBytes));
     long background = point.value(Parameter.BACKGROUND_WRITER) > 0 ? BACKGROUND_BYTES : 0;
     need.add("beside", background + (point.benchmark().needsFiles() ? logBytes : 0));
   }
@@ -209,7 +214,7 @@ record ObservationRunner(
     }
     return new ObservationAttempt(
         subject,
-        files.options,
+        files.log,
         files.startedAt,
         null,
         result,
@@ -228,23 +233,21 @@ record ObservationRunner(
   private Assignment assignment(ObservedLog subject, Preparation files, Path table) {
     Point point = subject.point();
     return new Assignment(
-        point.variant().label(),
-        subject
-            .log()
-            .measured(
-                files.options,
-                files.folder,
-                Math.toIntExact(point.recordBytes()),
-                replicaHosts,
-                recording.results().path(),
-                subject.fileName()),
+        point.log().name(),
+        MeasuredLog.of(
+            files.log,
+            files.folder,
+            Math.toIntExact(point.recordBytes()),
+            replicaHosts,
+            recording.results().path(),
+            subject.fileName()),
         point.writers(),
         point.value(Parameter.BACKGROUND_WRITER),
         Math.toIntExact(point.value(Parameter.KEYS)),
         Math.toIntExact(point.value(Parameter.GET_PERCENT)),
         point.value(Parameter.LOG_BYTES),
-        limits.warmUpBytes() * point.replicas(),
-        limits.bytes() * point.replicas(),
+        limits.warmUpBytes() * point.log().replicas(),
+        limits.bytes() * point.log().replicas(),
         table == null ? null : table.toString());
   }
 

@@ -9,22 +9,20 @@ import org.ackmark.bench.machine.probe.Setting;
 import org.ackmark.bench.profile.Benchmark;
 import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.session.Disturbance;
-import org.ackmark.bench.subject.LogSetup;
+import org.ackmark.bench.subject.LogFiles;
+import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.Observation;
 import org.ackmark.results.ObservationBuilder;
 import org.ackmark.results.Parameters;
-import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.io.FileMethod;
-import org.ackmark.wal.spi.LogProvider;
 
 /**
- * What one observation measures: a planned point, on a variant or on a foreign log. Immutable.
+ * What one observation measures. Immutable.
  *
  * @param planned the point and its place in the schedule
- * @param foreign the foreign log; empty for a variant
  */
-record ObservedLog(PlannedObservation planned, Optional<LogProvider> foreign) {
+record ObservedLog(PlannedObservation planned) {
   private static final long MAX_PROBED_BYTES = 16L << 20;
   private static final int DIRECT_BLOCK_BYTES = 4096;
 
@@ -42,12 +40,12 @@ record ObservedLog(PlannedObservation planned, Optional<LogProvider> foreign) {
     return planned.block() - 1;
   }
 
-  WalOptions options() {
-    return point().variant().options();
+  LogSpec log() {
+    return point().log();
   }
 
-  LogSetup log() {
-    return new LogSetup(point().variant(), point().replication(), foreign);
+  LogFiles files() {
+    return new LogFiles(log());
   }
 
   /** Returns whether this arm takes turns with the other arms of its point. */
@@ -67,7 +65,7 @@ record ObservedLog(PlannedObservation planned, Optional<LogProvider> foreign) {
   Optional<Setting> floor() {
     long groupBytes = point().writers() * point().recordBytes();
     boolean synced = log().guarantee() == Guarantee.POWER_LOSS;
-    boolean commits = point().benchmark() == Benchmark.COMMIT && point().replication().isEmpty();
+    boolean commits = point().benchmark() == Benchmark.COMMIT && log().replication().isEmpty();
     if (!synced || !commits || groupBytes > MAX_PROBED_BYTES || log().fileMethod().isEmpty()) {
       return Optional.empty();
     }
@@ -95,7 +93,7 @@ record ObservedLog(PlannedObservation planned, Optional<LogProvider> foreign) {
     Point point = point();
     return new org.ackmark.results.Point(
         point.benchmark().label(),
-        point.variant().label(),
+        point.log().name(),
         log().guarantee(),
         point.writers(),
         point.threadKind(),
@@ -110,11 +108,11 @@ record ObservedLog(PlannedObservation planned, Optional<LogProvider> foreign) {
     return Parameters.of(others);
   }
 
-  /** Starts an observation of this subject; {@code options} are those that took effect. */
-  ObservationBuilder observation(WalOptions options) {
+  /** Starts an observation of this subject; {@code prepared} has the options that took effect. */
+  ObservationBuilder observation(LogSpec prepared) {
     return Observation.of(resultPoint(), block(), planned.position() - 1)
         .arm(arm())
-        .knobs(log().knobs(options));
+        .knobs(prepared.knobs());
   }
 
   /** Returns a title such as {@code group callbacks-64 1KiB}, for the progress line. */
@@ -125,7 +123,7 @@ record ObservedLog(PlannedObservation planned, Optional<LogProvider> foreign) {
   }
 
   String folderName() {
-    return arm() == null ? log().folderName() : log().folderName() + "-" + arm();
+    return arm() == null ? files().folderName() : files().folderName() + "-" + arm();
   }
 
   String fileName() {

@@ -45,7 +45,9 @@ final class PowerCuts {
    */
   static void simulate(RunPlan plan, Recording recording) throws IOException, InterruptedException {
     List<TestedLog> logs =
-        plan.powerCutVariants().stream().map(setup -> TestedLog.of(setup.options())).toList();
+        plan.powerCutVariants().stream()
+            .map(log -> TestedLog.of(log.options().orElseThrow()))
+            .toList();
     if (logs.isEmpty()) {
       return;
     }

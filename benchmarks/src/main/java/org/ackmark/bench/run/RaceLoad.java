@@ -9,7 +9,7 @@ import org.ackmark.bench.load.LoadPlan;
 import org.ackmark.bench.load.Search;
 import org.ackmark.bench.profile.Limits;
 import org.ackmark.bench.session.SessionOptions;
-import org.ackmark.bench.subject.LogSetup;
+import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.ThreadKind;
 import org.ackmark.results.answer.Rivals;
 import org.ackmark.results.json.Redactor;
@@ -35,9 +35,9 @@ final class RaceLoad {
   }
 
   static LoadPlan plan(RunPlan race, Rivals.Peak peak, int percent, Path results) {
-    List<LogSetup> logs =
-        race.logs().stream().filter(log -> peak.logs().contains(log.label())).toList();
-    List<LogSetup> inTurn = new ArrayList<>();
+    List<LogSpec> logs =
+        race.profile().logs().stream().filter(log -> peak.logs().contains(log.label())).toList();
+    List<LogSpec> inTurn = new ArrayList<>();
     for (int block = 0; block < race.profile().blocks(); block++) {
       inTurn.addAll(block % 2 == 0 ? logs : logs.reversed());
     }

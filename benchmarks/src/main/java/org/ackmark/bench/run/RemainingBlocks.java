@@ -80,8 +80,7 @@ record RemainingBlocks(List<Observation> past, List<List<ObservedLog>> blocks) {
         .map(subject -> {
           PlannedObservation was = subject.planned();
           return new ObservedLog(
-              new PlannedObservation(block + 1, was.position(), was.point(), was.arm()),
-              subject.foreign());
+              new PlannedObservation(block + 1, was.position(), was.point(), was.arm()));
         })
         .toList();
   }

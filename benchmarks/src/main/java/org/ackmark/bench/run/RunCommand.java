@@ -126,7 +126,7 @@ public class RunCommand extends RecordingCommand {
       print(json ? DryRun.json(plan) : DryRun.text(plan, list));
       return dryRunVerdict(plan.session(), session);
     }
-    requireOpening(plan.foreign().values());
+    requireOpening(plan.foreign());
     ExitCode code = record(plan.session(), session, recorded -> ended(plan, recorded));
     ExitCode ofLoad = openLoad.isPresent() ? load(openLoad.get()) : ExitCode.OK;
     return code == ExitCode.OK ? ofLoad : code;
@@ -159,7 +159,7 @@ public class RunCommand extends RecordingCommand {
     Path results = recorded.results().path();
     List<Observation> observations = recorded.observations();
     RunStatus status = recorded.run().status();
-    Losses losses = KnownLosses.stored().of(plan.logs(), recorded, terminal.err());
+    Losses losses = KnownLosses.stored().of(plan.profile().logs(), recorded, terminal.err());
     Rivals rivals = Rivals.of(recorded.run(), observations, losses);
     if (status != RunStatus.INTERRUPTED) {
       openLoad = RaceLoad.after(plan, rivals, results);
@@ -204,9 +204,7 @@ public class RunCommand extends RecordingCommand {
     if (!plan.foreign().isEmpty()) {
       print(rivals.render(terminal.style()));
       MeasuredSystems measured = MeasuredSystems.in(SystemsCommand.folders());
-      print(
-          SystemsTable.losses(
-              ListedLosses.of(plan.foreign().values(), measured), terminal.style()));
+      print(SystemsTable.losses(ListedLosses.of(plan.foreign(), measured), terminal.style()));
     }
   }
 

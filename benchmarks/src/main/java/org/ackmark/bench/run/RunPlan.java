@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -14,15 +13,13 @@ import org.ackmark.bench.machine.probe.Setting;
 import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.profile.Profile;
 import org.ackmark.bench.profile.ProfileReader;
-import org.ackmark.bench.profile.Workload;
 import org.ackmark.bench.replicas.ReplicaHosts;
 import org.ackmark.bench.run.Estimate.CostModel;
 import org.ackmark.bench.session.BlockProbe;
 import org.ackmark.bench.session.SessionOptions;
-import org.ackmark.bench.subject.LogSetup;
+import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.bench.subject.Logs;
 import org.ackmark.bench.subject.SpaceNeed;
-import org.ackmark.bench.subject.VariantSetup;
 import org.ackmark.results.answer.Finalists;
 import org.ackmark.results.summary.Groups;
 import org.ackmark.wal.spi.LogProvider;
@@ -31,15 +28,9 @@ import org.ackmark.wal.spi.LogProvider;
  * The plan of a run, made before any file is touched. Immutable.
  *
  * @param profile the profile with the overrides, the chosen variants and the foreign logs
- * @param foreign the foreign logs, by their variant label in the profile
  * @param arms the builds to measure side by side; empty if this is the only one
  */
-record RunPlan(
-    SessionOptions session,
-    Profile profile,
-    Schedule schedule,
-    Map<String, LogProvider> foreign,
-    List<RunArm> arms) {
+record RunPlan(SessionOptions session, Profile profile, Schedule schedule, List<RunArm> arms) {
 
   /** The control of the simulated power cuts, during which their code is compiled. */
   private static final long POWER_CUT_CONTROL_NS = 2_000_000_000L;
@@ -79,32 +70,34 @@ record RunPlan(
           .flatMap(log -> foreign.get(log).tunings().stream())
           .forEach(tuning -> named.add(tuning.name()));
     }
-    Profile asked = withForeign(read, foreign).onlyVariants(named);
+    Profile asked = read.withForeignLogs(foreign.values()).onlyVariants(named);
     Profile profile = seed.isPresent() ? asked.withSeed(seed.getAsLong()) : asked;
     for (String log : foreignLogs) {
-      if (profile.workloads().stream().noneMatch(w -> w.variants().contains(log))) {
+      if (profile.points().stream().noneMatch(point -> point.log().name().equals(log))) {
         throw new UsageException(
             "profile '%s' has no workload for log '%s': it takes commit or append on a single log"
                 .formatted(profile.name(), log));
       }
     }
-    foreign.keySet().retainAll(profile.variants().stream().map(VariantSetup::label).toList());
+
     if (profile.points().isEmpty()) {
       throw new UsageException(
           "profile '" + profile.name() + "' leaves nothing to run with these variants");
     }
-    profile.points().forEach(point -> ReplicaHosts.require(point.replication(), session.hosts()));
+    profile
+        .points()
+        .forEach(point -> ReplicaHosts.require(point.log().replication(), session.hosts()));
     List<RunArm> arms = choice.arms();
     Schedule schedule =
         Schedule.of(profile, SessionOptions.newSeed())
             .withArms(arms.stream().map(RunArm::name).toList());
     arms.forEach(arm -> requireReached(arm, profile));
-    return new RunPlan(session, profile, schedule, foreign, arms);
+    return new RunPlan(session, profile, schedule, arms);
   }
 
   private static void requireReached(RunArm arm, Profile profile) {
     boolean slowsSyncs = arm.handicap().filter(each -> each.syncDelayNs() > 0).isPresent();
-    if (slowsSyncs && profile.points().stream().anyMatch(point -> point.variant().isRatis())) {
+    if (slowsSyncs && profile.labels().contains(LogSpec.RATIS)) {
       throw new UsageException(
           "handicap '%s' slows the syncs of Ackmark's own logs, and the profile measures Apache"
                   .formatted(arm.handicap().orElseThrow().text())
@@ -130,14 +123,20 @@ record RunPlan(
     return notes;
   }
 
+  /** Returns the providers of the foreign logs. */
+  List<LogProvider> foreign() {
+    return profile.logs().stream().flatMap(log -> log.provider().stream()).toList();
+  }
+
   Finalists finalists() {
     return new Finalists(profile.race().finalists(), rivals());
   }
 
   /** Returns the labels of the foreign logs, without those that only check the measurement. */
   private Set<String> rivals() {
-    return foreign.keySet().stream()
-        .filter(label -> !foreign.get(label).isControl())
+    return foreign().stream()
+        .filter(log -> !log.isControl())
+        .map(LogProvider::name)
         .collect(Collectors.toUnmodifiableSet());
   }
 
@@ -154,10 +153,11 @@ record RunPlan(
 
   /** Returns the time for what follows the blocks: power cuts, and an open load. */
   long laterStagesNs() {
-    int finalists = profile.race().finalists() > 0 ? profile.race().finalists() : foreign.size();
-    int logs = profile.variants().size() - foreign.size() + Math.min(finalists, foreign.size());
+    int foreign = foreign().size();
+    int finalists = profile.race().finalists() > 0 ? profile.race().finalists() : foreign;
+    int logs = profile.labels().size() - foreign + Math.min(finalists, foreign);
     long eachNs = profile.limits().warmUpNs() + profile.limits().timeNs() + BESIDE_OPEN_LOAD_NS;
-    boolean loads = profile.race().openLoadPercent() > 0 && !foreign.isEmpty();
+    boolean loads = profile.race().openLoadPercent() > 0 && foreign > 0;
     return powerCutsNs() + (loads ? eachNs * logs * profile.blocks() : 0);
   }
 
@@ -173,32 +173,19 @@ record RunPlan(
    * Returns the variants whose power cuts are simulated: Ackmark's own single logs that have files.
    * A run that compares builds has none, because only this build can be simulated.
    */
-  List<VariantSetup> powerCutVariants() {
+  List<LogSpec> powerCutVariants() {
     if (profile.powerCutsNs() == 0 || !arms.isEmpty()) {
       return List.of();
     }
     return profile.points().stream()
-        .filter(point -> point.replication().isEmpty())
-        .map(Point::variant)
-        .filter(setup -> !foreign.containsKey(setup.label()))
-        .filter(setup -> setup.variant().fileMethod() != null)
+        .map(Point::log)
+        .filter(log -> log.replication().isEmpty() && log.fileMethod().isPresent())
         .distinct()
         .toList();
   }
 
-  /** Returns the logs of the profile, each without replication. */
-  List<LogSetup> logs() {
-    return profile.variants().stream()
-        .map(it -> new LogSetup(it, Optional.empty(), Optional.ofNullable(foreign.get(it.label()))))
-        .toList();
-  }
-
   List<ObservedLog> subjects() {
-    return schedule.observations().stream()
-        .map(planned ->
-            new ObservedLog(
-                planned, Optional.ofNullable(foreign.get(planned.point().variant().label()))))
-        .toList();
+    return schedule.observations().stream().map(ObservedLog::new).toList();
   }
 
   /** Returns the probe settings that yield the device floors of the commits. */
@@ -223,7 +210,7 @@ record RunPlan(
       found.put(name, Logs.foreign(name).orElseThrow(() -> unknown(name)));
     }
     boolean open = found.isEmpty() || !variants.isEmpty();
-    if (open && profile.workloads().stream().anyMatch(RunPlan::needsOnlyLog)) {
+    if (open && profile.takesForeignLogs()) {
       Logs.added().forEach(log -> found.put(log.name(), log));
     }
     if (profile.race().finalists() > 0) {
@@ -240,33 +227,5 @@ record RunPlan(
         known.isEmpty()
             ? "there is no foreign log '%s': no provider is on the class path".formatted(name)
             : "there is no foreign log '%s'; %s".formatted(name, NearestName.hint(name, known)));
-  }
-
-  /** Adds the foreign logs to every workload that needs only a log. */
-  private static Profile withForeign(Profile profile, Map<String, LogProvider> foreign) {
-    if (foreign.isEmpty()) {
-      return profile;
-    }
-    List<VariantSetup> variants = new ArrayList<>(profile.variants());
-    foreign.forEach(
-        (name, provider) -> variants.add(VariantSetup.foreign(name, provider.guarantee())));
-    List<Workload> workloads =
-        profile.workloads().stream().map(w -> withForeign(w, foreign)).toList();
-    return profile.withVariants(variants, workloads);
-  }
-
-  private static Workload withForeign(Workload workload, Map<String, LogProvider> foreign) {
-    List<String> variants = new ArrayList<>(workload.variants());
-    if (needsOnlyLog(workload)) {
-      variants.addAll(foreign.keySet());
-    }
-    return workload.withVariants(variants);
-  }
-
-  private static boolean needsOnlyLog(Workload workload) {
-    return switch (workload.benchmark()) {
-      case COMMIT, APPEND -> !workload.replicated();
-      case STORE_PUT, STORE_GET, STORE_MIX, RECOVERY, SNAPSHOT -> false;
-    };
   }
 }

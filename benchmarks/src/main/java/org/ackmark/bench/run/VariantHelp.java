@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Locale;
 import org.ackmark.bench.command.ForeignLogOptions;
 import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.bench.subject.Logs;
-import org.ackmark.results.Guarantee;
 import org.ackmark.results.report.Words;
 import org.ackmark.results.text.Wrapping;
 import org.ackmark.wal.Variant;
@@ -57,7 +57,7 @@ final class VariantHelp {
   }
 
   private static String survived(org.ackmark.wal.Guarantee guarantee) {
-    return Words.survived(Guarantee.valueOf(guarantee.name()));
+    return Words.survived(LogSpec.inResults(guarantee));
   }
 
   private static String does(Variant variant) {

@@ -7,12 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.process.Checkout;
 import org.ackmark.bench.session.RecordedSession.Recorded;
-import org.ackmark.bench.subject.LogSetup;
-import org.ackmark.bench.subject.VariantSetup;
+import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Replication;
 import org.ackmark.results.ResultsException;
@@ -65,7 +62,7 @@ public record KnownLosses(List<Path> folders) {
    *
    * @param notes receives a message about anything that could not be read or written
    */
-  public Losses of(List<LogSetup> planned, Recorded recorded, PrintStream notes) {
+  public Losses of(List<LogSpec> planned, Recorded recorded, PrintStream notes) {
     try {
       return find(planned, recorded, notes);
     } catch (ResultsException e) {
@@ -74,7 +71,7 @@ public record KnownLosses(List<Path> folders) {
     }
   }
 
-  private Losses find(List<LogSetup> planned, Recorded recorded, PrintStream notes) {
+  private Losses find(List<LogSpec> planned, Recorded recorded, PrintStream notes) {
     Set<String> measured =
         recorded.observations().stream()
             .filter(KnownLosses::canTell)
@@ -87,8 +84,9 @@ public record KnownLosses(List<Path> folders) {
     String fileSystem = results.environment().targets().getFirst().fileSystem();
     List<LogInRun> logs =
         planned.stream()
-            .filter(setup -> measured.contains(setup.label()))
-            .flatMap(setup -> log(setup, fileSystem))
+            .filter(log -> log.hasFiles() && measured.contains(log.label()))
+            .flatMap(log ->
+                log.crashedLog().stream().map(it -> new LogInRun(log.label(), it, fileSystem)))
             .toList();
     results.write(LOGS, logs);
     return new Losses(copied(logs, results, notes));
@@ -146,15 +144,5 @@ public record KnownLosses(List<Path> folders) {
    */
   private static boolean canTell(Observation observation) {
     return observation.arm() == null && Replication.of(observation.point()).isEmpty();
-  }
-
-  private static Stream<LogInRun> log(LogSetup log, String fileSystem) {
-    VariantSetup setup = log.variant();
-    boolean foreign = log.foreign().isPresent();
-    if (!foreign && (setup.isRatis() || setup.variant().fileMethod() == null)) {
-      return Stream.empty(); // there are no files that a crash could affect
-    }
-    TestedLog subject = foreign ? TestedLog.foreign(setup.label()) : TestedLog.of(setup.options());
-    return Stream.of(new LogInRun(setup.label(), subject.log(), fileSystem));
   }
 }

@@ -1,6 +1,7 @@
 package org.ackmark.bench.subject;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.ackmark.bench.input.NearestName;
@@ -10,6 +11,7 @@ import org.ackmark.wal.io.FileMethod;
 import org.ackmark.wal.io.ForwardingDisk;
 import org.ackmark.wal.io.ForwardingFile;
 import org.ackmark.wal.io.LogFile;
+import org.ackmark.wal.io.PosixDisk;
 
 /**
  * A deliberate slowdown of known size. It is the negative control of a gate, which must find it.
@@ -66,9 +68,10 @@ public record Handicap(String text, long syncDelayNs, int appendCopyBytes) {
     return "-D" + PROPERTY + "=" + text;
   }
 
-  /** Returns a disk that slows the syncs of this JVM's logs; empty if there is no delay. */
-  Optional<Disk> slowed(Disk disk) {
-    return syncDelayNs == 0 ? Optional.empty() : Optional.of(new SlowDisk(disk, syncDelayNs));
+  /** Returns the disk of a folder, with the delay of this handicap after each sync. */
+  public Disk disk(Path directory) throws IOException {
+    Disk disk = new PosixDisk(directory);
+    return syncDelayNs == 0 ? disk : new SlowDisk(disk, syncDelayNs);
   }
 
   /** Copies the additional bytes, and returns the record or value unchanged. */

@@ -1,21 +1,13 @@
 package org.ackmark.bench.subject;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.stream.Stream;
 import org.ackmark.bench.process.ClassPath;
-import org.ackmark.bench.replicas.Disks;
-import org.ackmark.wal.Wal;
-import org.ackmark.wal.io.Disk;
-import org.ackmark.wal.io.PosixDisk;
-import org.ackmark.wal.spi.ForeignWal;
 import org.ackmark.wal.spi.LogProvider;
 
-/** Opens the log of an assignment: a variant, or a foreign log. */
+/** Finds the foreign logs that plugins provide. */
 public final class Logs {
   /**
    * The system property for logs that make their files beforehand; see {@link LogProvider#open}.
@@ -51,20 +43,14 @@ public final class Logs {
     return foreign().stream().filter(p -> p.name().equals(name)).findFirst();
   }
 
-  /** Returns the disk of a folder, slowed if this JVM has a handicap. */
-  public static Disk disk(Path directory) throws IOException {
-    Disk disk = new PosixDisk(directory);
-    return Handicap.GIVEN.slowed(disk).orElse(disk);
-  }
-
-  /** Opens a single log in a folder; a foreign one does not use {@code disks}. */
-  public static Wal open(MeasuredLog measured, Path folder, Disks disks) throws IOException {
-    String name = measured.foreignLog();
-    if (name == null) {
-      return Wal.open(disks.in(folder), measured.options());
-    }
-    LogProvider provider =
-        foreign(name).orElseThrow(() -> new IllegalArgumentException("no provider of log=" + name));
-    return new ForeignWal(provider, provider.open(Files.createDirectories(folder)));
+  /**
+   * Returns the foreign log of that name.
+   *
+   * @throws IllegalArgumentException if no plugin provides it
+   */
+  public static LogSpec required(String name) {
+    return LogSpec.of(
+        foreign(name)
+            .orElseThrow(() -> new IllegalArgumentException("no provider of log=" + name)));
   }
 }

@@ -2,18 +2,21 @@ package org.ackmark.bench.subject;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.ackmark.bench.replicas.Hosts;
 import org.ackmark.bench.replicas.Replicas;
 import org.ackmark.bench.replicas.Replication;
 import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.latency.LatencyInterval;
-import org.ackmark.wal.Level;
+import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
+import org.ackmark.wal.spi.LogProvider;
 
 /**
- * The log that a JVM puts under load, and where its histograms belong. Immutable.
+ * The log that a JVM puts under load, and the place of its histograms. Other builds read its JSON,
+ * so its fields must not change. Use {@link #spec} to ask about the log. Immutable.
  *
- * @param options the log's variant and settings; ignored for a foreign log
+ * @param options the log's variant and settings; {@link #storedOptions} for other logs
  * @param foreignLog name of the provider of a foreign log; null for a variant
  * @param directory folder for the files, which must exist; the log is in its folder {@code log}
  * @param recordBytes size of a record's payload, or of a key's value
@@ -31,6 +34,49 @@ public record MeasuredLog(
     Hosts hosts,
     String runDirectory,
     String histogram) {
+  /**
+   * Returns what a JVM needs to open a log.
+   *
+   * @param hosts null if the replicas run on this machine
+   * @param run folder for histogram files; null for none
+   */
+  public static MeasuredLog of(
+      LogSpec log, Path folder, int recordBytes, Hosts hosts, Path run, String histogram) {
+    return new MeasuredLog(
+        storedOptions(log),
+        log.provider().map(LogProvider::name).orElse(null),
+        folder.toString(),
+        recordBytes,
+        log.replication().orElse(null),
+        hosts,
+        run == null ? null : run.toAbsolutePath().toString(),
+        histogram);
+  }
+
+  /**
+   * Returns the options that released formats hold for a log: this record, and the profile of a
+   * stored run. They require options of every log. A foreign log or Ratis gets those of the most
+   * similar variant, from which a released build derives the level.
+   */
+  public static WalOptions storedOptions(LogSpec log) {
+    return log.options()
+        .orElseGet(() -> WalOptions.of(log.syncs() ? Variant.GROUP : Variant.BUFFERED));
+  }
+
+  /**
+   * Returns the log. A built-in one has the name of its variant.
+   *
+   * @throws IllegalArgumentException if no plugin provides the foreign log
+   */
+  public LogSpec spec() {
+    if (foreignLog != null) {
+      return Logs.required(foreignLog);
+    }
+    return replication != null && replication.onRatis()
+        ? LogSpec.ratis(replication)
+        : LogSpec.of(options).on(Optional.ofNullable(replication));
+  }
+
   /** Returns the folder of the log, or of all logs of its replicas. */
   public Path folder() {
     return Path.of(directory).resolve("log");
@@ -46,9 +92,5 @@ public record MeasuredLog(
     if (runDirectory != null && !intervals.isEmpty()) {
       RunDirectory.open(Path.of(runDirectory)).writeHistograms(histogram, intervals);
     }
-  }
-
-  public Level level() {
-    return replication == null ? options.variant().level() : replication.quorum().level();
   }
 }

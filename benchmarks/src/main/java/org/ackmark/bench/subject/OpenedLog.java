@@ -27,7 +27,7 @@ public record OpenedLog(Wal log, KeyValue store, Replicas replicas, Supplier<Wal
     if (measured.replication() != null) {
       return onReplicas(measured, disks, false);
     }
-    Wal log = Logs.open(measured, measured.folder(), disks);
+    Wal log = measured.spec().open(measured.folder(), disks);
     return new OpenedLog(log, null, null, log::counters);
   }
 

@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.Guarantee;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Variant;
@@ -77,8 +78,9 @@ record Setting(
    * says little about it.
    */
   boolean costsAsVariant() {
-    String promised = Variant.labelled(variant).orElseThrow().guarantee().name();
-    return Guarantee.valueOf(promised).compareTo(guarantee()) >= 0;
+    return LogSpec.inResults(Variant.labelled(variant).orElseThrow().guarantee())
+            .compareTo(guarantee())
+        >= 0;
   }
 
   /** Returns whether a longer {@link #title} names all of this. */

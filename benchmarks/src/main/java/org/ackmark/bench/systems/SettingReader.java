@@ -8,6 +8,7 @@ import org.ackmark.bench.input.Fields;
 import org.ackmark.bench.input.ProfileException;
 import org.ackmark.bench.input.Rule;
 import org.ackmark.bench.input.YamlNode.Mapping;
+import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.bench.systems.Setting.Copies;
 import org.ackmark.bench.systems.Setting.SyncCall;
 import org.ackmark.wal.Level;
@@ -64,7 +65,7 @@ final class SettingReader {
           case PIPELINED_GROUP -> setting.policy() == Variant.Policy.GROUP;
           default -> setting.policy() == variant.policy();
         };
-    return alike && setting.guarantee().name().equals(variant.guarantee().name());
+    return alike && setting.guarantee() == LogSpec.inResults(variant.guarantee());
   }
 
   private static Setting setting(

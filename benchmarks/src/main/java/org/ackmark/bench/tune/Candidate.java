@@ -3,15 +3,14 @@ package org.ackmark.bench.tune;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.objective.CrashKind;
 import org.ackmark.bench.objective.Requirement;
 import org.ackmark.bench.profile.KnobTexts;
 import org.ackmark.bench.replicas.Replication;
-import org.ackmark.bench.subject.VariantSetup;
+import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.quorum.Quorum;
-import org.ackmark.results.Metric;
 import org.ackmark.results.crash.LossBound;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Variant;
@@ -19,118 +18,107 @@ import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.spi.LogProvider;
 
 /**
- * A setting that might be the answer. Immutable.
+ * A setting that the search may recommend. Immutable.
  *
- * @param options the variant and its knobs; without a meaning for a foreign log
- * @param inUse whether it is the one in use today
- * @param replication how copies are kept and acknowledged; empty for a single log
- * @param foreign the provider of a foreign log; empty for a variant
+ * @param log a foreign log, or a built-in one whose name shows its knobs, such as {@code
+ *     async-interval-5ms-maxlag-10ms}
+ * @param inUse whether it is the setting in use today
  */
-record Candidate(
-    WalOptions options,
-    boolean inUse,
-    Optional<Replication> replication,
-    Optional<LogProvider> foreign) {
-  Candidate(WalOptions options, boolean inUse, Optional<Replication> replication) {
-    this(options, inUse, replication, Optional.empty());
+record Candidate(LogSpec log, boolean inUse) {
+  static Candidate of(WalOptions options, boolean inUse, Optional<Replication> replication) {
+    String name =
+        text(options, KnobTexts.changed(options))
+            .toLowerCase(Locale.ROOT)
+            .replaceAll("[^a-z0-9.]+", "-")
+            .replaceAll("-$", "");
+    return new Candidate(LogSpec.of(name, options).on(replication), inUse);
   }
 
   static Candidate of(WalOptions options) {
-    return new Candidate(options, false, Optional.empty());
+    return of(options, false, Optional.empty());
   }
 
   static Candidate of(LogProvider foreign) {
-    WalOptions likeness = VariantSetup.foreign(foreign.name(), foreign.guarantee()).options();
-    return new Candidate(likeness, false, Optional.empty(), Optional.of(foreign));
+    return new Candidate(LogSpec.of(foreign), false);
   }
 
-  TestedLog log() {
-    return foreign.map(log -> TestedLog.foreign(log.name())).orElseGet(() -> TestedLog.of(options));
+  boolean isForeign() {
+    return log.provider().isPresent();
   }
 
-  /** Returns the most that it promises to lose in the crash that the requirement names. */
+  /** Returns the options. Must not be called for a foreign log, which has none. */
+  WalOptions options() {
+    return log.options().orElseThrow();
+  }
+
+  /** Returns whether it has replicas that acknowledge before they sync. */
+  boolean hasUnsyncedReplicas() {
+    return log.replication().isPresent() && log.level() != Level.SYNCED;
+  }
+
+  /** Returns the most that it may lose in the crash that the requirement names. */
   LossBound promisedLoss(Requirement requirement) {
     CrashKind crash = requirement.crash();
-    if (replication.isEmpty()) {
-      return log().log().mayLose(crash.crashClass());
+    if (log.replication().isEmpty()) {
+      return log.mayLose(crash.crashClass());
     }
-    return requirement.replicas().orElseThrow().keeps(replication.get(), variant(), crash)
+    return requirement.replicas().orElseThrow().keeps(log, crash)
         ? LossBound.NOTHING
         : LossBound.ANYTHING;
   }
 
-  /** Returns the log for measurements. */
-  VariantSetup setup() {
-    return foreign
-        .map(log -> VariantSetup.foreign(log.name(), log.guarantee()))
-        .orElseGet(() -> new VariantSetup(label(), Metric.COMMITS_PER_SECOND, options));
-  }
-
-  /** Whether both are one setting, whoever uses it. */
+  /** Returns whether both are the same setting, in use or not. */
   boolean isSame(Candidate other) {
-    return options.equals(other.options)
-        && replication.equals(other.replication)
-        && foreign.equals(other.foreign);
+    return log.equals(other.log);
   }
 
-  Variant variant() {
-    return options.variant();
-  }
-
-  /** Returns the level at which it acknowledges. */
-  Level level() {
-    return replication.map(on -> on.quorum().level()).orElse(variant().level());
-  }
-
-  /** Returns the number of changes from the default log; a variant or a knob is one each. */
+  /** Returns the number of changes from the default log. The variant and each knob count as one. */
   int changes() {
-    boolean usual = variant() == Variant.GROUP && foreign.isEmpty();
-    return KnobTexts.changed(options).size() + (usual ? 0 : 1);
+    return log.options()
+        .map(it -> KnobTexts.changed(it).size() + (it.variant() == Variant.GROUP ? 0 : 1))
+        .orElse(1);
   }
 
   /**
-   * For people, such as {@code async (interval 5ms, maxLag 10ms)}, or {@code group on 3/2/2 synced}
-   * with N, R, W and the level of the acknowledgements.
+   * Returns a title such as {@code async (interval 5ms, maxLag 10ms)}, or {@code group on 3/2/2
+   * synced} with N, R, W and the level of the acknowledgements.
    */
   String title() {
-    return text(KnobTexts.changed(options)) + place();
+    return title(_ -> true);
   }
 
   /** Returns the title without the value of one knob. */
   String titleWithout(SearchKnob knob) {
-    Map<String, String> changed = KnobTexts.changed(options);
-    changed.keySet().removeIf(key -> key.endsWith("." + knob.key()));
-    return text(changed) + place();
+    return title(key -> !key.endsWith("." + knob.key()));
   }
 
-  private String place() {
-    return replication.map(on -> " on " + copies(on.quorum())).orElse("");
+  /** Returns the title without any knobs. */
+  String shortTitle() {
+    return title(_ -> false);
   }
 
-  private static String copies(Quorum quorum) {
+  private String title(Predicate<String> shownKnobs) {
+    if (isForeign()) {
+      return log.name();
+    }
+    Map<String, String> changed = KnobTexts.changed(options());
+    changed.keySet().removeIf(shownKnobs.negate());
+    return text(options(), changed)
+        + log.replication().map(on -> " on " + text(on.quorum())).orElse("");
+  }
+
+  private static String text(Quorum quorum) {
     return "%s/%s/%s %s"
         .formatted(
             quorum.n(), quorum.r(), quorum.w(), quorum.level().name().toLowerCase(Locale.ROOT));
   }
 
-  private String text(Map<String, String> changed) {
-    if (foreign.isPresent()) {
-      return foreign.get().name();
-    }
+  private static String text(WalOptions options, Map<String, String> changed) {
+    String variant = options.variant().label();
     return changed.isEmpty()
-        ? variant().label()
+        ? variant
         : changed.entrySet().stream()
             .map(knob -> knob.getKey().replaceFirst("^[^.]*\\.", "") + " " + knob.getValue())
-            .collect(Collectors.joining(", ", variant().label() + " (", ")"));
-  }
-
-  /** Of the log alone, for names of files, such as {@code async-interval-5ms-maxlag-10ms}. */
-  String label() {
-    return foreign.isPresent()
-        ? foreign.get().name()
-        : text(KnobTexts.changed(options))
-            .toLowerCase(Locale.ROOT)
-            .replaceAll("[^a-z0-9.]+", "-")
-            .replaceAll("-$", "");
+            .collect(Collectors.joining(", ", variant + " (", ")"));
   }
 }

@@ -100,11 +100,14 @@ record Candidates(
 
   /** Returns the setting whose knobs are swept first. */
   Candidate likeliest() {
-    return tried.stream()
-        .min(
-            Comparator.comparing((Candidate each) -> each.foreign().isPresent())
-                .thenComparingInt(each -> VARIANTS.indexOf(each.variant())))
-        .orElseThrow();
+    return tried.stream().min(Comparator.comparingInt(Candidates::rank)).orElseThrow();
+  }
+
+  /** Foreign logs come after the variants, those that do not wait for a sync first. */
+  private static int rank(Candidate candidate) {
+    return candidate.isForeign()
+        ? VARIANTS.size() + candidate.log().level().ordinal()
+        : VARIANTS.indexOf(candidate.options().variant());
   }
 
   /** Returns the settings, with the coarse values of the likeliest one's first knob after it. */
@@ -154,12 +157,12 @@ record Candidates(
     List<Candidate> ideas = new ArrayList<>();
     inUse.ifPresent(options ->
         ideas.add(
-            new Candidate(
+            Candidate.of(
                 options, true, Optional.of(terms.replication(options.variant().level())))));
     for (Replication replication : terms.replications()) {
       boolean synced = replication.quorum().level() == Level.SYNCED;
       for (Variant variant : synced ? SYNCED_COPIES : LOOSE_COPIES) {
-        ideas.add(new Candidate(WalOptions.of(variant), false, Optional.of(replication)));
+        ideas.add(Candidate.of(WalOptions.of(variant), false, Optional.of(replication)));
       }
     }
     return ideas;
@@ -167,7 +170,7 @@ record Candidates(
 
   private static List<Candidate> single(Requirement requirement, Optional<WalOptions> inUse) {
     List<Candidate> ideas = new ArrayList<>();
-    inUse.ifPresent(options -> ideas.add(new Candidate(options, true, Optional.empty())));
+    inUse.ifPresent(options -> ideas.add(Candidate.of(options, true, Optional.empty())));
     for (Variant variant : VARIANTS) {
       ideas.add(Candidate.of(fitted(variant, requirement.mostLost())));
     }
@@ -200,18 +203,18 @@ record Candidates(
 
   /** Why no trial is needed; null if one is. */
   private static String objection(Candidate idea, Requirement requirement, Ground ground) {
-    WalOptions options = idea.options();
-    Variant variant = idea.variant();
-    if (CONTROLS.contains(variant)) {
+    if (!idea.isForeign() && CONTROLS.contains(idea.options().variant())) {
       return "never recommended: it is there to be compared with";
     }
     LossBound promised = idea.promisedLoss(requirement);
     if (!promised.within(requirement.mostLost())) {
       return "may lose " + promised.inWords() + " when " + requirement.happens();
     }
-    if (idea.foreign().isPresent()) {
+    if (idea.isForeign()) {
       return ground.recovery().isPresent() ? "nobody knows how long it takes to recover" : null;
     }
+    WalOptions options = idea.options();
+    Variant variant = options.variant();
     if (variant.fileMethod().missing().isPresent()) {
       return variant.fileMethod().missing().get();
     }

@@ -7,7 +7,6 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.ackmark.bench.objective.Slo;
 import org.ackmark.results.tune.KnobCurve;
-import org.ackmark.wal.WalOptions;
 
 /** Turns the short trials of a search into the curves that are stored and drawn. */
 record CurveRecords(TrialTable table, Candidate chosen) {
@@ -55,8 +54,7 @@ record CurveRecords(TrialTable table, Candidate chosen) {
     List<KnobCurve.Point> points = new ArrayList<>();
     Set<String> seen = new HashSet<>();
     for (Candidate each : Stream.concat(Stream.of(chosen), ranking.stream()).toList()) {
-      WalOptions defaults = WalOptions.of(each.variant());
-      String name = new Candidate(defaults, false, each.replication(), each.foreign()).title();
+      String name = each.shortTitle();
       if (hasTimes(each) && seen.add(name)) {
         points.add(point(each, name, null));
       }

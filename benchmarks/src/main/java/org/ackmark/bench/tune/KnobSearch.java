@@ -59,7 +59,7 @@ final class KnobSearch {
     List<RuledOut> skipped = new ArrayList<>();
     if (tryOnce(first)) {
       for (Candidate named : candidates.tried()) {
-        if (named.inUse() || named.foreign().isPresent()) {
+        if (named.inUse() || named.isForeign()) {
           tryOnce(named);
         }
       }
@@ -145,8 +145,8 @@ final class KnobSearch {
   /** Returns whether it waits for a sync, and a log that does not is faster than any sync. */
   private boolean losesToTheFloor(Candidate candidate) {
     Candidate leader = leader();
-    return candidate.level() == Level.SYNCED
-        && leader.level() != Level.SYNCED
+    return candidate.log().level() == Level.SYNCED
+        && leader.log().level() != Level.SYNCED
         && table.of(leader).stream().anyMatch(SettingLoad::held)
         && table.ns(leader, Slo.Figure.P99) < space.ground().syncNs();
   }

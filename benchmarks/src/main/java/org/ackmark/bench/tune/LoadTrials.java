@@ -25,8 +25,7 @@ final class LoadTrials implements SettingTrials {
   public SettingLoad load(Candidate candidate, long ratePerSecond, Stage stage)
       throws IOException, InterruptedException {
     long windowNs = budget.windowNs(stage, ratePerSecond);
-    RateTrial trial =
-        observer.observe(TunePlan.subject(candidate), ratePerSecond, capacityPerSecond, windowNs);
+    RateTrial trial = observer.observe(candidate.log(), ratePerSecond, capacityPerSecond, windowNs);
     return SettingLoad.of(trial, budget.requirement().slo());
   }
 
@@ -37,7 +36,7 @@ final class LoadTrials implements SettingTrials {
 
   @Override
   public long capacityPerSecond(Candidate candidate) throws IOException, InterruptedException {
-    capacityPerSecond = observer.capacity(TunePlan.subject(candidate)).orElse(0);
+    capacityPerSecond = observer.capacity(candidate.log()).orElse(0);
     return capacityPerSecond;
   }
 

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import org.ackmark.bench.crash.lab.CrashNotes;
 import org.ackmark.bench.crash.lab.StateBudget;
+import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.crash.simulated.SimulatedLab;
 import org.ackmark.bench.process.Checkout;
 import org.ackmark.bench.session.Recording;
@@ -50,7 +51,8 @@ final class LossCheck {
     String fileSystem = recording.environment().targets().getFirst().fileSystem();
     List<LogInRun> logs =
         candidates.stream()
-            .map(each -> new LogInRun(each.label(), each.log().log(), fileSystem))
+            .map(each ->
+                new LogInRun(each.log().name(), each.log().crashedLog().orElseThrow(), fileSystem))
             .toList();
     CrashArchive archive = CrashArchive.under(List.of(Checkout.runs(), Checkout.recorded()));
     List<CrashResult> results = new ArrayList<>(archive.of(logs));
@@ -58,9 +60,11 @@ final class LossCheck {
     Set<CrashedLog> seen = new HashSet<>();
     List<Candidate> unknown =
         candidates.stream()
-            .filter(each -> each.foreign().isEmpty()) // these open their files themselves
-            .filter(each -> recorded.of(each.label()).isEmpty())
-            .filter(each -> seen.add(each.log().log())) // a delay does not change what is lost
+            .filter(each -> !each.isForeign()) // these open their files themselves
+            .filter(each -> recorded.of(each.log().name()).isEmpty())
+            .filter(each ->
+                seen.add(
+                    each.log().crashedLog().orElseThrow())) // a delay does not change what is lost
             .toList();
     if (!unknown.isEmpty()) {
       results.addAll(new CrashArchive(List.of(simulated(unknown)), List.of()).of(logs));
@@ -69,7 +73,7 @@ final class LossCheck {
     known = new Losses(results);
     Map<Candidate, String> broken = new HashMap<>();
     candidates.forEach(
-        each -> known.broken(each.label()).ifPresent(row -> broken.put(each, row.reason())));
+        each -> known.broken(each.log().name()).ifPresent(row -> broken.put(each, row.reason())));
     return broken;
   }
 
@@ -79,7 +83,7 @@ final class LossCheck {
     CrashNotes notebook =
         new CrashNotes(recording.console()::overwrite, recording.console()::overwrite);
     new SimulatedLab(recording.run().seed(), StateBudget.ofTime(SIMULATED_NS), failed)
-        .run(candidates.stream().map(Candidate::log).toList(), notebook);
+        .run(candidates.stream().map(each -> TestedLog.of(each.options())).toList(), notebook);
     recording.requireGoingOn();
     Environment environment = recording.environment();
     return CrashResult.of(

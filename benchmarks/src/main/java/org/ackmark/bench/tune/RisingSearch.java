@@ -149,7 +149,10 @@ final class RisingSearch {
 
   /** The device's sync rate limits a log that syncs each commit. */
   private double highest(Candidate candidate, long most) {
-    boolean alone = candidate.variant().policy() == Variant.Policy.PER_COMMIT && syncNs > 0;
+    boolean alone =
+        !candidate.isForeign()
+            && candidate.options().variant().policy() == Variant.Policy.PER_COMMIT
+            && syncNs > 0;
     return alone ? 1e9 / syncNs : (double) most * FASTER;
   }
 

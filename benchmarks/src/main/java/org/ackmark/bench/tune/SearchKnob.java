@@ -2,7 +2,6 @@ package org.ackmark.bench.tune;
 
 import java.util.Locale;
 import org.ackmark.bench.input.Quantity;
-import org.ackmark.wal.Level;
 import org.ackmark.wal.Preallocation;
 import org.ackmark.wal.Variant.Policy;
 import org.ackmark.wal.WalOptions;
@@ -51,11 +50,10 @@ enum SearchKnob {
 
   /** Returns whether it changes how long an acknowledgement of that setting takes. */
   boolean affects(Candidate candidate) {
-    if (candidate.foreign().isPresent()
-        || candidate.replication().filter(on -> on.quorum().level() != Level.SYNCED).isPresent()) {
+    if (candidate.isForeign() || candidate.hasUnsyncedReplicas()) {
       return false;
     }
-    Policy policy = candidate.variant().policy();
+    Policy policy = candidate.options().variant().policy();
     return switch (this) {
       case DELAY -> policy == Policy.GROUP || policy == Policy.PIPELINED_GROUP;
       case IN_FLIGHT -> policy == Policy.PIPELINED_GROUP;

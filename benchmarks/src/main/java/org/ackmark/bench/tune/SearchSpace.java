@@ -84,11 +84,14 @@ record SearchSpace(Requirement requirement, Candidates.Ground ground, List<Candi
       return candidate;
     }
     Candidate changed =
-        new Candidate(knob.with(candidate.options(), value), false, candidate.replication());
+        Candidate.of(knob.with(candidate.options(), value), false, candidate.log().replication());
     return starts.stream().filter(changed::isSame).findFirst().orElse(changed);
   }
 
   private List<Long> values(Candidate candidate, SearchKnob knob) {
+    if (candidate.isForeign()) {
+      return List.of();
+    }
     LongStream own = LongStream.of(knob.value(candidate.options()));
     boolean varies = knob.affects(candidate) && objection(knob).isEmpty();
     return (varies ? LongStream.concat(own, range(candidate.options(), knob)) : own)

@@ -11,7 +11,6 @@ import org.ackmark.bench.load.Arrival;
 import org.ackmark.bench.load.LoadPlan;
 import org.ackmark.bench.objective.Requirement;
 import org.ackmark.bench.session.SessionOptions;
-import org.ackmark.bench.subject.LogSetup;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.ThreadKind;
 import org.ackmark.results.json.JsonText;
@@ -73,7 +72,7 @@ record TunePlan(
   LoadPlan loads() {
     return new LoadPlan(
         session,
-        candidates().tried().stream().map(TunePlan::subject).toList(),
+        candidates().tried().stream().map(Candidate::log).toList(),
         List.of(),
         Arrival.POISSON,
         requirement.ratePerSecond().stream().boxed().toList(),
@@ -85,10 +84,6 @@ record TunePlan(
         writers,
         seed,
         /* cleansAll= */ true);
-  }
-
-  static LogSetup subject(Candidate candidate) {
-    return new LogSetup(candidate.setup(), candidate.replication(), candidate.foreign());
   }
 
   /** All of it, as maps, lists, texts and numbers, for storing with results. */

@@ -20,7 +20,7 @@ import org.ackmark.results.stats.Interval;
 import org.ackmark.results.tune.TuneResult;
 import org.ackmark.results.tune.TunedSetting;
 import org.ackmark.results.tune.TunedSetting.Place;
-import org.ackmark.wal.Level;
+import org.ackmark.wal.WalOptions;
 
 /** Turns the result of a search into the records that are stored and shown. Pure. */
 final class TuneRecords {
@@ -92,6 +92,7 @@ final class TuneRecords {
     tuning
         .best()
         .candidate()
+        .log()
         .replication()
         .ifPresent(on -> notes.addAll(requirement.replicas().orElseThrow().notes(on)));
     return notes;
@@ -148,7 +149,7 @@ final class TuneRecords {
         candidate.title(),
         place,
         candidate.inUse(),
-        candidate.foreign().isPresent() ? Map.of() : candidate.options().settings(),
+        candidate.log().options().map(WalOptions::settings).orElse(Map.of()),
         reason,
         ratePerSecond,
         p99Ns == null || p99Ns > LatencyHistogram.LONGEST_NS ? null : p99Ns, // else it failed
@@ -160,17 +161,17 @@ final class TuneRecords {
         loss.nsOrNull(),
         loss.bytesOrNull(),
         lossKnown(candidate),
-        losses.broken(candidate.label()).isPresent(),
-        candidate.replication().map(Replication::label).orElse(null));
+        losses.broken(candidate.log().name()).isPresent(),
+        candidate.log().replication().map(Replication::label).orElse(null));
   }
 
   /** How sure its losses are: a crash of few states proves no promise. */
   private String lossKnown(Candidate candidate) {
-    if (candidate.replication().filter(on -> on.quorum().level() != Level.SYNCED).isPresent()) {
+    if (candidate.hasUnsyncedReplicas()) {
       return "promised by copies that are not synced";
     }
     return losses
-        .of(candidate.label())
+        .of(candidate.log().name())
         .filter(row -> row.broken() || tells(row))
         .map(row ->
             (row.crashClass() == CrashClass.SIMULATED

@@ -51,12 +51,6 @@ class ArchitectureTest {
 
   private static final String ENTRY = "cli";
 
-  /** The arrows that are still to be removed. */
-  private static final Set<String> VIOLATIONS =
-      Set.of(
-          "objective.Requirement -> crash.lab.TestedLog",
-          "session.KnownLosses -> crash.lab.TestedLog");
-
   /** The one class that runs tools, and the owners of long-lived processes. */
   private static final Set<String> PROCESS_OWNERS =
       Set.of(
@@ -75,7 +69,7 @@ class ArchitectureTest {
 
   @Test
   void shouldUseOnlyLowerLayersAndTheNamedFeatures() {
-    assertEquals(new TreeSet<>(VIOLATIONS), new Arrows(BASE, FEATURES, ENTRY).violations(PRODUCT));
+    assertEquals(Set.of(), new Arrows(BASE, FEATURES, ENTRY).violations(PRODUCT));
   }
 
   @Test

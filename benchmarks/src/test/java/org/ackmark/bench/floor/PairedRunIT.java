@@ -20,11 +20,13 @@ import org.ackmark.bench.replicas.Placement;
 import org.ackmark.bench.replicas.Protocol;
 import org.ackmark.bench.replicas.Replication;
 import org.ackmark.bench.run.DiskFolder;
+import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.quorum.Quorum;
 import org.ackmark.results.ThreadKind;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.Wal;
+import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.io.PosixDisk;
 import org.junit.jupiter.api.Test;
 
@@ -34,7 +36,7 @@ class PairedRunIT {
   private static final long SLICE_NS = 100_000_000;
 
   private static final Contest SYNC =
-      new Contest(Variant.SYNC, ThreadKind.PLATFORM, 1, 1024, Optional.empty());
+      new Contest(LogSpec.of(WalOptions.of(Variant.SYNC)), ThreadKind.PLATFORM, 1, 1024);
 
   private final List<String> turns = Collections.synchronizedList(new ArrayList<>());
 
@@ -55,7 +57,8 @@ class PairedRunIT {
 
   @Test
   void groupThatSharesNoSyncOrIsComparedWithTheFloorOfOneRecord() throws Exception {
-    Contest contest = new Contest(Variant.GROUP, ThreadKind.CALLBACKS, 8, 1024, Optional.empty());
+    Contest contest =
+        new Contest(LogSpec.of(WalOptions.of(Variant.GROUP)), ThreadKind.CALLBACKS, 8, 1024);
     assertEquals(8 * 1024, contest.groupBytes());
     List<Pair> pairs = run(contest, done -> {}).pairs();
     for (Pair pair : pairs) {
@@ -67,7 +70,8 @@ class PairedRunIT {
 
   @Test
   void virtualWritersThatCommitNothing() throws Exception {
-    Contest contest = new Contest(Variant.MEMORY, ThreadKind.VIRTUAL, 4, 100, Optional.empty());
+    Contest contest =
+        new Contest(LogSpec.of(WalOptions.of(Variant.MEMORY)), ThreadKind.VIRTUAL, 4, 100);
     for (Pair pair : run(contest, done -> {}).pairs()) {
       assertTrue(pair.commitsPerSecond() > 0, pair::toString);
       assertEquals(0, pair.syncsPerCommit(), pair::toString);
@@ -76,7 +80,8 @@ class PairedRunIT {
 
   @Test
   void logThatNeverSyncsAndGrowsWithEachPair() throws Exception {
-    Contest contest = new Contest(Variant.BUFFERED, ThreadKind.PLATFORM, 1, 100, Optional.empty());
+    Contest contest =
+        new Contest(LogSpec.of(WalOptions.of(Variant.BUFFERED)), ThreadKind.PLATFORM, 1, 100);
     List<Long> keptRecords = new ArrayList<>();
     try (DiskFolder folder = new DiskFolder()) {
       PosixDisk disk = new PosixDisk(Files.createDirectory(folder.path().resolve("log")));
@@ -115,7 +120,12 @@ class PairedRunIT {
     Replication written =
         new Replication(
             Protocol.LOG, quorum, Placement.PROCESSES, Link.PLAIN, Fault.NONE, null, null);
-    Contest contest = new Contest(Variant.SYNC, ThreadKind.PLATFORM, 1, 1024, Optional.of(written));
+    Contest contest =
+        new Contest(
+            LogSpec.of(WalOptions.of(Variant.SYNC)).on(Optional.of(written)),
+            ThreadKind.PLATFORM,
+            1,
+            1024);
     assertFalse(contest.parted(), "there is no sync to take out");
   }
 
@@ -127,7 +137,11 @@ class PairedRunIT {
         new Replication(
             Protocol.LOG, quorum, Placement.PROCESSES, Link.PLAIN, Fault.NONE, null, null);
     Contest contest =
-        new Contest(Variant.GROUP, ThreadKind.CALLBACKS, 8, 1024, Optional.of(replication));
+        new Contest(
+            LogSpec.of(WalOptions.of(Variant.GROUP)).on(Optional.of(replication)),
+            ThreadKind.CALLBACKS,
+            8,
+            1024);
     try (DiskFolder folder = new DiskFolder()) {
       Pairing pairing =
           new PairedRun(contest, each -> ReplicatedLog.open(folder.path(), each))

@@ -8,13 +8,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.util.List;
-import java.util.Optional;
 import org.ackmark.bench.floor.Pairing.CommitParts;
 import org.ackmark.bench.floor.Pairing.Pair;
 import org.ackmark.bench.replicas.Replication;
+import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.ThreadKind;
 import org.ackmark.results.text.TableStyle;
 import org.ackmark.wal.Variant;
+import org.ackmark.wal.WalOptions;
 import org.junit.jupiter.api.Test;
 
 class PairedTextTest {
@@ -28,7 +29,8 @@ class PairedTextTest {
 
   @Test
   void textThatHidesWhatWasComparedOrHowSureItIs() {
-    Contest contest = new Contest(Variant.GROUP, ThreadKind.CALLBACKS, 8, 1024, Optional.empty());
+    Contest contest =
+        new Contest(LogSpec.of(WalOptions.of(Variant.GROUP)), ThreadKind.CALLBACKS, 8, 1024);
     assertEquals(
         """
         group against the device floor: 8 writers (callbacks), records of 1 KiB, 3 pairs of slices
@@ -47,7 +49,8 @@ class PairedTextTest {
 
   @Test
   void linesThatANarrowTerminalBreaksInTheMiddleOfTheTable() {
-    Contest contest = new Contest(Variant.GROUP, ThreadKind.CALLBACKS, 8, 1024, Optional.empty());
+    Contest contest =
+        new Contest(LogSpec.of(WalOptions.of(Variant.GROUP)), ThreadKind.CALLBACKS, 8, 1024);
     String text = PairedText.render(contest, PAIRING, TableStyle.plain().withWidth(80));
     text.lines().forEach(line -> assertTrue(line.length() <= 80, line));
     String row =
@@ -60,7 +63,8 @@ class PairedTextTest {
 
   @Test
   void logThatPromisesLessThanTheFloorYetIsCalledEfficient() {
-    Contest contest = new Contest(Variant.BUFFERED, ThreadKind.PLATFORM, 1, 1024, Optional.empty());
+    Contest contest =
+        new Contest(LogSpec.of(WalOptions.of(Variant.BUFFERED)), ThreadKind.PLATFORM, 1, 1024);
     String text = PairedText.render(contest, PAIRING, TableStyle.plain());
     assertFalse(text.contains("efficiency  "), text);
     assertTrue(text.contains("survives: process crash"), text);
@@ -71,11 +75,11 @@ class PairedTextTest {
   void partsWhoseMeaningNobodyIsTold() throws IOException {
     Contest contest =
         new Contest(
-            Variant.GROUP,
+            LogSpec.of(WalOptions.of(Variant.GROUP))
+                .on(Replication.labelled("log-3-2-2-synced-processes")),
             ThreadKind.CALLBACKS,
             8,
-            1024,
-            Replication.labelled("log-3-2-2-synced-processes"));
+            1024);
     CommitParts parts = new CommitParts(900_000, 400_000, 150_000, 0.001);
     Pairing parted = new Pairing(PAIRING.pairs(), List.of(parts, parts, parts));
     String text = PairedText.render(contest, parted, TableStyle.plain());
@@ -102,7 +106,8 @@ class PairedTextTest {
 
   @Test
   void jsonThatLacksThePairs() throws IOException {
-    Contest contest = new Contest(Variant.SYNC, ThreadKind.PLATFORM, 1, 1024, Optional.empty());
+    Contest contest =
+        new Contest(LogSpec.of(WalOptions.of(Variant.SYNC)), ThreadKind.PLATFORM, 1, 1024);
     JsonNode tree = new JsonMapper().readTree(PairedJson.render(contest, PAIRING));
     assertEquals("sync", tree.get("variant").textValue());
     assertEquals(3, tree.get("pairs").size());

@@ -6,8 +6,15 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.ackmark.bench.process.JvmAssignment;
+import org.ackmark.bench.replicas.Replication;
+import org.ackmark.bench.subject.LogSpec;
+import org.ackmark.bench.subject.Logs;
 import org.ackmark.bench.subject.MeasuredLog;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
@@ -37,6 +44,31 @@ class AssignmentTest {
             + " logBytes options recordBytes runDirectory turns warmUpBytes writers",
         fields.keySet().stream().map(Object::toString).sorted().collect(joining(" ")));
     assertEquals("-Dackmark.assignment", argument.substring(0, argument.indexOf('=')));
+  }
+
+  @Test
+  void shouldWriteAndReadEachKindOfLogLikeTheRelease() throws IOException {
+    LogSpec async = LogSpec.of(WalOptions.of(Variant.ASYNC));
+    List<LogSpec> logs =
+        List.of(
+            async,
+            async.on(Replication.labelled("log-3-2-2-synced-processes")),
+            LogSpec.ratis(Replication.labelled("ratis-3-2-2-received").orElseThrow()),
+            Logs.required("plain-file"),
+            Logs.required("broken"));
+    List<String> released =
+        Files.readAllLines(Path.of("src/test/resources/released/assignments.jsonl"));
+    assertEquals(logs.size(), released.size());
+    for (int i = 0; i < logs.size(); i++) {
+      LogSpec log = logs.get(i);
+      MeasuredLog measured =
+          MeasuredLog.of(log, Path.of("/data"), 1024, null, Path.of("/run"), "histogram");
+      Assignment ours = new Assignment(log.name(), measured, 8, 1, 2, 3, 4, 5, 6, "turns");
+      assertEquals("-Dackmark.assignment=" + released.get(i), JvmAssignment.argument(ours));
+      LogSpec read = JvmAssignment.parse(released.get(i), Assignment.class).log().spec();
+      assertEquals(log.label(), read.label());
+      assertEquals(log.options(), read.options());
+    }
   }
 
   @Test

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class ByteLimitTest {
   private static final long MIB = 1 << 20;
 
-  private final ByteLimit measured = ByteLimit.of(assignment(Variant.SYNC, 0, null), false);
+  private final ByteLimit measured = limit(assignment(Variant.SYNC, 0, null), false);
 
   @Test
   void shouldNotLetTheDeviceWriteMoreThanTheLimit() {
@@ -31,7 +31,7 @@ class ByteLimitTest {
 
   @Test
   void shouldNotCutTheWarmUpOfLoneCommitsToAFifth() {
-    ByteLimit warmUp = ByteLimit.of(assignment(Variant.SYNC, 0, null), true);
+    ByteLimit warmUp = limit(assignment(Variant.SYNC, 0, null), true);
     assertFalse(warmUp.isReached(12 * MIB, () -> 60 * MIB));
     assertTrue(warmUp.isReached(12 * MIB, () -> 64 * MIB));
   }
@@ -39,6 +39,10 @@ class ByteLimitTest {
   @Test
   void shouldNotOverflowWithoutALimit() {
     Assignment byHand = Assignment.byHand("sync", "none", "data", 1024, 1, 0, 0, 0);
-    assertFalse(ByteLimit.of(byHand, true).isReached(1L << 50, () -> 1L << 52));
+    assertFalse(limit(byHand, true).isReached(1L << 50, () -> 1L << 52));
+  }
+
+  private static ByteLimit limit(Assignment assignment, boolean warmingUp) {
+    return ByteLimit.of(assignment, assignment.log().spec(), warmingUp);
   }
 }

@@ -22,7 +22,7 @@ import org.ackmark.bench.session.RecordedSession;
 import org.ackmark.bench.session.RecordedSession.Recorded;
 import org.ackmark.bench.session.RunConsole;
 import org.ackmark.bench.session.SessionOptions;
-import org.ackmark.bench.subject.LogSetup;
+import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.bench.subject.MeasuredLog;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.Objective.Outcome;
@@ -145,21 +145,13 @@ class LoadSessionIT {
               List.of(400L),
               null,
               List.of("workloads.quorum=3/2/2", "workloads.placement=processes"));
-      LogSetup subject = plan.subjects().getFirst();
+      LogSpec subject = plan.subjects().getFirst();
       Path file = Files.writeString(folder.path().resolve("file"), "no folder");
       LoadResult result =
           new ChildJvm(folder.path())
               .run(
                   new Measurement.Assignment(
-                      new MeasuredLog(
-                          subject.options(),
-                          null,
-                          file.toString(),
-                          1000,
-                          subject.replication().orElseThrow(),
-                          null,
-                          null,
-                          "broken"),
+                      MeasuredLog.of(subject, file, 1000, null, null, "broken"),
                       ThreadKind.CALLBACKS,
                       8,
                       Arrival.CONSTANT,
@@ -183,7 +175,7 @@ class LoadSessionIT {
               .run(
                   new Measurement.Assignment(
                       new MeasuredLog(
-                          plan.subjects().getFirst().options(),
+                          plan.subjects().getFirst().options().orElseThrow(),
                           null,
                           folder.path().resolve("none").toString(),
                           1000,
@@ -216,7 +208,7 @@ class LoadSessionIT {
           jvm.run(
               new Measurement.Assignment(
                   new MeasuredLog(
-                      plan.subjects().getFirst().options(),
+                      plan.subjects().getFirst().options().orElseThrow(),
                       null,
                       file.toString(),
                       1000,
@@ -235,16 +227,7 @@ class LoadSessionIT {
                   false));
       assertTrue(result.failure().contains("file"), result.failure());
       LoadFigures figures =
-          new LoadFigures(
-              plan,
-              plan.subjects().getFirst(),
-              plan.subjects().getFirst().options(),
-              500,
-              0,
-              0,
-              Instant.now(),
-              result,
-              null);
+          new LoadFigures(plan, plan.subjects().getFirst(), 500, 0, 0, Instant.now(), result, null);
       Observation observation = figures.observation(new Floors(List.of()), null);
       assertEquals(Status.FAILED, observation.status());
       assertEquals(result.failure(), observation.reason());

@@ -20,7 +20,7 @@ import org.ackmark.bench.machine.limit.Wait;
 import org.ackmark.bench.objective.Slo;
 import org.ackmark.bench.session.Floors;
 import org.ackmark.bench.session.SessionOptions;
-import org.ackmark.bench.subject.LogSetup;
+import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.Latency;
 import org.ackmark.results.Limit;
 import org.ackmark.results.Objective.Outcome;
@@ -94,10 +94,9 @@ class LoadTextTest {
             perSecond,
             COUNTS,
             evidence(response));
-    LogSetup group = plan.subjects().getFirst();
+    LogSpec group = plan.subjects().getFirst();
     LoadFigures figures =
-        new LoadFigures(
-            plan, group, group.options(), rate, 0, 0, Instant.ofEpochMilli(0), result, null);
+        new LoadFigures(plan, group, rate, 0, 0, Instant.ofEpochMilli(0), result, null);
     return new RateTrial(figures.observation(new Floors(List.of()), null), false);
   }
 

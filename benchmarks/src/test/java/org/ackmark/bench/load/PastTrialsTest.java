@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import org.ackmark.bench.session.Floors;
 import org.ackmark.bench.session.SessionOptions;
-import org.ackmark.bench.subject.LogSetup;
+import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.Observation;
 import org.ackmark.results.ThreadKind;
 import org.junit.jupiter.api.Test;
@@ -20,8 +20,8 @@ class PastTrialsTest {
   private static final long CAPACITY = 9000;
 
   private final LoadPlan plan = plan("workloads.quorum=3/2/2,3/1/3");
-  private final LogSetup majority = plan.subjects().getFirst();
-  private final LogSetup all = plan.subjects().getLast();
+  private final LogSpec majority = plan.subjects().getFirst();
+  private final LogSpec all = plan.subjects().getLast();
 
   @Test
   void shouldNotTakeTheCapacityOfAnotherQuorum() {
@@ -38,7 +38,7 @@ class PastTrialsTest {
 
   @Test
   void shouldNotTakeTheTrialOfReplicasForThatOfASingleLog() {
-    LogSetup single = new LogSetup(majority.variant(), Optional.empty(), Optional.empty());
+    LogSpec single = majority.on(Optional.empty());
     assertFalse(past(majority).continueWith(single, RATE));
   }
 
@@ -54,18 +54,10 @@ class PastTrialsTest {
     assertEquals(CAPACITY, past(majority).next().metrics().get(LoadFigures.CAPACITY));
   }
 
-  private PastTrials past(LogSetup subject) {
+  private PastTrials past(LogSpec subject) {
     LoadFigures figures =
         new LoadFigures(
-            plan,
-            subject,
-            subject.options(),
-            RATE,
-            CAPACITY,
-            0,
-            Instant.EPOCH,
-            LoadResult.failed("stopped"),
-            null);
+            plan, subject, RATE, CAPACITY, 0, Instant.EPOCH, LoadResult.failed("stopped"), null);
     Observation observation = figures.observation(new Floors(List.of()), null);
     return new PastTrials(plan, List.of(observation));
   }

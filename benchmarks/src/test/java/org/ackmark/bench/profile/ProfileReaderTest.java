@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
-import org.ackmark.bench.subject.VariantSetup;
 import org.ackmark.results.Metric;
 import org.ackmark.wal.Preallocation;
 import org.ackmark.wal.Variant;
@@ -43,15 +42,13 @@ class ProfileReaderTest {
     assertEquals(12, profile.blocks());
     assertEquals(OptionalLong.empty(), profile.seed());
     assertEquals(new Limits(3_000_000_000L, 128L << 20, 1_500_000_000L), profile.limits());
-    assertEquals(16L << 20, setup(profile, "group").options().segmentBytes());
+    assertEquals(16L << 20, setup(profile, "group").log().options().orElseThrow().segmentBytes());
   }
 
   @Test
   void listReplacesTheListBelow() throws IOException {
     Profile profile = read(EXAMPLE);
-    assertEquals(
-        List.of("group", "group-200us", "async"),
-        profile.variants().stream().map(VariantSetup::label).toList());
+    assertEquals(List.of("group", "group-200us", "async"), profile.labels());
     assertEquals(12, profile.points().size());
   }
 
@@ -59,9 +56,12 @@ class ProfileReaderTest {
   void knobOfOneEntryLeavesTheOthersAlone() throws IOException {
     Profile profile = read(EXAMPLE);
     WalOptions defaults = WalOptions.of(Variant.GROUP);
-    assertEquals(defaults.groupDelayNs(), setup(profile, "group").options().groupDelayNs());
-    assertEquals(200_000, setup(profile, "group-200us").options().groupDelayNs());
-    assertEquals(5_000_000, setup(profile, "async").options().intervalNs());
+    assertEquals(
+        defaults.groupDelayNs(),
+        setup(profile, "group").log().options().orElseThrow().groupDelayNs());
+    assertEquals(
+        200_000, setup(profile, "group-200us").log().options().orElseThrow().groupDelayNs());
+    assertEquals(5_000_000, setup(profile, "async").log().options().orElseThrow().intervalNs());
     assertEquals(Metric.P99_NS, setup(profile, "async").primaryMetric());
   }
 
@@ -73,8 +73,9 @@ class ProfileReaderTest {
             file.toString(),
             List.of(
                 "group.maxDelay=50us", "primaryMetric=p999Ns", "blocks=1", "blocks=2", "seed=7"));
-    assertEquals(50_000, setup(profile, "group").options().groupDelayNs());
-    assertEquals(50_000, setup(profile, "group-200us").options().groupDelayNs());
+    assertEquals(50_000, setup(profile, "group").log().options().orElseThrow().groupDelayNs());
+    assertEquals(
+        50_000, setup(profile, "group-200us").log().options().orElseThrow().groupDelayNs());
     assertEquals(Metric.P999_NS, setup(profile, "async").primaryMetric());
     assertEquals(2, profile.blocks());
     assertEquals(OptionalLong.of(7), profile.seed());
@@ -89,7 +90,8 @@ class ProfileReaderTest {
         .filter(workload -> workload.benchmark().reads("keys"))
         .forEach(
             workload -> assertEquals(List.of(10L, 20L), workload.values().get(Parameter.KEYS)));
-    assertEquals(Preallocation.SPARSE, setup(full, "group").options().preallocation());
+    assertEquals(
+        Preallocation.SPARSE, setup(full, "group").log().options().orElseThrow().preallocation());
     assertTrue(full.points().stream().anyMatch(point -> point.value(Parameter.KEYS) == 20));
   }
 
@@ -165,7 +167,7 @@ class ProfileReaderTest {
         Map.of("recordBytes", 1024L, "logBytes", 1L << 30), profile.points().get(3).parameters());
   }
 
-  private static VariantSetup setup(Profile profile, String label) {
+  private static ProfileEntry setup(Profile profile, String label) {
     return profile.variants().stream()
         .filter(setup -> setup.label().equals(label))
         .findFirst()

@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.ackmark.bench.jmh.Figure;
 import org.ackmark.bench.machine.WriteCaps;
 import org.ackmark.bench.profile.Profile;
@@ -59,7 +58,7 @@ class BlockRecordTest {
       record.begin(FLOORS);
       for (PlannedObservation each : planned) {
         if (each.block() == block) {
-          record.add(attempt(new ObservedLog(each, Optional.empty())));
+          record.add(attempt(new ObservedLog(each)));
         }
       }
       record.end(FLOORS);
@@ -70,7 +69,7 @@ class BlockRecordTest {
   private static ObservationAttempt attempt(ObservedLog subject) {
     boolean disturbed =
         subject.fileName().startsWith("group_commit_platform-1_") && subject.block() == 0;
-    boolean syncs = subject.point().variant().syncs();
+    boolean syncs = subject.log().syncs();
     Map<Figure, Double> figures =
         Map.of(
             Figure.STARTED_AT_MS, 1e12,
@@ -81,7 +80,7 @@ class BlockRecordTest {
             Figure.WRITTEN_BYTES, 5e6);
     return new ObservationAttempt(
             subject,
-            subject.options(),
+            subject.log(),
             Instant.EPOCH,
             null,
             new ForkResult(figures, 1, null, null),

@@ -8,7 +8,7 @@ import java.util.Optional;
 import org.ackmark.bench.jmh.Figure;
 import org.ackmark.bench.load.LoadPlan;
 import org.ackmark.bench.machine.WriteCaps;
-import org.ackmark.bench.subject.LogSetup;
+import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.Cost;
 import org.ackmark.results.Limit.Cause;
 import org.junit.jupiter.api.Test;
@@ -35,7 +35,7 @@ class ClosedLoopLimitTest {
       Double syncNs,
       double lostPercent,
       double throttledNs) {
-    LogSetup log =
+    LogSpec log =
         LoadPlan.subjects(List.of(variant), List.of(), List.of(), List.of(), Optional.empty())
             .getFirst();
     Map<Figure, Double> figures =

@@ -3,7 +3,6 @@ package org.ackmark.bench.run;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
-import java.util.Optional;
 import org.ackmark.bench.profile.Profile;
 import org.ackmark.bench.profile.ProfileReader;
 import org.ackmark.bench.session.Floors;
@@ -19,8 +18,7 @@ class DirectRefusedTest {
   void directVariantThatIsStartedWhereODirectIsRefused() throws Exception {
     Profile profile = ProfileReader.read("smoke").onlyVariants(List.of("group-direct"));
     ObservedLog subject =
-        new ObservedLog(
-            new PlannedObservation(1, 1, profile.points().getFirst(), null), Optional.empty());
+        new ObservedLog(new PlannedObservation(1, 1, profile.points().getFirst(), null));
     Floors floors = new Floors(List.of(ProbePoint.skipped("direct-dsync", 4096, 1, REASON)));
     ObservationRunner runner =
         new ObservationRunner(null, null, null, null, profile.limits(), null);

@@ -3,6 +3,7 @@ package org.ackmark.bench.run;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +15,7 @@ import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.profile.Profile;
 import org.ackmark.bench.profile.ProfileReader;
 import org.ackmark.bench.run.Estimate.CostModel;
+import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.quorum.Quorum;
 import org.ackmark.quorum.ratis.RatisReads;
 import org.ackmark.quorum.ratis.RatisSync;
@@ -90,7 +92,7 @@ class EmbeddedProfileTest {
     assertTrue(estimate("quorum").timeNs() <= 165e9, estimate("quorum").summary());
     List<Quorum> quorums =
         ProfileReader.read("quorum").points().stream()
-            .map(point -> point.replication().orElseThrow().quorum())
+            .map(point -> point.log().replication().orElseThrow().quorum())
             .toList();
     for (int n : List.of(1, 3, 5)) {
       for (int w = 1; w <= n; w++) {
@@ -105,10 +107,11 @@ class EmbeddedProfileTest {
   void quorumOfRatisCoversEverySyncAndClaimsNoVariantForIt() {
     Profile profile = ProfileReader.read("quorum-ratis");
     assertTrue(estimate("quorum-ratis").timeNs() <= 1800e9, estimate("quorum-ratis").summary());
-    List<Point> ratis = profile.points().stream().filter(p -> p.variant().isRatis()).toList();
+    List<Point> ratis =
+        profile.points().stream().filter(p -> p.log().name().equals(LogSpec.RATIS)).toList();
     assertEquals(3 + 2 * RatisSync.values().length + RatisReads.values().length, ratis.size());
     assertTrue(ratis.stream().allMatch(p -> p.id().matches("ratis_store-(put|get)_virtual-64_.*")));
-    assertTrue(ratis.stream().allMatch(p -> p.replication().orElseThrow().onRatis()));
+    assertTrue(ratis.stream().allMatch(p -> p.log().replication().orElseThrow().onRatis()));
     assertEquals(3, profile.onlyVariants(List.of("group")).points().size());
     assertEquals(ratis, profile.onlyVariants(List.of("ratis")).points());
   }
@@ -135,7 +138,10 @@ class EmbeddedProfileTest {
     List<Point> points = ProfileReader.read("smoke").points();
     assertEquals(
         Arrays.stream(Variant.values()).toList(),
-        points.stream().map(point -> point.variant().variant()).sorted().toList());
+        points.stream()
+            .map(point -> point.log().options().orElseThrow().variant())
+            .sorted()
+            .toList());
     assertEquals(
         List.of(ThreadKind.PLATFORM, ThreadKind.VIRTUAL, ThreadKind.CALLBACKS),
         points.stream().map(Point::threadKind).distinct().sorted().toList());
@@ -180,9 +186,9 @@ class EmbeddedProfileTest {
   void gateDeclaresWhatItJudgesEachVariantBy() {
     assertEquals(
         List.of("commitsPerSecond", "commitsPerSecond", "commitsPerSecond", "p50Ns"),
-        ProfileReader.read("gate").variants().stream()
-            .map(variant -> variant.primaryMetric().label())
-            .toList());
+        new JsonMapper()
+            .valueToTree(ProfileReader.read("gate").resolvedTree())
+            .findValuesAsText("primaryMetric"));
   }
 
   private static Estimate estimate(String name) {

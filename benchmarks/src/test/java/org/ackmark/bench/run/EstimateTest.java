@@ -3,6 +3,7 @@ package org.ackmark.bench.run;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
+import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.profile.Profile;
 import org.ackmark.bench.profile.ProfileReader;
 import org.ackmark.bench.run.Estimate.CostModel;
@@ -76,7 +77,7 @@ class EstimateTest {
 
   private static Estimate estimate(String variant, List<String> overrides) {
     Profile quick = ProfileReader.read("quick", overrides).onlyVariants(List.of(variant));
-    Profile one = quick.withVariants(quick.variants(), quick.workloads().subList(0, 1));
-    return Estimate.of(one, Schedule.of(one, 1), COST);
+    Point first = quick.points().getFirst();
+    return Estimate.of(quick, Schedule.of(List.of(first), quick.blocks(), 1), COST);
   }
 }

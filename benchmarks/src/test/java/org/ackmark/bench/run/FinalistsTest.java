@@ -6,7 +6,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.ackmark.bench.profile.ProfileReader;
@@ -31,7 +30,7 @@ class FinalistsTest {
               1)
           .observations()
           .stream()
-          .map(planned -> new ObservedLog(planned, Optional.empty()))
+          .map(ObservedLog::new)
           .toList();
   private static final Map<String, Integer> RATES =
       Map.of(
@@ -53,7 +52,7 @@ class FinalistsTest {
           30);
 
   private static String name(ObservedLog subject) {
-    return subject.point().variant().label() + " " + subject.point().writers();
+    return subject.point().log().name() + " " + subject.point().writers();
   }
 
   private static List<ObservedLog> block(int number) {
@@ -62,7 +61,7 @@ class FinalistsTest {
 
   private static Observation measured(ObservedLog subject) {
     Cost cost = Cost.of(RATES.get(name(subject)), 1_000_000_000, 1, 1, 1);
-    return subject.observation(subject.options()).time(Instant.EPOCH, 1).cost(cost).ok();
+    return subject.observation(subject.log()).time(Instant.EPOCH, 1).cost(cost).ok();
   }
 
   private static List<Observation> measured(List<ObservedLog> subjects) {

@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import org.ackmark.bench.jmh.Assignment;
 import org.ackmark.bench.jmh.Figure;
 import org.ackmark.bench.machine.MeasuredDirectory;
@@ -20,9 +19,8 @@ import org.ackmark.bench.profile.Limits;
 import org.ackmark.bench.profile.Parameter;
 import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.replicas.Replication;
+import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.bench.subject.MeasuredLog;
-import org.ackmark.bench.subject.VariantSetup;
-import org.ackmark.results.Metric;
 import org.ackmark.results.ThreadKind;
 import org.ackmark.wal.Preallocation;
 import org.ackmark.wal.Variant;
@@ -78,8 +76,8 @@ class JmhForkIT {
         WalOptions.of(Variant.GROUP)
             .withSegmentBytes(16 << 10)
             .withPreallocation(Preallocation.ZERO_FILLED, 0);
-    VariantSetup setup = new VariantSetup("growing", Metric.COMMITS_PER_SECOND, options);
-    Point point = point(setup, Benchmark.COMMIT, ThreadKind.CALLBACKS, 8, Optional.empty());
+
+    Point point = point(LogSpec.of("growing", options), Benchmark.COMMIT, ThreadKind.CALLBACKS, 8);
     try (DiskFolder folder = new DiskFolder()) {
       run(folder, folder.path().resolve("jmh.json"), point, LIMITS);
       try (Wal wal = Wal.open(folder.path().resolve("data/log"), options)) {
@@ -168,11 +166,10 @@ class JmhForkIT {
 
   private static Point ofRatis(String replication, Benchmark benchmark, int writers) {
     return point(
-        VariantSetup.RATIS,
+        LogSpec.ratis(Replication.labelled(replication).orElseThrow()),
         benchmark,
         ThreadKind.VIRTUAL,
-        writers,
-        Replication.labelled(replication));
+        writers);
   }
 
   @Test
@@ -193,8 +190,7 @@ class JmhForkIT {
 
   private static Point replicated(String replication, Benchmark benchmark, ThreadKind kind) {
     WalOptions options = WalOptions.of(Variant.GROUP).withSegmentBytes(1 << 20);
-    VariantSetup setup = new VariantSetup("group", Metric.COMMITS_PER_SECOND, options);
-    return point(setup, benchmark, kind, 4, Replication.labelled(replication));
+    return point(LogSpec.of(options).on(Replication.labelled(replication)), benchmark, kind, 4);
   }
 
   @Test
@@ -206,21 +202,14 @@ class JmhForkIT {
 
   private static Point point(Variant variant, Benchmark benchmark, ThreadKind kind, int writers) {
     WalOptions options = WalOptions.of(variant).withSegmentBytes(1 << 20);
-    VariantSetup setup = new VariantSetup(variant.label(), Metric.COMMITS_PER_SECOND, options);
-    return point(setup, benchmark, kind, writers, Optional.empty());
+    return point(LogSpec.of(options), benchmark, kind, writers);
   }
 
-  private static Point point(
-      VariantSetup setup,
-      Benchmark benchmark,
-      ThreadKind kind,
-      int writers,
-      Optional<Replication> replication) {
-    return Point.of(setup, benchmark, kind)
+  private static Point point(LogSpec log, Benchmark benchmark, ThreadKind kind, int writers) {
+    return Point.of(log, benchmark, kind)
         .with(Parameter.WRITERS, writers)
         .with(Parameter.KEYS, 100)
-        .with(Parameter.LOG_BYTES, 1 << 20)
-        .replicated(replication);
+        .with(Parameter.LOG_BYTES, 1 << 20);
   }
 
   private static ForkResult run(Point point, Limits limits) throws IOException {
@@ -234,16 +223,8 @@ class JmhForkIT {
     Path data = Files.createDirectory(folder.path().resolve("data"));
     Assignment assignment =
         new Assignment(
-            point.variant().label(),
-            new MeasuredLog(
-                point.variant().options(),
-                null,
-                data.toString(),
-                1024,
-                point.replication().orElse(null),
-                null,
-                null,
-                null),
+            point.log().name(),
+            MeasuredLog.of(point.log(), data, 1024, null, null, null),
             point.writers(),
             0,
             Math.toIntExact(point.value(Parameter.KEYS)),

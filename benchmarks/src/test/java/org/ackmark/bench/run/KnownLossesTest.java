@@ -133,7 +133,7 @@ class KnownLossesTest {
         List.of(observation("async", arm), observation("buffered", arm));
     Recorded recorded = new Recorded(results.run(), results, observations);
     return new KnownLosses(List.of(folder.resolve("runs")))
-        .of(plan.logs(), recorded, new PrintStream(notes, true, StandardCharsets.UTF_8));
+        .of(plan.profile().logs(), recorded, new PrintStream(notes, true, StandardCharsets.UTF_8));
   }
 
   private static Observation observation(String variant, String arm) {

@@ -9,7 +9,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import org.ackmark.bench.load.LoadPlan;
 import org.ackmark.bench.session.SessionOptions;
-import org.ackmark.bench.subject.LogSetup;
+import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.answer.Rivals;
 import org.junit.jupiter.api.Test;
 
@@ -44,7 +44,7 @@ class RaceLoadTest {
     assertEquals(List.of(100_000L), load().ratesPerSecond());
     assertEquals(
         List.of("group", "group-growing", "group-growing", "group"),
-        load().subjects().stream().map(LogSetup::label).toList());
+        load().subjects().stream().map(LogSpec::label).toList());
   }
 
   @Test

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import org.ackmark.bench.profile.Profile;
 import org.ackmark.bench.profile.ProfileReader;
@@ -19,9 +18,7 @@ class RemainingBlocksTest {
   private static final Profile PROFILE =
       ProfileReader.read("gate", List.of("blocks=4", "variants=sync,group"));
   private static final List<ObservedLog> PLANNED =
-      Schedule.of(PROFILE, 1).observations().stream()
-          .map(planned -> new ObservedLog(planned, Optional.empty()))
-          .toList();
+      Schedule.of(PROFILE, 1).observations().stream().map(ObservedLog::new).toList();
 
   @Test
   void shouldDoAllOfARunThatNeverBegan() {
@@ -70,8 +67,7 @@ class RemainingBlocksTest {
 
   private static List<Observation> observed(List<ObservedLog> subjects) {
     return subjects.stream()
-        .map(s ->
-            s.observation(s.options()).time(Instant.EPOCH, 1).cost(Cost.of(1, 1, 1, 1, 1)).ok())
+        .map(s -> s.observation(s.log()).time(Instant.EPOCH, 1).cost(Cost.of(1, 1, 1, 1, 1)).ok())
         .toList();
   }
 

@@ -12,7 +12,7 @@ import java.util.OptionalLong;
 import org.ackmark.bench.command.ExitCode;
 import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.session.SessionOptions;
-import org.ackmark.bench.subject.VariantSetup;
+import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.Parameters;
 import org.ackmark.results.Run;
 import org.ackmark.results.RunStatus;
@@ -32,7 +32,7 @@ class RunCommandTest {
     RunPlan quick = plan("quick", ArmChoice.ONE);
     assertEquals(
         List.of("async", "buffered", "group", "group-direct", "mmap", "mmap-group", "sync"),
-        quick.powerCutVariants().stream().map(VariantSetup::label).sorted().toList());
+        quick.powerCutVariants().stream().map(LogSpec::label).sorted().toList());
     long withoutNs = plan("quick", ArmChoice.ONE, "powerCuts=0s").estimate().timeNs();
     assertTrue(quick.estimate().timeNs() >= withoutNs + 7 * 2e9, quick.estimate()::summary);
     assertTrue(quick.estimate().timeNs() <= 180e9, quick.estimate()::summary);

@@ -14,6 +14,7 @@ import org.ackmark.bench.objective.ReplicaTerms;
 import org.ackmark.bench.objective.Requirement;
 import org.ackmark.bench.replicas.Placement;
 import org.ackmark.bench.run.PlainFileProvider;
+import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
@@ -64,8 +65,8 @@ class CandidatesTest {
     Candidates all = of(requirement + ",1k/s");
     assertTrue(
         Stream.concat(all.tried().stream(), all.looser().stream())
-            .noneMatch(
-                c -> List.of(Variant.MEMORY, Variant.DIRECT_UNSYNCED).contains(c.variant())));
+            .noneMatch(c ->
+                List.of(Variant.MEMORY, Variant.DIRECT_UNSYNCED).contains(c.options().variant())));
   }
 
   @Test
@@ -120,8 +121,16 @@ class CandidatesTest {
   void shouldNotRelyOnACopyThatOnlyTheFailingMachineHas() {
     ReplicaTerms alone =
         ReplicaTerms.parse("3/3/1", ReplicaTerms.Failures.ONE, Placement.ONE_PROCESS);
-    assertFalse(alone.keeps(alone.replication(Level.RECEIVED), Variant.GROUP, CrashKind.POWER));
-    assertTrue(alone.keeps(alone.replication(Level.SYNCED), Variant.GROUP, CrashKind.POWER));
+    assertFalse(
+        alone.keeps(
+            LogSpec.of(WalOptions.of(Variant.GROUP))
+                .on(Optional.of(alone.replication(Level.RECEIVED))),
+            CrashKind.POWER));
+    assertTrue(
+        alone.keeps(
+            LogSpec.of(WalOptions.of(Variant.GROUP))
+                .on(Optional.of(alone.replication(Level.SYNCED))),
+            CrashKind.POWER));
   }
 
   @Test
@@ -183,8 +192,8 @@ class CandidatesTest {
 
   @Test
   void shouldShowWhatTheNextLooserRequirementBuys() {
-    assertEquals(Variant.ASYNC, of("1k/s").looser().orElseThrow().variant());
-    assertEquals(Variant.BUFFERED, of("1k/s,lose 20ms").looser().orElseThrow().variant());
+    assertEquals(Variant.ASYNC, of("1k/s").looser().orElseThrow().options().variant());
+    assertEquals(Variant.BUFFERED, of("1k/s,lose 20ms").looser().orElseThrow().options().variant());
     assertTrue(of("1k/s,survive process").looser().isEmpty());
   }
 }

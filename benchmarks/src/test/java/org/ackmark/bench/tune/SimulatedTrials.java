@@ -160,8 +160,8 @@ final class SimulatedTrials implements SettingTrials {
     WalOptions options = candidate.options();
     loaded.add(options);
     rates.add(ratePerSecond);
-    most.merge(candidate.variant(), ratePerSecond, Math::max);
-    Variant variant = candidate.variant();
+    most.merge(candidate.options().variant(), ratePerSecond, Math::max);
+    Variant variant = candidate.options().variant();
     long ns =
         model != null
             ? Math.round(model.applyAsDouble(options))
@@ -198,7 +198,7 @@ final class SimulatedTrials implements SettingTrials {
 
   @Override
   public long capacityPerSecond(Candidate candidate) {
-    return capacity.getOrDefault(candidate.variant(), 100_000L);
+    return capacity.getOrDefault(candidate.options().variant(), 100_000L);
   }
 
   @Override

@@ -38,7 +38,7 @@ class TunerTest {
             .log(Variant.MMAP_GROUP, 900_000);
     TuningResult tuning = tune("p99<2ms,20k/s,lose nothing", trials);
     assertEquals(Outcome.MET, tuning.outcome());
-    assertEquals(Variant.MMAP_GROUP, tuning.best().candidate().variant());
+    assertEquals(Variant.MMAP_GROUP, tuning.best().candidate().options().variant());
     assertTrue(tuning.runnerUp().orElseThrow().p99Ns() < 1_500_000);
   }
 
@@ -50,7 +50,7 @@ class TunerTest {
             .log(Variant.MMAP_GROUP, 4_000_000)
             .lucky(Variant.MMAP_GROUP, 500_000);
     TuningResult tuning = tune("p99<2ms,2k/s,lose nothing", trials);
-    assertEquals(Variant.GROUP, tuning.best().candidate().variant());
+    assertEquals(Variant.GROUP, tuning.best().candidate().options().variant());
     assertEquals(Outcome.NOT_MET, tuning.runnerUp().orElseThrow().outcome());
   }
 
@@ -80,8 +80,8 @@ class TunerTest {
             .log(Variant.ASYNC, 30_000);
     TuningResult tuning = tune("p99<100us,1k/s", trials);
     assertEquals(Outcome.NOT_MET, tuning.outcome());
-    assertEquals(Variant.DIRECT, tuning.best().candidate().variant());
-    assertEquals(Variant.ASYNC, tuning.looser().orElseThrow().candidate().variant());
+    assertEquals(Variant.DIRECT, tuning.best().candidate().options().variant());
+    assertEquals(Variant.ASYNC, tuning.looser().orElseThrow().candidate().options().variant());
     assertTrue(tuning.looser().orElseThrow().attempt().p99Ns() < 100_000);
   }
 
@@ -89,10 +89,12 @@ class TunerTest {
   void shouldPreferTheDefaultsToWhatIsHardlyFaster() {
     SimulatedTrials trials =
         new SimulatedTrials(5, 0).log(Variant.GROUP, 1_040_000).log(Variant.MMAP_GROUP, 1_000_000);
-    assertEquals(Variant.GROUP, tune("p99<2ms,2k/s", trials).best().candidate().variant());
+    assertEquals(
+        Variant.GROUP, tune("p99<2ms,2k/s", trials).best().candidate().options().variant());
     trials =
         new SimulatedTrials(5, 0).log(Variant.GROUP, 1_060_000).log(Variant.MMAP_GROUP, 1_000_000);
-    assertEquals(Variant.MMAP_GROUP, tune("p99<2ms,2k/s", trials).best().candidate().variant());
+    assertEquals(
+        Variant.MMAP_GROUP, tune("p99<2ms,2k/s", trials).best().candidate().options().variant());
   }
 
   @Test
@@ -116,7 +118,7 @@ class TunerTest {
             .capacity(Variant.GROUP_DIRECT, 200_000);
     TuningResult tuning = tune("p99<2ms", trials);
     assertEquals(Outcome.MET, tuning.outcome());
-    assertEquals(Variant.GROUP_DIRECT, tuning.best().candidate().variant());
+    assertEquals(Variant.GROUP_DIRECT, tuning.best().candidate().options().variant());
     long rate = tuning.best().entrant().ratePerSecond();
     assertTrue(rate > 160_000 && rate <= 200_000, "rate=" + rate);
   }
@@ -199,7 +201,7 @@ class TunerTest {
     Candidates candidates = Candidates.of(asked, GROUND, Optional.empty());
     Candidate broken = Candidate.of(WalOptions.of(Variant.MMAP_GROUP));
     TuningResult tuning = trials.tune(candidates, 5 * MINUTE_NS, Map.of(broken, "lost 3 records"));
-    assertEquals(Variant.GROUP, tuning.best().candidate().variant());
+    assertEquals(Variant.GROUP, tuning.best().candidate().options().variant());
     assertEquals("lost 3 records", tuning.runnerUp().orElseThrow().brokenPromise());
   }
 }

@@ -3,10 +3,8 @@ package org.ackmark.bench.crash.lab;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Map;
-import org.ackmark.bench.subject.CodeVersion;
+import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.bench.subject.Logs;
-import org.ackmark.results.Parameters;
 import org.ackmark.results.crash.CrashedLog;
 import org.ackmark.wal.Guarantee;
 import org.ackmark.wal.Preallocation;
@@ -14,11 +12,11 @@ import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.io.PosixDisk;
-import org.ackmark.wal.spi.LogProvider;
 import org.ackmark.wal.store.StoreOptions;
 
 /**
- * A log to test. Immutable.
+ * A log to test, as kept crash states store it; its fields must not change. {@link #spec} describes
+ * the log. Immutable.
  *
  * @param options the variant and its settings; ignored for a foreign log
  * @param foreignLog name of the provider of a foreign log; null for a variant
@@ -30,6 +28,15 @@ public record TestedLog(WalOptions options, String foreignLog) implements CrashS
 
   public static TestedLog foreign(String name) {
     return new TestedLog(WalOptions.of(Variant.SYNC), name);
+  }
+
+  /**
+   * Returns the log.
+   *
+   * @throws IllegalArgumentException if no plugin provides the foreign log
+   */
+  public LogSpec spec() {
+    return foreignLog == null ? LogSpec.of(options) : Logs.required(foreignLog);
   }
 
   /** Returns whether it is a variant, which runs on any disk. */
@@ -47,7 +54,7 @@ public record TestedLog(WalOptions options, String foreignLog) implements CrashS
   /** Returns what an acknowledged record survives, according to the log. */
   @JsonIgnore
   public Guarantee guarantee() {
-    return foreignLog == null ? options.variant().guarantee() : provider().guarantee();
+    return spec().walGuarantee();
   }
 
   /**
@@ -55,30 +62,13 @@ public record TestedLog(WalOptions options, String foreignLog) implements CrashS
    * where its guarantee does not hold. Others state no limit.
    */
   public boolean statesWindow() {
-    return foreignLog == null && options.variant().policy() == Variant.Policy.INTERVAL;
+    return foreignLog == null && spec().lossWindow().isLimited();
   }
 
   @Override
   @JsonIgnore
   public CrashedLog log() {
-    boolean stated = statesWindow();
-    return new CrashedLog(
-        label(),
-        org.ackmark.results.Guarantee.valueOf(guarantee().name()),
-        stated ? Parameters.of(intervalKnobs()) : Parameters.none(),
-        foreignLog == null ? CodeVersion.ofLog() : CodeVersion.of(provider().getClass()),
-        stated ? options.lagNs() : null,
-        stated ? options.lagBytes() : null);
-  }
-
-  /**
-   * Returns the only settings that affect the loss: other logs sync before acknowledging, or never.
-   */
-  private Map<String, Long> intervalKnobs() {
-    return Map.of(
-        "intervalNs", options.intervalNs(),
-        "lagNs", options.lagNs(),
-        "lagBytes", options.lagBytes());
+    return spec().crashedLog().orElseThrow();
   }
 
   /**
@@ -96,7 +86,7 @@ public record TestedLog(WalOptions options, String foreignLog) implements CrashS
   public OpenedLog open(Path directory) throws IOException {
     return foreignLog == null
         ? open(new PosixDisk(directory))
-        : new OpenedForeignLog(provider().open(directory));
+        : new OpenedForeignLog(spec().provider().orElseThrow().open(directory));
   }
 
   /**
@@ -122,10 +112,5 @@ public record TestedLog(WalOptions options, String foreignLog) implements CrashS
       throw new IllegalStateException("log=" + foreignLog + " needs a real directory");
     }
     return disk;
-  }
-
-  private LogProvider provider() {
-    return Logs.foreign(foreignLog)
-        .orElseThrow(() -> new IllegalArgumentException("no provider of log=" + foreignLog));
   }
 }

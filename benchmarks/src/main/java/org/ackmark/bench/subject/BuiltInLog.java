@@ -1,0 +1,129 @@
+package org.ackmark.bench.subject;
+
+import com.fasterxml.jackson.core.type.TypeReference;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.ackmark.bench.replicas.Disks;
+import org.ackmark.bench.replicas.Replication;
+import org.ackmark.results.Cost;
+import org.ackmark.results.Parameters;
+import org.ackmark.results.crash.CrashedLog;
+import org.ackmark.results.crash.LossBound;
+import org.ackmark.wal.Guarantee;
+import org.ackmark.wal.Level;
+import org.ackmark.wal.Variant;
+import org.ackmark.wal.Wal;
+import org.ackmark.wal.WalOptions;
+
+/** A variant of Ackmark's own log with its settings, alone or on replicas. Immutable. */
+record BuiltInLog(String name, WalOptions settings, Optional<Replication> replication)
+    implements LogSpec {
+  /** The variant has a field of its own in results, and the LSN is state, not a setting. */
+  private static final List<String> NOT_KNOBS = List.of("variant", "knownDurableLsn");
+
+  BuiltInLog {
+    if (replication.filter(Replication::onRatis).isPresent()) {
+      throw new IllegalArgumentException(
+          "replication=%s, but Ratis does not use log=%s"
+              .formatted(replication.get().label(), name));
+    }
+  }
+
+  @Override
+  public Optional<WalOptions> options() {
+    return Optional.of(settings);
+  }
+
+  @Override
+  public LogSpec on(Optional<Replication> other) {
+    return new BuiltInLog(name, settings, other);
+  }
+
+  @Override
+  public Guarantee walGuarantee() {
+    return replication.map(on -> on.guarantee(variant())).orElse(variant().guarantee());
+  }
+
+  @Override
+  public LossBound lossWindow() {
+    return replication.isEmpty() ? windowOfVariant() : LossBound.ANYTHING;
+  }
+
+  private LossBound windowOfVariant() {
+    return variant().policy() == Variant.Policy.INTERVAL
+        ? LossBound.of(settings.lagNs(), settings.lagBytes())
+        : LossBound.ANYTHING;
+  }
+
+  @Override
+  public Level level() {
+    return replication.map(on -> on.quorum().level()).orElse(variant().level());
+  }
+
+  @Override
+  public boolean syncs() {
+    Variant.Policy policy = variant().policy();
+    return policy != Variant.Policy.NONE && policy != Variant.Policy.NEVER;
+  }
+
+  @Override
+  public boolean hasFiles() {
+    return fileMethod().isPresent();
+  }
+
+  @Override
+  public Parameters knobs() {
+    Map<String, Object> all =
+        Json.MAPPER.convertValue(settings, new TypeReference<TreeMap<String, Object>>() {});
+    return Parameters.of(all).without(NOT_KNOBS);
+  }
+
+  @Override
+  public Cost knownCost(Cost cost, boolean counted, Double flushesPerCommit) {
+    return counted ? cost : Cost.counted(cost.commits(), cost.commitsPerSecond(), null);
+  }
+
+  /** Only the settings of the interval affect the loss: other logs sync each commit, or never. */
+  @Override
+  public Optional<CrashedLog> crashedLog() {
+    LossBound window = windowOfVariant();
+    Parameters knobs =
+        !window.isLimited()
+            ? Parameters.none()
+            : Parameters.of(
+                Map.of(
+                    "intervalNs", settings.intervalNs(),
+                    "lagNs", settings.lagNs(),
+                    "lagBytes", settings.lagBytes()));
+    return Optional.of(
+        new CrashedLog(
+            variant().label(),
+            LogSpec.inResults(variant().guarantee()),
+            knobs,
+            CodeVersion.ofLog(),
+            window.nsOrNull(),
+            window.bytesOrNull()));
+  }
+
+  @Override
+  public Wal open(Path folder, Disks disks) throws IOException {
+    if (replication.isPresent()) {
+      throw new IllegalStateException("log=" + label() + " needs its replicas");
+    }
+    return Wal.open(disks.in(folder), settings);
+  }
+
+  private Variant variant() {
+    return settings.variant();
+  }
+
+  /** Loaded on first use, because the JVMs that are killed in crash tests must start quickly. */
+  private static final class Json {
+    static final JsonMapper MAPPER = new JsonMapper();
+  }
+}

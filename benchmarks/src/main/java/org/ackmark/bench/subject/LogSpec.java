@@ -1,0 +1,153 @@
+package org.ackmark.bench.subject;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.ackmark.bench.replicas.Disks;
+import org.ackmark.bench.replicas.Replication;
+import org.ackmark.results.Cost;
+import org.ackmark.results.Guarantee;
+import org.ackmark.results.Parameters;
+import org.ackmark.results.crash.CrashClass;
+import org.ackmark.results.crash.CrashedLog;
+import org.ackmark.results.crash.LossBound;
+import org.ackmark.wal.Level;
+import org.ackmark.wal.Preallocation;
+import org.ackmark.wal.Wal;
+import org.ackmark.wal.WalOptions;
+import org.ackmark.wal.io.FileMethod;
+import org.ackmark.wal.spi.LogProvider;
+
+/**
+ * The log under test: a built-in variant with its options, a foreign log from a plugin, or Apache
+ * Ratis. Replication is part of it, because it changes the label, the guarantee and the level. A
+ * built-in log may be replicated, a plugin's never is, and Ratis always is. Immutable.
+ */
+public sealed interface LogSpec permits BuiltInLog, PluginLog, RatisLog {
+  /** The name of Apache Ratis in profiles and results. No other log may have it. */
+  String RATIS = "ratis";
+
+  /** Returns a single built-in log with the name of its variant. */
+  static LogSpec of(WalOptions options) {
+    return of(options.variant().label(), options);
+  }
+
+  /** Returns a single built-in log. The name distinguishes several settings of one variant. */
+  static LogSpec of(String name, WalOptions options) {
+    return new BuiltInLog(name, options, Optional.empty());
+  }
+
+  /** Returns the foreign log of a plugin. */
+  static LogSpec of(LogProvider provider) {
+    return new PluginLog(provider);
+  }
+
+  /**
+   * Returns Apache Ratis.
+   *
+   * @throws IllegalArgumentException if the replication has another protocol
+   */
+  static LogSpec ratis(Replication replication) {
+    return new RatisLog(replication);
+  }
+
+  /** Converts a guarantee of the library to that of results, which do not depend on the library. */
+  static Guarantee inResults(org.ackmark.wal.Guarantee guarantee) {
+    return Guarantee.valueOf(guarantee.name());
+  }
+
+  /** Returns the name in profiles and results, without the replication. */
+  String name();
+
+  /** Returns the name and the replication, such as {@code group log-3-2-2-synced-processes}. */
+  default String label() {
+    return name() + replication().map(on -> " " + on.label()).orElse("");
+  }
+
+  /** Returns the variant and its settings; empty unless the log is built in. */
+  default Optional<WalOptions> options() {
+    return Optional.empty();
+  }
+
+  /** Returns the provider of a foreign log; empty for other logs. */
+  default Optional<LogProvider> provider() {
+    return Optional.empty();
+  }
+
+  /** Returns the replication; empty for a single log. */
+  Optional<Replication> replication();
+
+  /**
+   * Returns this log with that replication.
+   *
+   * @throws IllegalArgumentException if the log can't be replicated in that way
+   */
+  LogSpec on(Optional<Replication> replication);
+
+  /** Returns the number of replicas; 1 for a single log. */
+  default int replicas() {
+    return replication().map(on -> on.quorum().n()).orElse(1);
+  }
+
+  /** Returns what an acknowledged record survives if the crash hits all replicas at once. */
+  org.ackmark.wal.Guarantee walGuarantee();
+
+  /** Returns {@link #walGuarantee} as results store it. */
+  default Guarantee guarantee() {
+    return inResults(walGuarantee());
+  }
+
+  /** Returns the limit that the log states for crashes that its guarantee does not cover. */
+  default LossBound lossWindow() {
+    return LossBound.ANYTHING;
+  }
+
+  /** Returns the most that the log may lose, by its own account, if all replicas crash at once. */
+  default LossBound mayLose(CrashClass crash) {
+    return LossBound.promised(guarantee(), lossWindow(), crash);
+  }
+
+  /** Returns the level at which the log acknowledges. */
+  Level level();
+
+  /** Returns whether the log may sync while it is written, so that the disk affects its speed. */
+  boolean syncs();
+
+  /** Returns whether the log has files. Only the variant {@code memory} has none. */
+  default boolean hasFiles() {
+    return true;
+  }
+
+  /** Returns how the log's bytes become durable; empty if it has no files or opens them itself. */
+  default Optional<FileMethod> fileMethod() {
+    return options().map(options -> options.variant().fileMethod());
+  }
+
+  /** Returns whether the log reuses segments that were filled before it is opened. */
+  default boolean recycles() {
+    return fileMethod().isPresent()
+        && options().orElseThrow().preallocation() == Preallocation.RECYCLED;
+  }
+
+  /** Returns the settings that an observation stores. */
+  Parameters knobs();
+
+  /**
+   * Returns the cost without the values that this log does not count.
+   *
+   * @param counted whether the log's counters could be read
+   * @param flushesPerCommit flushes that reached the device; null if not known
+   */
+  Cost knownCost(Cost cost, boolean counted, Double flushesPerCommit);
+
+  /** Returns how crash results name one replica's log; empty for Ratis, which is never crashed. */
+  Optional<CrashedLog> crashedLog();
+
+  /**
+   * Opens a single log in a folder, and blocks while it recovers. A foreign log does not use {@code
+   * disks}. {@link OpenedLog} also opens replicated logs.
+   *
+   * @throws IllegalStateException if the log is replicated
+   */
+  Wal open(Path folder, Disks disks) throws IOException;
+}

@@ -1,0 +1,94 @@
+package org.ackmark.bench.subject;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.ackmark.bench.replicas.Disks;
+import org.ackmark.bench.replicas.Replication;
+import org.ackmark.results.Cost;
+import org.ackmark.results.Parameters;
+import org.ackmark.results.answer.Rivals;
+import org.ackmark.results.crash.CrashedLog;
+import org.ackmark.wal.Guarantee;
+import org.ackmark.wal.Level;
+import org.ackmark.wal.Wal;
+import org.ackmark.wal.spi.ForeignWal;
+import org.ackmark.wal.spi.LogProvider;
+
+/** A foreign log, which a plugin provides. It opens its own files. Immutable. */
+record PluginLog(LogProvider plugin) implements LogSpec {
+  @Override
+  public String name() {
+    return plugin.name();
+  }
+
+  @Override
+  public Optional<LogProvider> provider() {
+    return Optional.of(plugin);
+  }
+
+  @Override
+  public Optional<Replication> replication() {
+    return Optional.empty();
+  }
+
+  @Override
+  public LogSpec on(Optional<Replication> replication) {
+    if (replication.isPresent()) {
+      throw new IllegalArgumentException(
+          "replication=%s, but log=%s can't be replicated"
+              .formatted(replication.get().label(), name()));
+    }
+    return this;
+  }
+
+  @Override
+  public Guarantee walGuarantee() {
+    return plugin.guarantee();
+  }
+
+  @Override
+  public Level level() {
+    return syncs() ? Level.SYNCED : Level.WRITTEN;
+  }
+
+  /** Only the guarantee is known, and a log must sync to survive a power loss. */
+  @Override
+  public boolean syncs() {
+    return walGuarantee() == Guarantee.POWER_LOSS;
+  }
+
+  @Override
+  public Parameters knobs() {
+    Map<String, Object> stated = new TreeMap<>(Map.of(Rivals.RIVAL, !plugin.isControl()));
+    plugin.version().ifPresent(text -> stated.put(Rivals.VERSION, text));
+    plugin.settings().ifPresent(text -> stated.put(Rivals.SETTINGS, text));
+    plugin.adapterWork().ifPresent(text -> stated.put(Rivals.ADAPTER_WORK, text));
+    return Parameters.of(stated);
+  }
+
+  /** Writes are never counted. If syncs are not either, the device's flushes replace them. */
+  @Override
+  public Cost knownCost(Cost cost, boolean counted, Double flushesPerCommit) {
+    Double syncs = counted ? cost.syncsPerCommit() : null;
+    return Cost.counted(
+        cost.commits(),
+        cost.commitsPerSecond(),
+        syncs == null || syncs == 0 ? flushesPerCommit : syncs);
+  }
+
+  @Override
+  public Optional<CrashedLog> crashedLog() {
+    String codeVersion = CodeVersion.of(plugin.getClass());
+    return Optional.of(
+        new CrashedLog(name(), guarantee(), Parameters.none(), codeVersion, null, null));
+  }
+
+  @Override
+  public Wal open(Path folder, Disks disks) throws IOException {
+    return new ForeignWal(plugin, plugin.open(Files.createDirectories(folder)));
+  }
+}

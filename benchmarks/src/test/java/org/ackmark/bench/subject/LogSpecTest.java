@@ -1,0 +1,81 @@
+package org.ackmark.bench.subject;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import java.util.Optional;
+import org.ackmark.bench.replicas.Replication;
+import org.ackmark.bench.run.BrokenProvider;
+import org.ackmark.results.Cost;
+import org.ackmark.results.Guarantee;
+import org.ackmark.results.crash.CrashClass;
+import org.ackmark.results.crash.CrashedLog;
+import org.ackmark.results.crash.LossBound;
+import org.ackmark.wal.Level;
+import org.ackmark.wal.Variant;
+import org.ackmark.wal.WalOptions;
+import org.junit.jupiter.api.Test;
+
+class LogSpecTest {
+  private static final LogSpec ASYNC =
+      LogSpec.of("slow", WalOptions.of(Variant.ASYNC).withInterval(5, 10, 1 << 20));
+  private static final LogSpec FOREIGN = LogSpec.of(new BrokenProvider());
+
+  @Test
+  void shouldTakeGuaranteeAndLevelFromTheReplication() {
+    LogSpec replicated = ASYNC.on(Replication.labelled("log-3-2-2-synced"));
+    assertEquals("slow log-3-2-2-synced", replicated.label());
+    assertEquals(Guarantee.POWER_LOSS, replicated.guarantee());
+    assertEquals(Level.SYNCED, replicated.level());
+    assertEquals(Guarantee.PROCESS_CRASH, ASYNC.guarantee());
+    assertEquals(Level.WRITTEN, ASYNC.level());
+  }
+
+  @Test
+  void shouldRejectAReplicationThatTheLogCannotHave() {
+    Optional<Replication> ofLogs = Replication.labelled("log-3-2-2-synced");
+    Optional<Replication> ofRatis = Replication.labelled("ratis-3-2-2-synced");
+    LogSpec ratis = LogSpec.ratis(ofRatis.orElseThrow());
+    assertThrows(IllegalArgumentException.class, () -> FOREIGN.on(ofLogs));
+    assertThrows(IllegalArgumentException.class, () -> ASYNC.on(ofRatis));
+    assertThrows(IllegalArgumentException.class, () -> ratis.on(ofLogs));
+    assertThrows(IllegalArgumentException.class, () -> ratis.on(Optional.empty()));
+  }
+
+  @Test
+  void shouldNameACrashedLogByItsVariantAndItsWindow() {
+    CrashedLog crashed = ASYNC.crashedLog().orElseThrow();
+    assertEquals("async", crashed.variant());
+    assertEquals(10, crashed.statedWindowNs());
+    assertEquals(1 << 20, crashed.statedWindowBytes());
+    assertNull(
+        LogSpec.of(WalOptions.of(Variant.BUFFERED)).crashedLog().orElseThrow().statedWindowNs());
+  }
+
+  @Test
+  void shouldStateAWindowOnlyForCrashesBeyondTheGuaranteeOfASingleLog() {
+    assertEquals(LossBound.NOTHING, ASYNC.mayLose(CrashClass.KILL));
+    assertEquals(LossBound.of(10L, 1L << 20), ASYNC.mayLose(CrashClass.POWER));
+    assertEquals(LossBound.ANYTHING, FOREIGN.mayLose(CrashClass.POWER));
+    assertEquals(
+        LossBound.ANYTHING,
+        ASYNC.on(Replication.labelled("log-3-2-2-received")).mayLose(CrashClass.POWER));
+  }
+
+  @Test
+  void shouldConvertEveryGuarantee() {
+    for (org.ackmark.wal.Guarantee each : org.ackmark.wal.Guarantee.values()) {
+      assertEquals(each.name(), LogSpec.inResults(each).name());
+    }
+  }
+
+  @Test
+  void shouldUseDeviceFlushesIfAForeignLogCountsNoSyncs() {
+    Cost uncounted = Cost.of(100, 1_000, 0, 0, 0);
+    assertEquals(0.5, FOREIGN.knownCost(uncounted, true, 0.5).syncsPerCommit());
+    assertEquals(0, FOREIGN.knownCost(uncounted, true, 0.0).syncsPerCommit());
+    assertNull(FOREIGN.knownCost(uncounted, true, null).syncsPerCommit());
+    assertEquals(0.1, FOREIGN.knownCost(Cost.of(100, 1_000, 0, 10, 0), true, 0.5).syncsPerCommit());
+  }
+}
