@@ -9,6 +9,7 @@ import org.ackmark.results.ResultsException;
 import org.ackmark.results.compare.Comparison;
 import org.ackmark.results.compare.Outcome;
 import org.ackmark.results.files.DurableFile;
+import org.ackmark.results.files.StoredRun;
 import org.ackmark.results.json.JsonText;
 import org.ackmark.results.table.ComparisonTable;
 import picocli.CommandLine.Option;
@@ -43,7 +44,21 @@ public final class ComparisonOptions {
   @Option(names = "--json", description = "Print JSON on standard output.")
   private boolean json;
 
-  public Comparisons comparisons() {
+  /** Compares each candidate arm of a run with its base. */
+  public List<Comparison> compareArms(StoredRun run) {
+    return comparisons().arms(run, null);
+  }
+
+  /**
+   * Parses a margin such as {@code 5%}.
+   *
+   * @throws org.ackmark.bench.input.UsageException if the text is invalid
+   */
+  public static double parseMargin(String text) {
+    return Comparisons.percent(text);
+  }
+
+  Comparisons comparisons() {
     return new Comparisons(margin, calibration);
   }
 

@@ -22,7 +22,7 @@ import org.ackmark.results.files.StoredRun;
  * @param margin the user's margin, such as {@code 5%}; null for that of a calibration
  * @param calibration the calibration to use; null for that of the run's machine, else the default
  */
-public record Comparisons(String margin, Path calibration) {
+record Comparisons(String margin, Path calibration) {
 
   /** Compares one arm with the base, or each candidate if null; UsageException if there is none. */
   public List<Comparison> arms(StoredRun run, String arm) {

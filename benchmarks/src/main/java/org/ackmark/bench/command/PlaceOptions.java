@@ -8,7 +8,6 @@ import java.util.stream.Stream;
 import org.ackmark.bench.input.Quantity;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.replicas.Hosts;
-import org.ackmark.bench.replicas.HostsReader;
 import org.ackmark.bench.replicas.Link;
 import org.ackmark.bench.replicas.Placement;
 import org.ackmark.bench.replicas.ReplicaHosts;
@@ -71,7 +70,7 @@ public final class PlaceOptions {
 
   public Optional<Hosts> hosts() {
     if (hosts == null && hostsFile != null) {
-      hosts = HostsReader.read(hostsFile);
+      hosts = Hosts.read(hostsFile);
     }
     return Optional.ofNullable(hosts);
   }

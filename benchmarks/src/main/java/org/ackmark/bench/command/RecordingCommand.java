@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.machine.doctor.Diagnosis;
-import org.ackmark.bench.machine.doctor.DoctorText;
 import org.ackmark.bench.replicas.Hosts;
 import org.ackmark.bench.session.Experiment;
 import org.ackmark.bench.session.RecordedSession;
@@ -90,7 +89,7 @@ public abstract class RecordingCommand extends ResultCommand {
       throws IOException {
     Diagnosis diagnosis = RecordedSession.examine(options, experiment);
     if (diagnosis.refused()) {
-      terminal.err().print(DoctorText.render(diagnosis));
+      terminal.err().print(diagnosis.text());
     }
     return diagnosis.refused() ? ExitCode.REFUSED : ExitCode.OK;
   }

@@ -2,7 +2,7 @@ package org.ackmark.bench.floor;
 
 import java.util.List;
 import java.util.function.ToDoubleFunction;
-import org.ackmark.bench.machine.probe.Quartiles;
+import org.ackmark.results.Quartiles;
 
 /**
  * The results of all pairs of slices: the log's commits compared with the floor.

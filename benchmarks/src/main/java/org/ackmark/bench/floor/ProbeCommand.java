@@ -11,15 +11,11 @@ import org.ackmark.bench.command.ResultCommand;
 import org.ackmark.bench.input.Quantity;
 import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.machine.doctor.WorkDirectory;
-import org.ackmark.bench.machine.probe.FioCheck;
-import org.ackmark.bench.machine.probe.FioReport;
 import org.ackmark.bench.machine.probe.Probe;
 import org.ackmark.bench.machine.probe.ProbePlan;
 import org.ackmark.bench.machine.probe.ProbeResult;
-import org.ackmark.bench.machine.probe.ProbeText;
 import org.ackmark.bench.machine.probe.Setting;
-import org.ackmark.bench.replicas.LoopbackProbe;
-import org.ackmark.bench.replicas.NicText;
+import org.ackmark.bench.replicas.NicProbe;
 import org.ackmark.results.ProbePoint;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.json.JsonText;
@@ -116,7 +112,7 @@ public final class ProbeCommand extends ResultCommand {
 
   private List<ProbePoint> network(Path folder) throws IOException, InterruptedException {
     terminal.overwrite("probing the network");
-    return LoopbackProbe.run(folder, NETWORK_WINDOW_NS);
+    return NicProbe.overLoopback(folder, NETWORK_WINDOW_NS);
   }
 
   private void progress(Setting setting, int done, int total) {

@@ -12,7 +12,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import org.ackmark.bench.machine.FlushCounter;
 import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.replicas.Fault;
 import org.ackmark.bench.replicas.Outage;
@@ -128,9 +127,7 @@ final class Rig implements AutoCloseable {
   }
 
   private static Supplier<OptionalLong> flushes(Path directory) {
-    return FlushCounter.ofSyncs(MeasuredDirectory.of(directory))
-        .<Supplier<OptionalLong>>map(counter -> counter::read)
-        .orElse(OptionalLong::empty);
+    return MeasuredDirectory.of(directory)::syncFlushes;
   }
 
   Meter meter() {

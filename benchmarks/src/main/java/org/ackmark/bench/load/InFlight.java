@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.SplittableRandom;
 import org.ackmark.bench.machine.limit.LongestSpans;
+import org.ackmark.bench.machine.limit.SlowCommits;
 import org.ackmark.results.ThreadKind;
 import org.ackmark.results.latency.LatencyHistogram;
 import org.ackmark.results.latency.LatencyRecorder;
@@ -123,7 +124,7 @@ final class InFlight implements OpenLoop.Target, AutoCloseable {
         service.record(nowNs - sentNs);
         response.record(nowNs - intended);
         boolean sentLate = sentNs - intended > nowNs - sentNs && inFront < bound / 2;
-        slowest.add(intended, nowNs, sentLate ? Attribution.SENT_LATE : inFront);
+        slowest.add(intended, nowNs, sentLate ? SlowCommits.SENT_LATE : inFront);
         acknowledgedInTime += nowNs <= endNs ? 1 : 0;
       } else if (failure == null) {
         failure = cause;
@@ -185,7 +186,7 @@ final class InFlight implements OpenLoop.Target, AutoCloseable {
     return response;
   }
 
-  /** Returns the slowest commits, with the notes that {@link Attribution} reads. */
+  /** Returns the slowest commits, with the notes that {@link SlowCommits} describes. */
   LongestSpans slowest() {
     return slowest;
   }

@@ -3,7 +3,6 @@ package org.ackmark.bench.load;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
-import org.ackmark.bench.machine.limit.Limits;
 import org.ackmark.bench.machine.limit.LogUse;
 import org.ackmark.bench.machine.limit.MachineUse;
 import org.ackmark.bench.machine.limit.SlowCommits;
@@ -28,8 +27,8 @@ record LoadEvidence(
 
   /** Returns the limit of a load that missed its rate. */
   Limit ofMissedRate(LogUse log, boolean senderWasBlocked) {
-    Limits limits = new Limits(machine, log);
-    return senderWasBlocked ? limits.ofRate() : limits.ofLateSender();
+
+    return senderWasBlocked ? machine.limitOfRate(log) : machine.limitOfLateSender(log);
   }
 
   /**
@@ -62,6 +61,6 @@ record LoadEvidence(
     }
     SlowCommits slowerHalf = slow.getOrDefault(Slo.Figure.P50, commits);
     boolean hasTail = commits.fromNs() >= MIN_TAIL_FACTOR * slowerHalf.fromNs();
-    return new Limits(machine, log).ofSlowCommits(hasTail ? commits : slowerHalf);
+    return machine.limitOfSlowCommits(log, hasTail ? commits : slowerHalf);
   }
 }

@@ -164,8 +164,7 @@ record LoadFigures(
   private Cost withUsage(Cost cost) {
     MachineUse machine = result.evidence().machine();
     double secondsEach = machine.elapsedNs() / 1e9 / result.acknowledged();
-    double bytesPerSecond =
-        machine.device() == null || !subject.syncs() ? 0 : machine.device().bytesPerSecond();
+    double bytesPerSecond = subject.syncs() ? machine.deviceBytesPerSecond() : 0;
     double cpus = machine.usedCpus() == null ? 0 : machine.usedCpus();
     return cost.withUsage(
         bytesPerSecond == 0 ? null : bytesPerSecond * secondsEach,

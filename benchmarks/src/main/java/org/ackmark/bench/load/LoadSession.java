@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
-import org.ackmark.bench.machine.doctor.BriefDiagnosis;
 import org.ackmark.bench.machine.doctor.Diagnosis;
 import org.ackmark.bench.objective.Slo;
 import org.ackmark.bench.process.Folders;
@@ -65,7 +64,7 @@ public final class LoadSession implements Experiment {
 
   @Override
   public String describe(Diagnosis diagnosis) {
-    return BriefDiagnosis.render(diagnosis);
+    return diagnosis.briefText();
   }
 
   @Override

@@ -11,12 +11,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.LongSupplier;
-import org.ackmark.bench.machine.FlushCounter;
 import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.machine.limit.MachineWatch;
 import org.ackmark.bench.machine.limit.SlowCommits;
 import org.ackmark.bench.machine.limit.Span;
-import org.ackmark.bench.machine.limit.Wait;
 import org.ackmark.bench.objective.Slo;
 import org.ackmark.bench.subject.HelperThread;
 import org.ackmark.bench.subject.Logs;
@@ -44,17 +42,12 @@ final class Measurement {
   private final Assignment assignment;
   private final MeasuredLog measured;
   private final Ticker ticker = new SystemTicker();
-  private final FlushCounter flushes; // null if this kernel does not count all flushes
+  private final MeasuredDirectory directory;
 
   Measurement(Assignment assignment) {
     this.assignment = assignment;
     this.measured = assignment.log();
-    this.flushes = measured.hosts() == null ? flushes(measured) : null;
-  }
-
-  private static FlushCounter flushes(MeasuredLog measured) {
-    Path folder = Path.of(measured.directory());
-    return FlushCounter.ofSyncs(MeasuredDirectory.of(folder)).orElse(null);
+    this.directory = MeasuredDirectory.of(Path.of(measured.directory()));
   }
 
   LoadResult run() throws IOException, InterruptedException {
@@ -75,8 +68,7 @@ final class Measurement {
                 assignment.bound())) {
       SystemTicker.shortenSlack(); // only now, because the log's own threads would inherit it
       warmUp(inFlight);
-      try (MachineWatch watch =
-          MachineWatch.start(MeasuredDirectory.of(Path.of(measured.directory())), ticker::nowNs)) {
+      try (MachineWatch watch = MachineWatch.start(directory, ticker::nowNs)) {
         return measure(opened, disk, inFlight, watch);
       }
     }
@@ -117,9 +109,9 @@ final class Measurement {
     measured.writeHistograms(intervals);
     LatencyHistogram service = LatencyInterval.merged(intervals, Timing.SERVICE);
     LatencyHistogram response = LatencyInterval.merged(intervals, Timing.RESPONSE);
-    Attribution attribution = new Attribution(seen.pauses(), disk.rolls(), disk.longestCalls());
+
     Map<Slo.Figure, SlowCommits> slow =
-        slow(attribution, inFlight.slowest().spans(), response.latency());
+        slow(seen, disk, inFlight.slowest().spans(), response.latency());
     Map<String, Long> counts = counts(slow.get(Slo.Figure.P999));
     loop.lateness().quantileNs(Quantile.P99).ifPresent(ns -> counts.put("lateSendP99Ns", ns));
     counts.put("clampedValues", service.clampedCount() + response.clampedCount());
@@ -145,7 +137,7 @@ final class Measurement {
   }
 
   private OptionalLong flushCount() {
-    return flushes == null ? OptionalLong.empty() : flushes.read();
+    return measured.hosts() == null ? directory.syncFlushes() : OptionalLong.empty();
   }
 
   private Long flushesSince(OptionalLong before) {
@@ -155,13 +147,15 @@ final class Measurement {
 
   /** Returns what the commits beyond each percentile waited for, where there are enough values. */
   private static Map<Slo.Figure, SlowCommits> slow(
-      Attribution attribution, List<Span> slowest, Latency response) {
+      MachineWatch.Seen seen, WatchedDisk disk, List<Span> slowest, Latency response) {
     long maxNs = slowest.stream().mapToLong(Span::lengthNs).max().orElse(0);
     Map<Slo.Figure, SlowCommits> slow = new EnumMap<>(Slo.Figure.class);
     for (Slo.Figure figure : Slo.Figure.values()) {
       Long fromNs = figure.of(response);
       if (fromNs != null) { // a histogram rounds up
-        slow.put(figure, attribution.of(slowest, Math.min(fromNs, maxNs)));
+        slow.put(
+            figure,
+            seen.slowCommits(slowest, Math.min(fromNs, maxNs), disk.rolls(), disk.longestCalls()));
       }
     }
     return slow;
@@ -169,14 +163,7 @@ final class Measurement {
 
   /** Returns the counts as metrics; none for null. */
   private static Map<String, Long> counts(SlowCommits slow) {
-    Map<String, Long> counts = new HashMap<>();
-    if (slow != null) {
-      counts.put(Attribution.SLOW_COMMITS, slow.count());
-      for (Wait wait : Wait.values()) {
-        counts.put(wait.metric(), slow.count(wait));
-      }
-    }
-    return counts;
+    return new HashMap<>(slow == null ? Map.of() : slow.metrics());
   }
 
   /**

@@ -51,7 +51,7 @@ public record BlockDevice(
         : below.stream().flatMap(BlockDevice::countingFlushes);
   }
 
-  public Optional<DeviceCounters> counters() {
+  Optional<DeviceCounters> counters() {
     return counters(counting);
   }
 

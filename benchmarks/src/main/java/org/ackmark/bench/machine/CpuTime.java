@@ -10,7 +10,7 @@ import java.util.stream.Stream;
  * @param stealTicks time that the hypervisor gave to other machines
  * @param idleTicks time in which no thread was ready to run
  */
-public record CpuTime(long totalTicks, long stealTicks, long idleTicks) {
+record CpuTime(long totalTicks, long stealTicks, long idleTicks) {
   private static final int IDLE = 4;
   private static final int WAITING = 5; // for a device; the processor is idle too
   private static final int STEAL = 8; // after "cpu", user, nice, system, idle, iowait, irq, softirq

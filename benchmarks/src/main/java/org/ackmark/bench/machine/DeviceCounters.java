@@ -10,7 +10,7 @@ import java.util.stream.Stream;
  * @param busyMs time in which requests were in flight
  * @param flushes number of completed flush requests; counted since Linux 5.5
  */
-public record DeviceCounters(
+record DeviceCounters(
     long reads, long writes, long writtenBytes, long busyMs, Optional<Long> flushes) {
   private static final int SECTOR_BYTES = 512; // the kernel's unit, regardless of the device
 

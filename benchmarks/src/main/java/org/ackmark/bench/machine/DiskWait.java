@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
  * -Dackmark.longestDiskWaitMs} for its tests: they share a disk that never rests, and would wait
  * seconds in every run. A run whose figures matter must not set it.
  */
-public final class DiskWait {
+final class DiskWait {
   private static final long LONGEST_NS =
       TimeUnit.MILLISECONDS.toNanos(Long.getLong("ackmark.longestDiskWaitMs", Long.MAX_VALUE));
 

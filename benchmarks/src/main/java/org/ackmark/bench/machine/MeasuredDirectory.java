@@ -1,9 +1,12 @@
 package org.ackmark.bench.machine;
 
+import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ackmark.results.environment.Device;
@@ -25,6 +28,9 @@ public record MeasuredDirectory(
     Optional<Boolean> journal,
     Optional<Long> totalBytes,
     Optional<Long> freeBytes) {
+  /** The fastest devices need 8 µs; only persistent memory needs less. */
+  private static final long MIN_SYNC_NS = 4_000;
+
   /** Examines a directory of this machine, which need not exist. */
   public static MeasuredDirectory of(Path path) {
     return of(path, KernelFiles.live());
@@ -88,6 +94,57 @@ public record MeasuredDirectory(
         .filter(c -> !c.equals("write through"))
         .findFirst()
         .or(() -> told.stream().findFirst());
+  }
+
+  /**
+   * Returns the flushes of the disks since boot, by all processes; empty if a disk counts none.
+   * Flushes prove that syncs reach the device.
+   */
+  public OptionalLong flushes() {
+    List<BlockDevice> counting = countingFlushes();
+    long sum = 0;
+    for (BlockDevice each : counting) {
+      Optional<Long> flushes = each.counters().flatMap(DeviceCounters::flushes);
+      if (flushes.isEmpty()) {
+        return OptionalLong.empty();
+      }
+      sum += flushes.get();
+    }
+    return counting.isEmpty() ? OptionalLong.empty() : OptionalLong.of(sum);
+  }
+
+  /**
+   * Returns the flushes if they show whether a log syncs. They do not on a disk without a volatile
+   * cache, because the kernel sends it no flushes.
+   */
+  public OptionalLong syncFlushes() {
+    return isWriteThrough() ? OptionalLong.empty() : flushes();
+  }
+
+  /** Returns the write requests to the device since boot; empty if it counts none. */
+  public Optional<Long> writes() {
+    return device.flatMap(BlockDevice::counters).map(DeviceCounters::writes);
+  }
+
+  /** Returns whether all disks report that they have no volatile cache. */
+  public boolean isWriteThrough() {
+    return writeCache().equals(Optional.of("write through"));
+  }
+
+  /**
+   * Returns whether a write and its sync can't have taken so little time here, so that some layer
+   * only pretends to sync.
+   */
+  public boolean isImplausiblyFast(double syncNs) {
+    return syncNs < MIN_SYNC_NS && disks().stream().noneMatch(disk -> disk.kind().equals("pmem"));
+  }
+
+  /**
+   * Syncs every file in the folders, then waits until the disks have finished earlier writes, for
+   * at most a second.
+   */
+  public void settle(Collection<Path> folders) throws IOException, InterruptedException {
+    SettledDisk.await(this, folders);
   }
 
   /** Returns one line with file system, devices, and properties of the first disk. */

@@ -27,6 +27,11 @@ public record Mount(
   /** NTFS and exFAT of a user process call themselves {@code fuseblk}: they have a block device. */
   private static final Set<String> USER_PROCESS = Set.of("fuse", "fuseblk");
 
+  /** Returns the mounts that this process sees, in the order of mounting. */
+  public static List<Mount> all(KernelFiles files) {
+    return MountTable.read(files).mounts();
+  }
+
   /** Returns whether its files are only in memory. */
   public boolean memory() {
     return MEMORY.contains(type);

@@ -10,7 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The mounts that this process sees, in the order of mounting. */
-public record MountTable(List<Mount> mounts) {
+record MountTable(List<Mount> mounts) {
   private static final Pattern OCTAL = Pattern.compile("\\\\([0-7]{3})");
 
   public static MountTable read(KernelFiles files) {

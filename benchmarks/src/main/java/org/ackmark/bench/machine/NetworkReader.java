@@ -9,7 +9,7 @@ import org.ackmark.results.environment.NetworkInterface;
 import org.ackmark.results.environment.NetworkLink;
 
 /** Reads the network interfaces except loopback. Reads no addresses. Stateless. */
-public final class NetworkReader {
+final class NetworkReader {
   private NetworkReader() {}
 
   public static List<NetworkInterface> read(KernelFiles files) {

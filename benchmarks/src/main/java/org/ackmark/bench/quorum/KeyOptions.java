@@ -8,7 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.ackmark.bench.input.UsageException;
-import org.ackmark.bench.replicas.NodeOptions;
+import org.ackmark.bench.replicas.NodeServer;
 import org.ackmark.quorum.tcp.Secret;
 import org.ackmark.quorum.tcp.TcpOptions;
 import org.ackmark.quorum.tcp.Tls;
@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
  * secret itself is no option, because all users can see command lines.
  */
 final class KeyOptions {
-  private static final String VARIABLE = NodeOptions.SECRET_VARIABLE;
+  private static final String VARIABLE = NodeServer.SECRET_VARIABLE;
 
   @Option(
       names = "--secret-file",
@@ -47,7 +47,7 @@ final class KeyOptions {
 
   /** Returns the options of the cluster's connections, with the secret and the keys if given. */
   TcpOptions tcp() {
-    TcpOptions options = TcpOptions.of(NodeOptions.CLUSTER);
+    TcpOptions options = TcpOptions.of(NodeServer.CLUSTER);
     options = secret().map(options::withSecret).orElse(options);
     return tls().map(options::withTls).orElse(options);
   }

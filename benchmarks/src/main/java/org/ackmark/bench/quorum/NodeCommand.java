@@ -12,11 +12,8 @@ import org.ackmark.bench.command.AckmarkCommand;
 import org.ackmark.bench.command.ExitCode;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.process.Checkout;
-import org.ackmark.bench.replicas.Names;
-import org.ackmark.bench.replicas.NodeOptions;
 import org.ackmark.bench.replicas.NodeServer;
 import org.ackmark.quorum.Quorum;
-import org.ackmark.quorum.net.NodeId;
 import org.ackmark.wal.io.LogLockedException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -71,19 +68,21 @@ final class NodeCommand extends AckmarkCommand {
 
   @Override
   protected ExitCode run() throws IOException, InterruptedException {
-    NodeId self = self();
+    requireValidId();
     InetSocketAddress address = address();
-    try (NodeServer server = start(self, address)) {
+    try (NodeServer server = start(address)) {
       String host = server.address().getAddress().getHostAddress();
-      terminal.out().println(self + " listens on " + host + ":" + server.address().getPort());
+      terminal
+          .out()
+          .println(server.id() + " listens on " + host + ":" + server.address().getPort());
       awaitEnd();
     }
     return ExitCode.OK;
   }
 
-  private NodeServer start(NodeId self, InetSocketAddress address)
-      throws IOException, InterruptedException {
-    NodeOptions options = new NodeOptions(self, directory, address, keys.tcp(), Checkout.version());
+  private NodeServer start(InetSocketAddress address) throws IOException, InterruptedException {
+    NodeServer.Options options =
+        new NodeServer.Options(id, directory, address, keys.tcp(), Checkout.version());
     try {
       return NodeServer.start(
           options, (remote, reason) -> terminal.err().println(remote + ": " + reason));
@@ -116,13 +115,12 @@ final class NodeCommand extends AckmarkCommand {
     return address;
   }
 
-  private NodeId self() {
+  private void requireValidId() {
     if (id < 1 || id >= Quorum.MOST_REPLICAS) {
       throw new UsageException(
           "--id is %s, must be from 1 to %s: 0 is the replica beside the coordinator"
               .formatted(id, Quorum.MOST_REPLICAS - 1));
     }
-    return Names.node(id);
   }
 
   private void awaitEnd() throws IOException, InterruptedException {

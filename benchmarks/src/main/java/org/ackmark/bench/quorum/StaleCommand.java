@@ -20,12 +20,11 @@ import org.ackmark.bench.replicas.Protocol;
 import org.ackmark.bench.replicas.ReplicaHosts;
 import org.ackmark.bench.replicas.Replication;
 import org.ackmark.bench.replicas.StaleRegisters;
-import org.ackmark.bench.replicas.StaleStep;
+import org.ackmark.bench.replicas.StaleReport;
 import org.ackmark.quorum.Quorum;
 import org.ackmark.results.json.JsonText;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Variant;
-import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.io.PosixDisk;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -127,28 +126,22 @@ final class StaleCommand extends ResultCommand {
   protected ExitCode run() throws IOException, InterruptedException {
     StaleReport.Setting setting = setting();
     OptionValues.within("--reads", reads, 1, MAX_READS);
-    return directory.measure("this command", terminal, work -> say(setting, steps(setting, work)));
+    return directory.measure("this command", terminal, work -> show(measure(setting, work)));
   }
 
-  private List<StaleStep> steps(StaleReport.Setting setting, WorkDirectory work)
+  private StaleReport measure(StaleReport.Setting setting, WorkDirectory work)
       throws IOException, InterruptedException {
     try (ReplicaHosts hosts = ReplicaHosts.of(places.hosts(), null);
         StaleRegisters registers =
             new StaleRegisters(
-                setting.replication(),
-                setting.lagNs(),
-                WalOptions.of(setting.variant()),
-                work.folder("stale"),
-                PosixDisk::new,
-                places.hosts().orElse(null))) {
+                setting, work.folder("stale"), PosixDisk::new, places.hosts().orElse(null))) {
       terminal.err().print(hosts.text());
       return registers.measure(
-          afters.stream().distinct().sorted().toList(), reads, (int) recordBytes, setting.seed());
+          afters.stream().distinct().sorted().toList(), reads, (int) recordBytes);
     }
   }
 
-  private ExitCode say(StaleReport.Setting setting, List<StaleStep> steps) {
-    StaleReport report = new StaleReport(setting, steps);
+  private ExitCode show(StaleReport report) {
     print(json ? JsonText.pretty(report.tree()) : report.text(terminal.style()));
     return report.broken() ? ExitCode.DATA_LOST : ExitCode.OK;
   }

@@ -8,7 +8,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /** Closes several things, even if some of them fail. */
-public final class Closing {
+final class Closing {
   private Closing() {}
 
   /** Closes them in parallel, which suits things that mostly wait. Like {@link #all} otherwise. */

@@ -106,7 +106,7 @@ final class HostList implements AutoCloseable {
   }
 
   private static TcpOptions options(Hosts hosts) throws IOException {
-    TcpOptions options = TcpOptions.of(NodeOptions.CLUSTER);
+    TcpOptions options = TcpOptions.of(NodeServer.CLUSTER);
     options = secret(hosts.secretFile()).map(options::withSecret).orElse(options);
     Hosts.Keys keys = hosts.tls();
     return keys == null
@@ -116,14 +116,14 @@ final class HostList implements AutoCloseable {
   }
 
   private static Optional<Secret> secret(String secretFile) throws IOException {
-    String text = System.getenv(NodeOptions.SECRET_VARIABLE);
+    String text = System.getenv(NodeServer.SECRET_VARIABLE);
     try {
       if (secretFile != null) {
         return Optional.of(Secret.in(Path.of(secretFile)));
       }
       return text == null || text.isBlank() ? Optional.empty() : Optional.of(Secret.of(text));
     } catch (IllegalArgumentException e) {
-      String from = secretFile == null ? NodeOptions.SECRET_VARIABLE : secretFile;
+      String from = secretFile == null ? NodeServer.SECRET_VARIABLE : secretFile;
       throw new NodeException(from + " holds no secret: " + e.getMessage());
     }
   }

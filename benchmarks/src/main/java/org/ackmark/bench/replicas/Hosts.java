@@ -1,5 +1,6 @@
 package org.ackmark.bench.replicas;
 
+import java.nio.file.Path;
 import java.util.List;
 
 /**
@@ -28,6 +29,15 @@ public record Hosts(List<Host> hosts, String secretFile, Keys tls, long patience
 
   public Hosts {
     hosts = List.copyOf(hosts);
+  }
+
+  /**
+   * Reads a file of hosts.
+   *
+   * @throws org.ackmark.bench.input.ProfileException with the place of the error, if it is invalid
+   */
+  public static Hosts read(Path file) {
+    return HostsReader.read(file);
   }
 
   /** Returns the nodes that a quorum of this many replicas uses. */

@@ -15,7 +15,7 @@ import org.ackmark.bench.replicas.Hosts.Host;
 import org.ackmark.quorum.Quorum;
 
 /** Reads a file of hosts. Each error is a {@link ProfileException} that names its place. */
-public final class HostsReader {
+final class HostsReader {
   private static final List<String> KEYS = List.of("secretFile", "tls", "patience", "hosts");
   private static final List<String> HOST_KEYS =
       List.of("id", "address", "ssh", "command", "directory");

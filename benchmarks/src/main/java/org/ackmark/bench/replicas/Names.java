@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.ackmark.quorum.net.NodeId;
 
-public final class Names {
+final class Names {
   private static final List<String> NAMES =
       List.of("athens", "byzantium", "cyrene", "delphi", "sparta", "thebes", "corinth");
 

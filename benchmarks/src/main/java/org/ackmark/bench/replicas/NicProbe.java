@@ -2,6 +2,7 @@ package org.ackmark.bench.replicas;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,15 +18,15 @@ import org.ackmark.results.latency.LatencyHistogram;
  * checksums, both kernels and the wire, but no other threads, because replies use callbacks. Blocks
  * while it measures. For one thread.
  */
-final class NicProbe {
+public final class NicProbe {
   /** The method's name in results. */
   static final String METHOD = "network";
 
   /** Size of every answer: as long as an acknowledgement. */
-  static final int ANSWER_BYTES = 64;
+  public static final int ANSWER_BYTES = 64;
 
   /** Size of a large group of records, which can saturate a connection. */
-  static final int STREAM_BYTES = 64 << 10;
+  public static final int STREAM_BYTES = 64 << 10;
 
   static final int STREAM_DEPTH = 16;
 
@@ -57,6 +58,15 @@ final class NicProbe {
     this.self = self;
     this.node = node;
     this.patience = patience;
+  }
+
+  /** Starts a node on this machine, and measures each point for {@code windowNs}. */
+  public static List<ProbePoint> overLoopback(Path directory, long windowNs)
+      throws IOException, InterruptedException {
+    try (RemoteNodes nodes = ReplicaStarter.started(2, directory, null)) {
+      nodes.ask(nodes.elsewhere().getFirst(), new ControlMessage.Count()); // waits until it answers
+      return nodes.probe().run(windowNs);
+    }
   }
 
   /**

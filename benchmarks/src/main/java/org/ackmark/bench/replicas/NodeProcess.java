@@ -81,7 +81,7 @@ final class NodeProcess implements AutoCloseable {
     Path errors = Files.createDirectories(directory).resolve("errors.txt");
     ProcessBuilder launch =
         launch(before, node, listen, List.of("--dir", directory.toString()), errors);
-    launch.environment().put(NodeOptions.SECRET_VARIABLE, secret);
+    launch.environment().put(NodeServer.SECRET_VARIABLE, secret);
     return new NodeProcess(node, address, launch);
   }
 

@@ -15,12 +15,16 @@ import java.util.regex.Pattern;
 import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.machine.Surroundings;
+import org.ackmark.quorum.log.LogCodec;
+import org.ackmark.quorum.net.Codec;
 import org.ackmark.quorum.net.LocalTimer;
 import org.ackmark.quorum.net.NodeId;
 import org.ackmark.quorum.net.Service;
+import org.ackmark.quorum.register.RegisterCodec;
 import org.ackmark.quorum.tcp.Admission;
 import org.ackmark.quorum.tcp.Incidents;
 import org.ackmark.quorum.tcp.TcpNetwork;
+import org.ackmark.quorum.tcp.TcpOptions;
 import org.ackmark.results.environment.Environment;
 import org.ackmark.results.json.JsonText;
 import org.ackmark.results.json.Redactor;
@@ -31,6 +35,20 @@ import org.ackmark.wal.io.PosixDisk;
  * session and its files some time after the session's last connection has ended. Thread-safe.
  */
 public final class NodeServer implements AutoCloseable {
+  /** The name of all clusters of this program. */
+  public static final String CLUSTER = "ackmark";
+
+  /** The environment variable that may hold the secret. */
+  public static final String SECRET_VARIABLE = "ACKMARK_SECRET";
+
+  static final List<Codec> CODECS =
+      List.of(
+          new LogCodec(),
+          new RegisterCodec(),
+          new ControlCodec(),
+          new EchoCodec(),
+          new StampCodec());
+
   /** Time for a coordinator to reconnect. After it, the coordinator counts as ended. */
   private static final long GRACE_NS = TimeUnit.SECONDS.toNanos(60);
 
@@ -49,14 +67,24 @@ public final class NodeServer implements AutoCloseable {
   private final Map<String, Attended> sessions = new ConcurrentHashMap<>();
   private InetSocketAddress address;
 
-  private NodeServer(NodeOptions options, Closeable lock, Incidents incidents) throws IOException {
-    this.self = options.self();
+  private NodeServer(Options options, Closeable lock, Incidents incidents) throws IOException {
+    this.self = Names.node(options.number());
     this.directory = options.directory();
     this.version = options.version();
     this.lock = lock;
     this.identity = identity(directory);
-    this.network = new TcpNetwork(self, options.tcp(), NodeOptions.CODECS, incidents);
+    this.network = new TcpNetwork(self, options.tcp(), CODECS, incidents);
   }
+
+  /**
+   * The options of a node. Immutable.
+   *
+   * @param number number of its replica
+   * @param directory created if it is missing
+   * @param version version of this program, which all nodes of a run must share
+   */
+  public record Options(
+      int number, Path directory, InetSocketAddress listen, TcpOptions tcp, String version) {}
 
   /** A session and the number of its connections. */
   private record Attended(NodeSession session, int connections) {}
@@ -67,7 +95,7 @@ public final class NodeServer implements AutoCloseable {
    * @throws IOException if the address is not available, or the directory is not usable or in use
    * @throws IllegalArgumentException if other machines could reach it and it has no secret
    */
-  public static NodeServer start(NodeOptions options, Incidents incidents)
+  public static NodeServer start(Options options, Incidents incidents)
       throws IOException, InterruptedException {
     Closeable lock = new PosixDisk(Files.createDirectories(options.directory())).lock();
     NodeServer server = null;
@@ -95,6 +123,10 @@ public final class NodeServer implements AutoCloseable {
       Files.writeString(file, UUID.randomUUID().toString());
     }
     return Files.readString(file).strip();
+  }
+
+  public NodeId id() {
+    return self;
   }
 
   public InetSocketAddress address() {

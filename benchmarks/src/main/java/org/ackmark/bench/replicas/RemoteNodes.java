@@ -64,7 +64,7 @@ final class RemoteNodes implements Nodes {
     nodes.add(here);
     nodes.addAll(addresses.keySet());
     this.all = List.copyOf(nodes);
-    this.network = new TcpNetwork(here, options, NodeOptions.CODECS, incidents::put);
+    this.network = new TcpNetwork(here, options, NodeServer.CODECS, incidents::put);
     addresses.forEach(network::reach);
   }
 

@@ -69,7 +69,7 @@ final class ReplicaStarter {
       }
     }
     TcpOptions options =
-        TcpOptions.of(NodeOptions.CLUSTER).withSecret(Secret.of(secret)).withSession(SESSION);
+        TcpOptions.of(NodeServer.CLUSTER).withSecret(Secret.of(secret)).withSession(SESSION);
     return new RemoteNodes(Names.node(0), own.addresses(), options, own, RemoteNodes.CONNECT);
   }
 }

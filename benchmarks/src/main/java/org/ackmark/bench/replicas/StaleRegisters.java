@@ -46,6 +46,7 @@ public final class StaleRegisters implements AutoCloseable {
 
   private static final long COLD_NS = 3_000_000_000L;
 
+  private final StaleReport.Setting setting;
   private final Replication replication;
   private final LocalTimer timer = new LocalTimer();
   private final Nodes nodes;
@@ -58,20 +59,15 @@ public final class StaleRegisters implements AutoCloseable {
   /**
    * Opens the replicas. Blocks until they are open.
    *
-   * @param lagNs how long this program delays the writes to the first replica (emulated); 0 for
-   *     none
    * @param directory directory in which each replica on this machine has a folder
    * @param hosts hosts of the replicas on other machines; null for none
    */
-  public StaleRegisters(
-      Replication replication,
-      long lagNs,
-      WalOptions options,
-      Path directory,
-      Disks disks,
-      Hosts hosts)
+  public StaleRegisters(StaleReport.Setting setting, Path directory, Disks disks, Hosts hosts)
       throws IOException, InterruptedException {
-    this.replication = replication;
+    this.setting = setting;
+    this.replication = setting.replication();
+    WalOptions options = WalOptions.of(setting.variant());
+    long lagNs = setting.lagNs();
     this.nodes =
         ReplicaStarter.nodes(replication, 1 + replication.quorum().n(), directory, disks, hosts);
     opened.push(timer);
@@ -110,8 +106,9 @@ public final class StaleRegisters implements AutoCloseable {
    * @param valueBytes size of a value, at least 8
    * @throws IOException if a replica does not answer in time
    */
-  public List<StaleStep> measure(List<Long> aftersNs, int reads, int valueBytes, long seed)
+  public StaleReport measure(List<Long> aftersNs, int reads, int valueBytes)
       throws IOException, InterruptedException {
+    long seed = setting.seed();
     Random random = new Random(seed);
     long startNs = System.nanoTime();
     for (int i = 0; i < COLD_ROUNDS && System.nanoTime() - startNs < COLD_NS; i++) {
@@ -126,7 +123,8 @@ public final class StaleRegisters implements AutoCloseable {
         trials.get(afterNs).add(trial(afterNs, valueBytes));
       }
     }
-    return trials.keySet().stream().map(after -> step(after, trials, seed)).toList();
+    return new StaleReport(
+        setting, trials.keySet().stream().map(after -> step(after, trials, seed)).toList());
   }
 
   /**

@@ -20,7 +20,7 @@ import org.ackmark.results.stats.BinomialShare;
  * @param predicted the share predicted from the trials with the next shorter and longer delay,
  *     without any read that is counted here; empty if there is only one delay
  */
-public record StaleStep(
+record StaleStep(
     long afterNs,
     long beganAfterP50Ns,
     double independent,

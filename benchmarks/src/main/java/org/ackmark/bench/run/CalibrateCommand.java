@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import org.ackmark.bench.analysis.Comparisons;
+import org.ackmark.bench.analysis.ComparisonOptions;
 import org.ackmark.bench.command.DirectoryOption;
 import org.ackmark.bench.command.DoctorStrictness;
 import org.ackmark.bench.command.ExitCode;
@@ -171,7 +171,7 @@ public final class CalibrateCommand extends ResultCommand {
 
   private ExitCode learn(Path run) {
     StoredRun stored = StoredRun.read(run);
-    double least = floor == null ? Calibrator.FLOOR_PERCENT : Comparisons.percent(floor);
+    double least = floor == null ? Calibrator.FLOOR_PERCENT : ComparisonOptions.parseMargin(floor);
     Calibration calibration;
     try {
       calibration = new Calibrator(least).calibrate(stored);

@@ -2,15 +2,12 @@ package org.ackmark.bench.run;
 
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import org.ackmark.bench.jmh.Figure;
 import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.machine.LostCpu;
 import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.machine.WriteCaps;
-import org.ackmark.bench.machine.limit.DeviceUse;
-import org.ackmark.bench.machine.limit.Limits;
 import org.ackmark.bench.machine.limit.LogUse;
 import org.ackmark.bench.machine.limit.MachineUse;
 import org.ackmark.bench.subject.LogSpec;
@@ -46,46 +43,31 @@ record ClosedLoopLimit(int cpus, Double cpuQuota, WriteCaps caps, boolean copies
   Limit of(LogSpec log, Cost cost, ForkResult result, Double syncNs, Long smallSyncNs) {
     double syncs = perSecond(cost, cost.syncsPerCommit());
     double busyShare = syncNs == null ? 0 : Math.min(1, syncs * syncNs / 1e9);
-    Double flushes =
-        cost.deviceFlushesPerSync() == null ? null : syncs * cost.deviceFlushesPerSync();
-    DeviceUse device =
-        cost.deviceBytesPerCommit() == null
-            ? null
-            : new DeviceUse(
-                syncs + Objects.requireNonNullElse(flushes, 0.0), // at least
-                perSecond(cost, cost.deviceBytesPerCommit()),
-                flushes,
-                false,
-                caps,
-                copiesOnWrite);
-    Double usedCpus =
-        cost.cpuNsPerCommit() == null ? null : perSecond(cost, cost.cpuNsPerCommit()) / 1e9;
     double logBytes = perSecond(cost, cost.bytesPerCommit());
     MachineUse machine =
         new MachineUse(
-            result.count(Figure.ACTIVE_NS),
-            Map.of(),
-            result.count(Figure.THROTTLED_NS),
-            result.figures().get(Figure.LOST_CPU_PERCENT),
-            usedCpus,
-            cpus,
-            cpuQuota,
-            device);
+                result.count(Figure.ACTIVE_NS),
+                Map.of(),
+                result.count(Figure.THROTTLED_NS),
+                result.figures().get(Figure.LOST_CPU_PERCENT),
+                null,
+                cpus,
+                cpuQuota,
+                null)
+            .withCost(cost, caps, copiesOnWrite);
     boolean commitsWait = log.guarantee() == Guarantee.POWER_LOSS || log.replication().isPresent();
     boolean mapped = log.fileMethod().equals(Optional.of(FileMethod.MAPPED));
-    return new Limits(
-            machine,
-            new LogUse(
-                syncs,
-                logBytes,
-                busyShare,
-                null,
-                null,
-                smallSyncNs,
-                commitsWait,
-                mapped,
-                syncNs != null))
-        .ofRate();
+    return machine.limitOfRate(
+        new LogUse(
+            syncs,
+            logBytes,
+            busyShare,
+            null,
+            null,
+            smallSyncNs,
+            commitsWait,
+            mapped,
+            syncNs != null));
   }
 
   private static double perSecond(Cost cost, Double perCommit) {

@@ -2,7 +2,6 @@ package org.ackmark.bench.run;
 
 import java.io.IOException;
 import java.util.List;
-import org.ackmark.bench.machine.doctor.BriefDiagnosis;
 import org.ackmark.bench.machine.doctor.Diagnosis;
 import org.ackmark.bench.session.Experiment;
 import org.ackmark.bench.session.ExperimentEnd;
@@ -43,7 +42,7 @@ final class CostAndLoss implements Experiment {
 
   @Override
   public String describe(Diagnosis diagnosis) {
-    return verbose ? costs.describe(diagnosis) : BriefDiagnosis.render(diagnosis);
+    return verbose ? costs.describe(diagnosis) : diagnosis.briefText();
   }
 
   @Override

@@ -7,11 +7,8 @@ import org.ackmark.bench.command.DirectoryOption;
 import org.ackmark.bench.command.DoctorStrictness;
 import org.ackmark.bench.command.ExitCode;
 import org.ackmark.bench.command.ResultCommand;
-import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.machine.doctor.Diagnosis;
 import org.ackmark.bench.machine.doctor.Doctor;
-import org.ackmark.bench.machine.doctor.DoctorOptions;
-import org.ackmark.bench.machine.doctor.DoctorText;
 import org.ackmark.bench.session.SessionOptions;
 import org.ackmark.results.json.JsonText;
 import org.ackmark.results.json.Redactor;
@@ -37,12 +34,9 @@ public final class DoctorCommand extends ResultCommand {
             List.of(),
             ArmChoice.ONE,
             OptionalLong.empty());
-    DoctorOptions options = new DoctorOptions(terms.strict, terms.allowBusy, usual.neededBytes());
-    Diagnosis diagnosis = new Doctor(KernelFiles.live()).examine(directory.path(), options);
-    print(
-        json
-            ? JsonText.pretty(diagnosis.findings(), Redactor.standard())
-            : DoctorText.render(diagnosis));
+    Diagnosis diagnosis =
+        Doctor.examine(directory.path(), usual.neededBytes(), terms.strict, terms.allowBusy);
+    print(json ? JsonText.pretty(diagnosis.findings(), Redactor.standard()) : diagnosis.text());
     return diagnosis.refused() ? ExitCode.REFUSED : ExitCode.OK;
   }
 }

@@ -250,7 +250,7 @@ public class RunCommand extends RecordingCommand {
       return;
     }
     ComparisonOptions options = new ComparisonOptions();
-    List<Comparison> comparisons = options.comparisons().arms(run, null);
+    List<Comparison> comparisons = options.compareArms(run);
     options.write(comparisons, results, terminal);
     if (!json) {
       terminal.out().println();

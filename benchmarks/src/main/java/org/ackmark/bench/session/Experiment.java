@@ -3,7 +3,6 @@ package org.ackmark.bench.session;
 import java.io.IOException;
 import java.util.List;
 import org.ackmark.bench.machine.doctor.Diagnosis;
-import org.ackmark.bench.machine.doctor.DoctorText;
 import org.ackmark.results.Arm;
 import org.ackmark.results.Observation;
 
@@ -40,7 +39,7 @@ public interface Experiment {
 
   /** Returns the doctor's findings as they are shown before the run. */
   default String describe(Diagnosis diagnosis) {
-    return DoctorText.render(diagnosis);
+    return diagnosis.text();
   }
 
   /**

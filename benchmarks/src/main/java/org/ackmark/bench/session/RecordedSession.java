@@ -13,7 +13,6 @@ import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.machine.Surroundings;
 import org.ackmark.bench.machine.doctor.Diagnosis;
 import org.ackmark.bench.machine.doctor.Doctor;
-import org.ackmark.bench.machine.doctor.DoctorOptions;
 import org.ackmark.bench.machine.doctor.WorkDirectory;
 import org.ackmark.bench.process.Checkout;
 import org.ackmark.bench.process.Interruption;
@@ -37,7 +36,7 @@ public final class RecordedSession {
   private final Experiment experiment;
   private final RunConsole console;
   private final Interruption interruption;
-  private final KernelFiles kernel = KernelFiles.live();
+
   private Recording recording; // null until the run has files
 
   private RecordedSession(
@@ -108,8 +107,8 @@ public final class RecordedSession {
   }
 
   private Diagnosis diagnose() throws InterruptedException {
-    DoctorOptions doctor = new DoctorOptions(options.strict(), options.allowBusy(), 0);
-    Diagnosis diagnosis = new Doctor(kernel).examine(options.directory(), doctor);
+    Diagnosis diagnosis =
+        Doctor.examine(options.directory(), 0, options.strict(), options.allowBusy());
     if (interruption.requested()) {
       throw new InterruptedException("the doctor was stopped");
     }
@@ -121,7 +120,7 @@ public final class RecordedSession {
       throws IOException, InterruptedException {
     List<Arm> arms = experiment.arms(console); // before creating the folder: a build may fail
     Instant now = Instant.now();
-    Environment environment = Surroundings.read(kernel, List.of(work.path()), now);
+    Environment environment = Surroundings.read(KernelFiles.live(), List.of(work.path()), now);
     Redactor redactor = redactor(work);
     RunDirectory results = results(now, redactor);
     Run run = begun(results.id(), now).withArms(arms);

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
+import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.machine.doctor.WorkDirectory;
 import org.ackmark.bench.process.Interruption;
 import org.ackmark.results.Observation;
@@ -69,6 +70,6 @@ public record Recording(
    * at most a second. Call it between observations.
    */
   public void settle(Collection<Path> folders) throws IOException, InterruptedException {
-    SettledDisk.await(work.path(), folders);
+    MeasuredDirectory.of(work.path()).settle(folders);
   }
 }

@@ -7,10 +7,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalDouble;
 import java.util.stream.Stream;
-import org.ackmark.bench.machine.probe.Quartiles;
 import org.ackmark.results.Conditions;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.Observation;
+import org.ackmark.results.Quartiles;
 import org.ackmark.results.Status;
 
 /**

@@ -12,7 +12,6 @@ import org.ackmark.bench.machine.doctor.Diagnosis;
 import org.ackmark.bench.machine.probe.Probe;
 import org.ackmark.bench.machine.probe.ProbePlan;
 import org.ackmark.bench.machine.probe.ProbeSeries;
-import org.ackmark.bench.machine.probe.SustainedProbe;
 import org.ackmark.results.Finding;
 import org.ackmark.results.Finding.Severity;
 import org.ackmark.results.Objective.Outcome;
@@ -56,9 +55,7 @@ final class DiskCheck {
     CheckResult result =
         totalNs > MAX_SHORT_NS
             ? judged(
-                new SustainedProbe(directory, plan(totalNs), totalNs).run(progress),
-                directory,
-                findings)
+                new Probe(directory, plan(totalNs)).sustain(totalNs, progress), directory, findings)
             : judged(
                 MeasuredWrites.of(
                     pattern, new Probe(directory, plan(totalNs)).run(progress), directory),

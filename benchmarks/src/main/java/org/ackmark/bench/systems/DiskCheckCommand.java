@@ -7,11 +7,8 @@ import org.ackmark.bench.command.ExitCode;
 import org.ackmark.bench.command.OptionValues;
 import org.ackmark.bench.command.ResultCommand;
 import org.ackmark.bench.command.Within;
-import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.machine.doctor.Diagnosis;
 import org.ackmark.bench.machine.doctor.Doctor;
-import org.ackmark.bench.machine.doctor.DoctorOptions;
-import org.ackmark.bench.machine.doctor.DoctorText;
 import org.ackmark.bench.machine.doctor.WorkDirectory;
 import org.ackmark.bench.objective.Slo;
 import org.ackmark.results.json.JsonText;
@@ -89,11 +86,10 @@ public final class DiskCheckCommand extends ResultCommand {
 
   private ExitCode run(DiskCheck check, long totalNs, WorkDirectory work)
       throws IOException, InterruptedException {
-    DoctorOptions options =
-        new DoctorOptions(false, allowBusy, check.plan(totalNs).occupiedBytes());
-    Diagnosis diagnosis = new Doctor(KernelFiles.live()).examine(work.path(), options);
+    Diagnosis diagnosis =
+        Doctor.examine(work.path(), check.plan(totalNs).occupiedBytes(), false, allowBusy);
     if (diagnosis.refused()) {
-      terminal.err().print(DoctorText.render(diagnosis));
+      terminal.err().print(diagnosis.text());
       return ExitCode.REFUSED;
     }
     CheckResult result =

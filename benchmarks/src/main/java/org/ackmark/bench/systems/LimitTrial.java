@@ -3,7 +3,6 @@ package org.ackmark.bench.systems;
 import java.io.IOException;
 import java.util.List;
 import org.ackmark.bench.machine.MeasuredDirectory;
-import org.ackmark.bench.machine.limit.Limits;
 import org.ackmark.bench.machine.limit.LogUse;
 import org.ackmark.bench.machine.limit.MachineUse;
 import org.ackmark.bench.machine.limit.MachineWatch;
@@ -64,7 +63,7 @@ final class LimitTrial implements Probe.Progress {
             true,
             plan.settings().getFirst().method() == ProbeMethod.MMAP_MSYNC,
             true);
-    return new Limits(use, log).ofRate();
+    return use.limitOfRate(log);
   }
 
   @Override

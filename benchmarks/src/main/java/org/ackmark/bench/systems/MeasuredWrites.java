@@ -2,7 +2,6 @@ package org.ackmark.bench.systems;
 
 import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.machine.probe.ProbeResult;
-import org.ackmark.bench.machine.probe.Verdict;
 import org.ackmark.results.Latency;
 import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.ProbePoint;
@@ -26,7 +25,7 @@ record MeasuredWrites(
         result.points().getLast(),
         pattern.groupSize(),
         result.driftPercent().orElse(0),
-        alone.skipped() == null && Verdict.isTooFast(alone, directory));
+        alone.skipped() == null && directory.isImplausiblyFast(1e9 / alone.opsPerSecond()));
   }
 
   /** Returns the groups; null if each commit has its own sync. */

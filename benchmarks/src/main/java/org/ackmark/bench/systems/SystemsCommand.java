@@ -14,13 +14,10 @@ import org.ackmark.bench.command.ResultCommand;
 import org.ackmark.bench.command.Within;
 import org.ackmark.bench.input.NearestName;
 import org.ackmark.bench.input.UsageException;
-import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.machine.device.FileSystemType;
 import org.ackmark.bench.machine.device.LabRequirements;
 import org.ackmark.bench.machine.doctor.Diagnosis;
 import org.ackmark.bench.machine.doctor.Doctor;
-import org.ackmark.bench.machine.doctor.DoctorOptions;
-import org.ackmark.bench.machine.doctor.DoctorText;
 import org.ackmark.bench.machine.doctor.WorkDirectory;
 import org.ackmark.bench.process.Checkout;
 import org.ackmark.bench.process.Interruption;
@@ -222,9 +219,8 @@ public final class SystemsCommand extends ResultCommand {
       List<ListedSetting> listed, List<FileSystemType> types, WorkDirectory work)
       throws IOException, InterruptedException {
     if (cost) {
-      DoctorOptions options = new DoctorOptions(false, allowBusy, 0);
-      Diagnosis diagnosis = new Doctor(KernelFiles.live()).examine(work.path(), options);
-      terminal.err().print(DoctorText.render(diagnosis));
+      Diagnosis diagnosis = Doctor.examine(work.path(), 0, false, allowBusy);
+      terminal.err().print(diagnosis.text());
       if (diagnosis.refused()) {
         return ExitCode.REFUSED;
       }

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
-import org.ackmark.bench.machine.probe.Quartiles;
+import org.ackmark.results.Quartiles;
 
 /**
  * Trials that keep a budget: learns from the clock how long a load takes on this machine, and says

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
-import org.ackmark.bench.machine.probe.Quartiles;
 import org.ackmark.bench.objective.Slo;
+import org.ackmark.results.Quartiles;
 
 /**
  * The short trials at one rate, and what they say about each setting. A score is the logarithm of

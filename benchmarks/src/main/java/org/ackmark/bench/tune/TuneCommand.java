@@ -22,7 +22,6 @@ import org.ackmark.bench.objective.Requirement;
 import org.ackmark.bench.objective.Slo;
 import org.ackmark.bench.profile.TunedFile;
 import org.ackmark.bench.replicas.Hosts;
-import org.ackmark.bench.replicas.HostsReader;
 import org.ackmark.bench.replicas.Placement;
 import org.ackmark.bench.session.RecordedSession.Recorded;
 import org.ackmark.bench.session.SessionOptions;
@@ -202,7 +201,7 @@ public final class TuneCommand extends RecordingCommand {
   }
 
   private TunePlan plan() {
-    Optional<Hosts> hosts = Optional.ofNullable(hostsFile).map(HostsReader::read);
+    Optional<Hosts> hosts = Optional.ofNullable(hostsFile).map(Hosts::read);
     return new TunePlan(
         session(hosts, doctor),
         requirement(hosts),

@@ -10,7 +10,6 @@ import java.util.Set;
 import java.util.function.LongSupplier;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.load.RateObserver;
-import org.ackmark.bench.machine.doctor.BriefDiagnosis;
 import org.ackmark.bench.machine.doctor.Diagnosis;
 import org.ackmark.bench.machine.probe.ProbeMethod;
 import org.ackmark.bench.objective.CrashKind;
@@ -82,7 +81,7 @@ final class TuneSession implements Experiment {
 
   @Override
   public String describe(Diagnosis diagnosis) {
-    return BriefDiagnosis.render(diagnosis);
+    return diagnosis.briefText();
   }
 
   @Override

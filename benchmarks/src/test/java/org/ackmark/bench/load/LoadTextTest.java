@@ -13,10 +13,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.ackmark.bench.machine.limit.MachineUse;
-import org.ackmark.bench.machine.limit.Pauses;
-import org.ackmark.bench.machine.limit.SlowCommits;
-import org.ackmark.bench.machine.limit.Wait;
+import org.ackmark.bench.machine.limit.Samples;
 import org.ackmark.bench.objective.Slo;
 import org.ackmark.bench.session.Floors;
 import org.ackmark.bench.session.SessionOptions;
@@ -43,14 +40,13 @@ class LoadTextTest {
 
   /** The machine stood still now and then, and the slowest commits waited for that. */
   private static LoadEvidence evidence(Latency response) {
-    Map<Wait, Pauses> pauses = Map.of(Wait.PAUSED_MACHINE, new Pauses(5, 70_000_000, 14_000_000));
-    Map<Wait, Long> waits = Map.of(Wait.PAUSED_MACHINE, 93L, Wait.DEVICE, 7L);
+    Map<String, Long> waits = Map.of("PAUSED_MACHINE", 93L, "DEVICE", 7L);
     return new LoadEvidence(
-        new MachineUse(5_000_000_000L, pauses, 0, null, 0.5, 2, null, null),
+        Samples.stalled(5_000_000_000L, 5, 70_000_000, 14_000_000, 0.5),
         new WatchedDisk.Calls(500, 4_000_000_000L, 8_000_000L, 20_000_000),
         response.p99Ns() == null
             ? Map.of()
-            : Map.of(Slo.Figure.P99, new SlowCommits(response.p99Ns(), waits)));
+            : Map.of(Slo.Figure.P99, Samples.slow(response.p99Ns(), waits)));
   }
 
   private final LoadPlan plan = plan(Optional.of(Slo.parse("p99<2ms")));

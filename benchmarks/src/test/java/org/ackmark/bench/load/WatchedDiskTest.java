@@ -9,8 +9,8 @@ import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
+import org.ackmark.bench.machine.limit.MachineWatch;
 import org.ackmark.bench.machine.limit.Span;
-import org.ackmark.bench.machine.limit.Wait;
 import org.ackmark.bench.run.DiskFolder;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.Wal;
@@ -91,19 +91,19 @@ class WatchedDiskTest {
         Span stalled = new Span(stalledAtNs, ticker.nowNs(), 3);
         assertEquals(60 * MS, watched.calls().maxNs());
         assertEquals(110 * MS, watched.calls().totalNs());
-        assertEquals(Map.of(Wait.DEVICE, 1L), waits(watched, stalled));
+        assertEquals("device 1", waits(watched, stalled));
 
         Span rolled = commitUntilRoll(log, ticker);
         assertFalse(watched.rolls().isEmpty(), "the change of segment was not seen");
-        assertEquals(Map.of(Wait.ROLL, 1L), waits(watched, rolled));
+        assertEquals("segment roll 1", waits(watched, rolled));
       }
     }
   }
 
-  private static Map<Wait, Long> waits(WatchedDisk watched, Span commit) {
-    return new Attribution(Map.of(), watched.rolls(), watched.longestCalls())
-        .of(List.of(commit), commit.lengthNs())
-        .byWait();
+  private static String waits(WatchedDisk watched, Span commit) {
+    return new MachineWatch.Seen(null, Map.of())
+        .slowCommits(List.of(commit), commit.lengthNs(), watched.rolls(), watched.longestCalls())
+        .breakdown();
   }
 
   private static Span commitUntilRoll(Wal log, FakeTicker ticker) throws Exception {

@@ -66,7 +66,7 @@ class MeasuredDirectoryTest {
   @Test
   void shouldAddTheFlushesOfAllDisks() {
     MeasuredDirectory mirror = directory("md-raid1", "/no/such");
-    assertEquals(OptionalLong.of(30), FlushCounter.of(mirror).orElseThrow().read());
+    assertEquals(OptionalLong.of(30), mirror.flushes());
     assertEquals(Optional.of("write back"), mirror.writeCache());
   }
 
@@ -75,7 +75,7 @@ class MeasuredDirectoryTest {
   @CsvSource({"nvme-multipath, 734, 62", "dm-multipath, 512, 62"})
   void shouldCountTheFlushesOfADriveWithSeveralPaths(String tree, long flushes, long busyMs) {
     MeasuredDirectory several = directory(tree, "/no/such");
-    assertEquals(OptionalLong.of(flushes), FlushCounter.of(several).orElseThrow().read());
+    assertEquals(OptionalLong.of(flushes), several.flushes());
     assertEquals(
         busyMs, several.disks().stream().mapToLong(d -> d.counters().orElseThrow().busyMs()).sum());
   }
@@ -87,8 +87,8 @@ class MeasuredDirectoryTest {
   }
 
   @Test
-  void shouldHaveNoFlushCounterOnAnOldKernel() {
-    assertEquals(Optional.empty(), FlushCounter.of(directory("ext4-dmcrypt", "/no/such")));
+  void shouldCountNoFlushesOnAnOldKernel() {
+    assertEquals(OptionalLong.empty(), directory("ext4-dmcrypt", "/no/such").flushes());
   }
 
   @Test

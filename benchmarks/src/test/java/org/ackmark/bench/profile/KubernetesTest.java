@@ -17,7 +17,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
 import org.ackmark.bench.replicas.Hosts;
-import org.ackmark.bench.replicas.HostsReader;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -126,7 +125,7 @@ class KubernetesTest {
   private static Hosts hosts(Path folder) throws IOException {
     Path file = folder.resolve("hosts.yaml");
     Files.writeString(file, manifest("hosts").at("/data").path("hosts.yaml").asText());
-    return HostsReader.read(file);
+    return Hosts.read(file);
   }
 
   private static JsonNode manifest(String name) throws IOException {

@@ -29,13 +29,9 @@ class HostKeysIT {
     makeKeys();
     Tls tls = Tls.of(file("both.pem"), file("both.key"), file("both.pem"));
     InetSocketAddress any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-    NodeOptions options =
-        new NodeOptions(
-            Names.node(1),
-            folder.resolve("data"),
-            any,
-            TcpOptions.of(NodeOptions.CLUSTER).withTls(tls),
-            "test");
+    NodeServer.Options options =
+        new NodeServer.Options(
+            1, folder.resolve("data"), any, TcpOptions.of(NodeServer.CLUSTER).withTls(tls), "test");
     try (NodeServer server = NodeServer.start(options, (_, _) -> {})) {
       int port = server.address().getPort();
       String certificate = file("both.pem").toString();

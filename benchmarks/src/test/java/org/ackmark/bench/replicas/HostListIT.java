@@ -102,9 +102,9 @@ class HostListIT {
   }
 
   private static void open(Path directory) throws Exception {
-    TcpOptions tcp = TcpOptions.of(NodeOptions.CLUSTER);
+    TcpOptions tcp = TcpOptions.of(NodeServer.CLUSTER);
     InetSocketAddress any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-    NodeOptions options = new NodeOptions(Names.node(1), directory, any, tcp, "test");
+    NodeServer.Options options = new NodeServer.Options(1, directory, any, tcp, "test");
     try (NodeServer server = NodeServer.start(options, (_, _) -> {})) {
       TreeMap<NodeId, InetSocketAddress> addresses = new TreeMap<>();
       addresses.put(Names.node(1), server.address());

@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.ackmark.bench.cli.Invocation;
-import org.ackmark.bench.cli.TwoNodes;
 import org.ackmark.bench.process.Checkout;
 import org.ackmark.bench.run.DiskFolder;
 import org.junit.jupiter.api.AfterEach;

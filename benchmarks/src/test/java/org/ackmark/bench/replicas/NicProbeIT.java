@@ -18,7 +18,6 @@ import org.ackmark.quorum.net.WireOut;
 import org.ackmark.quorum.tcp.TcpNetwork;
 import org.ackmark.quorum.tcp.TcpOptions;
 import org.ackmark.results.ProbePoint;
-import org.ackmark.results.text.TableStyle;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,17 +28,12 @@ class NicProbeIT {
 
   @Test
   void shouldMeasureTheWayToAnotherProcess(@TempDir Path directory) throws Exception {
-    List<ProbePoint> points = LoopbackProbe.run(directory, WINDOW_NS);
+    List<ProbePoint> points = NicProbe.overLoopback(directory, WINDOW_NS);
     assertEquals(9, points.size());
     for (ProbePoint point : points) {
       assertEquals(NicProbe.METHOD, point.method());
       assertTrue(point.opsPerSecond() > 0 && point.latency().maxNs() > 0, point::toString);
     }
-    String text = NicText.render("loopback", points, TableStyle.plain());
-    assertTrue(text.contains("network (loopback)"), text);
-    assertTrue(text.contains("64 KiB, 16 at once"), text);
-    assertEquals(1, text.lines().filter(line -> line.startsWith("T, the round trip")).count());
-    assertTrue(text.lines().allMatch(line -> line.length() <= 100), text);
   }
 
   /** A node whose service answers nothing. */

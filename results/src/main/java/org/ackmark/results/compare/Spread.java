@@ -1,16 +1,14 @@
 package org.ackmark.results.compare;
 
 import java.util.Arrays;
+import org.ackmark.results.Quartiles;
 
 final class Spread {
   private Spread() {}
 
   /** Returns the median of at least one value. */
   static double median(double[] values) {
-    double[] sorted = values.clone();
-    Arrays.sort(sorted);
-    int middle = sorted.length / 2;
-    return sorted.length % 2 == 1 ? sorted[middle] : (sorted[middle - 1] + sorted[middle]) / 2;
+    return Quartiles.of(values).median();
   }
 
   /** Returns the sample standard deviation; 0 for a single value. */

@@ -14,6 +14,7 @@ import org.ackmark.results.Latency;
 import org.ackmark.results.Limit;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Point;
+import org.ackmark.results.Quartiles;
 import org.ackmark.results.Replication;
 import org.ackmark.results.Status;
 
@@ -197,14 +198,11 @@ public record Summary(
    * sample.
    */
   private static <T> Double median(List<T> values, Function<T, Double> field) {
-    List<Double> present = values.stream().map(field).filter(Objects::nonNull).sorted().toList();
+    List<Double> present = values.stream().map(field).filter(Objects::nonNull).toList();
     if (present.isEmpty() || present.size() < values.size()) {
       return null;
     }
-    int middle = present.size() / 2;
-    return present.size() % 2 == 1
-        ? present.get(middle)
-        : Double.valueOf((present.get(middle - 1) + present.get(middle)) / 2);
+    return Quartiles.of(present.stream().mapToDouble(Double::doubleValue).toArray()).median();
   }
 
   /** Returns the median of a field, rounded to a whole number. */

@@ -7,8 +7,8 @@ import java.time.Instant;
 import java.util.List;
 import org.ackmark.bench.crash.lab.CrashNotes;
 import org.ackmark.bench.crash.lab.Lab;
+import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.process.Folders;
-import org.ackmark.bench.session.SettledDisk;
 import org.ackmark.results.Cost;
 import org.ackmark.results.Observation;
 import org.ackmark.results.ObservationBuilder;
@@ -40,7 +40,7 @@ public record DriverCosts(Path folder, long timeNs) implements Lab<Driver> {
   private Observation cost(Driver driver) throws IOException, InterruptedException {
     OperationHistory history =
         new OperationHistory(driver.prepare(Files.createDirectories(folder)));
-    SettledDisk.await(folder, List.of(folder));
+    MeasuredDirectory.of(folder).settle(List.of(folder));
     Instant startedAt = Instant.now();
     driver.run(folder, history, new RunLength(Integer.MAX_VALUE, timeNs, timeNs), () -> {});
     Point point =

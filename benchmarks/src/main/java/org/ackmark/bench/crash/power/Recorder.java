@@ -7,7 +7,7 @@ import org.ackmark.bench.crash.killed.VictimTask;
 import org.ackmark.bench.crash.lab.LogFailedException;
 import org.ackmark.bench.crash.lab.RecordScript;
 import org.ackmark.bench.crash.lab.TestedLog;
-import org.ackmark.bench.machine.device.BlockRig;
+import org.ackmark.bench.machine.device.FuseBlockDevices;
 import org.ackmark.bench.machine.device.MountedFileSystem;
 
 /**
@@ -41,7 +41,7 @@ final class Recorder implements AutoCloseable {
       long paceNs,
       Recording.Defect defect) {}
 
-  private final BlockRig rig;
+  private final FuseBlockDevices rig;
   private final Path folder;
   private int started;
   private VictimProcess next; // starts while the states of the last run are examined
@@ -49,7 +49,7 @@ final class Recorder implements AutoCloseable {
   /** Creates a recorder that uses {@code folder} for its mounts and the output of its processes. */
   Recorder(Path folder) throws IOException {
     this.folder = folder;
-    this.rig = BlockRig.open(folder);
+    this.rig = FuseBlockDevices.open(folder);
     try {
       this.next = start();
     } catch (IOException e) {
@@ -100,7 +100,7 @@ final class Recorder implements AutoCloseable {
   /** Records what happens to a device with the content of {@code ground}. */
   DeviceTape record(TestedFileSystem ground, Work work) throws IOException, InterruptedException {
     Recording recording = new Recording(ground.empty(), Recording.FLUSH_NS);
-    try (BlockRig.Device device = rig.attach("recorded", recording);
+    try (FuseBlockDevices.Device device = rig.attach("recorded", recording);
         MountedFileSystem volume = ground.mount(device.path(), folder.resolve("recorded"))) {
       work.in(volume.folder().resolve(TestedFileSystem.DIRECTORY), recording);
     }

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Set;
 import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.machine.Mount;
-import org.ackmark.bench.machine.MountTable;
 
 /**
  * Mounts that outlive their process, and with them its devices.
@@ -35,7 +34,7 @@ final class LeftoverMounts {
    * for itself can end only then.
    */
   static void remove(Choice choice) throws IOException {
-    List<Mount> mounts = MountTable.read(KernelFiles.live()).mounts();
+    List<Mount> mounts = Mount.all(KernelFiles.live());
     Set<String> devices = devices(choice);
     for (Mount mount : mounts) {
       if (mount.type().equals("fuse") && meant(mount.source(), choice)) {

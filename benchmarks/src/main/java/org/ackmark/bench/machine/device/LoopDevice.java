@@ -9,7 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.locks.LockSupport;
 import org.ackmark.bench.machine.KernelFiles;
-import org.ackmark.bench.machine.MountTable;
+import org.ackmark.bench.machine.Mount;
 
 /**
  * A loop device (loop(4)) that is this process's alone: the kernel detaches it when this process
@@ -102,7 +102,7 @@ record LoopDevice(Path path, int fd) implements AutoCloseable {
   }
 
   private boolean isMounted() throws IOException {
-    return MountTable.read(KernelFiles.live()).mounts().stream()
+    return Mount.all(KernelFiles.live()).stream()
         .anyMatch(mount -> mount.source().equals(path.toString()));
   }
 

@@ -8,8 +8,8 @@ import java.util.BitSet;
  * What a device holds, in pages of which those never written take no memory.
  *
  * <p>Copies share pages until one of them is written: a crash state costs what it differs by. Safe
- * for concurrent use. Served by a {@link BlockRig} it is a device that loses nothing; as the state
- * of a {@link MemoryDevice} it is what a crash left.
+ * for concurrent use. Served by a {@link FuseBlockDevices} it is a device that loses nothing; as
+ * the state of a {@link MemoryDevice} it is what a crash left.
  */
 public final class PagedImage implements BlockImage {
   /** The kernel's page, and a file system's usual block. */

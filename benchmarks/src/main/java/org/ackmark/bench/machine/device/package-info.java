@@ -5,11 +5,11 @@
  *                    recording, faults                        crash states by the thousand
  *   ext4 | xfs | btrfs  ── MountedFileSystem (mount, shut down, unmount) ──  ext4 | xfs | btrfs
  *          │ /dev/loopN                                              │ /dev/loopN
- *        Device ── BlockRig ── /dev/fuse ── BlockImage            MemoryDevice ── PagedImage
+ *        Device ── FuseBlockDevices ── /dev/fuse ── BlockImage            MemoryDevice ── PagedImage
  * </pre>
  *
- * <p>{@link BlockRig} shows every write and flush to a {@link BlockImage} of this process, in the
- * order in which the kernel sent them: use its files from other processes only. {@link
+ * <p>{@link FuseBlockDevices} shows every write and flush to a {@link BlockImage} of this process,
+ * in the order in which the kernel sent them: use its files from other processes only. {@link
  * MemoryDevice} shows nothing and costs far less: states built from what was recorded are mounted
  * on it, and recovered in this process.
  *

@@ -3,7 +3,6 @@ package org.ackmark.bench.machine.doctor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
-import org.ackmark.bench.process.TerminalWidth;
 import org.ackmark.results.Finding;
 import org.ackmark.results.Finding.Severity;
 import org.ackmark.results.text.Wrapping;
@@ -12,7 +11,7 @@ import org.ackmark.results.text.Wrapping;
  * Renders a diagnosis with a line for each warning, and one line for all that is usual in a virtual
  * machine. A refusal is rendered in full, because the user must act on it.
  */
-public final class BriefDiagnosis {
+final class BriefDiagnosis {
   private static final String SYNC_TIME = "D15";
   private static final String DISCARD = "D17";
   private static final String VIRTUAL = "D27";
@@ -20,10 +19,6 @@ public final class BriefDiagnosis {
   private BriefDiagnosis() {}
 
   /** Returns the lines; nothing if all is fine on a physical machine. */
-  public static String render(Diagnosis diagnosis) {
-    return render(diagnosis, TerminalWidth.columns());
-  }
-
   static String render(Diagnosis diagnosis, int width) {
     if (diagnosis.refused()) {
       return DoctorText.render(diagnosis, width);

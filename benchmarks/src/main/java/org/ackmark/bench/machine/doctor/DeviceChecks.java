@@ -54,11 +54,7 @@ final class DeviceChecks {
 
   private static Symptom flushCounter(ExaminedMachine s) {
     List<BlockDevice> counting = s.directory().countingFlushes();
-    boolean counted =
-        !counting.isEmpty()
-            && counting.stream()
-                .allMatch(d -> d.counters().map(c -> c.flushes().isPresent()).orElse(false));
-    return counted
+    return s.directory().flushes().isPresent()
         ? Symptom.fine(
             "flushes are counted",
             "/sys/block/*/stat of "

@@ -1,6 +1,7 @@
 package org.ackmark.bench.machine.doctor;
 
 import java.util.List;
+import org.ackmark.bench.process.TerminalWidth;
 import org.ackmark.results.Finding;
 import org.ackmark.results.Finding.Severity;
 
@@ -18,5 +19,15 @@ public record Diagnosis(List<Finding> findings, boolean strict) {
 
   public boolean refused() {
     return !of(Severity.REFUSAL).isEmpty() || (strict && !of(Severity.WARNING).isEmpty());
+  }
+
+  /** Returns a paragraph for each finding with advice, and the verdict. */
+  public String text() {
+    return DoctorText.render(this, TerminalWidth.columns());
+  }
+
+  /** Returns a line for each warning, or the full text of a refusal; empty if all is fine. */
+  public String briefText() {
+    return BriefDiagnosis.render(this, TerminalWidth.columns());
   }
 }

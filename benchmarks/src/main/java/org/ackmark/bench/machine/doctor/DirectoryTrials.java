@@ -3,12 +3,11 @@ package org.ackmark.bench.machine.doctor;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.ackmark.bench.machine.FlushCounter;
+import org.ackmark.bench.machine.IdleWatch;
 import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.machine.limit.MachineUse;
 import org.ackmark.bench.machine.probe.DirectTrial;
-import org.ackmark.bench.machine.probe.FlushTrial;
 
 /**
  * The results of tests in the directory; absent if they are not possible.
@@ -41,10 +40,10 @@ record DirectoryTrials(
             : Optional.of(IdleWatch.run(directory.disks(), files, watchNs));
     Path path = directory.path();
     try {
-      Optional<FlushCounter> counter = FlushCounter.of(directory);
+
       return new DirectoryTrials(
           watch,
-          Optional.of(FlushTrial.run(path, counter, SYNCS)),
+          Optional.of(FlushTrial.run(directory, SYNCS)),
           watchNs == 0 ? Optional.empty() : Optional.of(StallTrial.run(directory, watchNs / 2)),
           DirectTrial.refusal(path),
           DirectTrial.isCached(path),

@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.ackmark.bench.machine.DirectoryException;
+import org.ackmark.bench.machine.IdleWatch;
 import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.machine.Mount;
@@ -34,18 +35,23 @@ public final class Doctor {
   /** These find out whether the directory is writable, is on a disk, and has enough space. */
   private static final Set<String> DECISIVE = Set.of("D01", "D02", "D03");
 
-  private final KernelFiles files;
-
-  public Doctor(KernelFiles files) {
-    this.files = files;
-  }
+  private Doctor() {}
 
   /**
    * Runs all checks. Creates a few small files in a writable directory and deletes them. An
    * unusable directory leads to a refusal, not to an exception. If the directory does not exist
    * yet, its parent is examined.
+   *
+   * @param bytes space that the run needs in the directory
+   * @param strict whether to refuse if there are warnings
+   * @param allowBusy whether a busy disk only causes a warning
    */
-  public Diagnosis examine(Path path, DoctorOptions options) {
+  public static Diagnosis examine(Path path, long bytes, boolean strict, boolean allowBusy) {
+    return examine(path, new DoctorOptions(strict, allowBusy, bytes, IdleWatch.DEFAULT_WATCH_NS));
+  }
+
+  static Diagnosis examine(Path path, DoctorOptions options) {
+    KernelFiles files = KernelFiles.live();
     Optional<DirectoryException> unusable = unusable(path, options.requiredBytes());
     Path there = Files.exists(path) ? path : path.toAbsolutePath().getParent();
     MeasuredDirectory directory = MeasuredDirectory.of(there, files);
@@ -68,8 +74,7 @@ public final class Doctor {
   public static Diagnosis foresee(Path path, long bytes, boolean strict, boolean allowBusy)
       throws IOException {
     WorkDirectory.check(path, bytes);
-    return new Doctor(KernelFiles.live())
-        .examine(path, new DoctorOptions(strict, allowBusy, bytes, 0));
+    return examine(path, new DoctorOptions(strict, allowBusy, bytes, 0));
   }
 
   /** Runs the decisive checks first, and the others only if none of them refuses. */

@@ -1,7 +1,5 @@
 package org.ackmark.bench.machine.doctor;
 
-import org.ackmark.bench.machine.DiskWait;
-
 /**
  * Options of an examination.
  *
@@ -11,11 +9,4 @@ import org.ackmark.bench.machine.DiskWait;
  * @param watchNs how long to watch the disk for the work of others, up to five times; 0 for not at
  *     all
  */
-public record DoctorOptions(boolean strict, boolean allowBusy, long requiredBytes, long watchNs) {
-  private static final long WATCH_NS = DiskWait.bounded(2_000_000_000L);
-
-  /** Creates options that watch the disk for 2 s. */
-  public DoctorOptions(boolean strict, boolean allowBusy, long requiredBytes) {
-    this(strict, allowBusy, requiredBytes, WATCH_NS);
-  }
-}
+record DoctorOptions(boolean strict, boolean allowBusy, long requiredBytes, long watchNs) {}

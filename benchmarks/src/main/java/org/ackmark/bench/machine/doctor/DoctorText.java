@@ -2,20 +2,15 @@ package org.ackmark.bench.machine.doctor;
 
 import java.util.Locale;
 import java.util.stream.Collectors;
-import org.ackmark.bench.process.TerminalWidth;
 import org.ackmark.results.Finding;
 import org.ackmark.results.Finding.Severity;
 import org.ackmark.results.text.Wrapping;
 
 /** Renders a diagnosis for a terminal: problems first, and the rest as a count. */
-public final class DoctorText {
+final class DoctorText {
   private DoctorText() {}
 
   /** Returns a paragraph for each finding with advice, and the verdict. */
-  public static String render(Diagnosis diagnosis) {
-    return render(diagnosis, TerminalWidth.columns());
-  }
-
   static String render(Diagnosis diagnosis, int width) {
     StringBuilder text = new StringBuilder();
     diagnosis.of(Severity.REFUSAL).forEach(f -> text.append(paragraph("REFUSED", f, width)));

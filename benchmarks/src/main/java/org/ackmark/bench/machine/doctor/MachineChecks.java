@@ -7,9 +7,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.ackmark.bench.machine.IdleWatch;
 import org.ackmark.bench.machine.limit.MachineUse;
-import org.ackmark.bench.machine.limit.Pauses;
-import org.ackmark.bench.machine.limit.Wait;
 import org.ackmark.results.Quantities;
 
 /** Checks whether the machine, its kernel and this JVM run steadily, as in production. */
@@ -109,14 +108,11 @@ final class MachineChecks {
   }
 
   private static Symptom stalls(ExaminedMachine s) {
-    Optional<MachineUse> use =
-        s.trials().underLoad().filter(seen -> seen.pauses().containsKey(Wait.PAUSED_MACHINE));
-    if (use.isEmpty()) {
+    Optional<MachineUse> use = s.trials().underLoad();
+    String evidence = use.flatMap(MachineUse::describeStalls).orElse(null);
+    if (evidence == null) {
       return Symptom.unknown("stalls under load");
     }
-    Pauses pauses = use.get().pauses(Wait.PAUSED_MACHINE);
-    String evidence =
-        pauses.count() == 0 ? "no pause" : "stood still " + pauses.describe(use.get().elapsedNs());
     return use.get().stalls()
         ? Symptom.warning(
             "the machine stalls under load, which can set the p99 of a log",

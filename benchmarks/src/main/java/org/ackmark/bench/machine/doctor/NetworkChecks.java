@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.ackmark.bench.machine.IdleWatch;
 import org.ackmark.results.environment.NetworkInterface;
 
 /** Checks the network to replicas on other machines. */

@@ -11,7 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.ackmark.bench.machine.KernelFiles;
-import org.ackmark.bench.machine.MountTable;
+import org.ackmark.bench.machine.MeasuredDirectory;
 
 /**
  * Finds other measuring processes by the locks that they hold. Reads the kernel's table of locks,
@@ -54,8 +54,8 @@ final class OtherRuns {
   private static List<String> places(Path file, KernelFiles files) {
     Optional<String> own = deviceAndInode(file);
     Optional<String> mounted =
-        MountTable.read(files)
-            .holding(file)
+        MeasuredDirectory.of(file, files)
+            .mount()
             .flatMap(mount -> own.map(each -> hexadecimal(mount.device()) + inode(each)));
     return Stream.of(own, mounted).flatMap(Optional::stream).toList();
   }

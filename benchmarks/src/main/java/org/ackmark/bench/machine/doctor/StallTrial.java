@@ -6,7 +6,6 @@ import java.util.stream.Stream;
 import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.machine.limit.MachineUse;
 import org.ackmark.bench.machine.limit.MachineWatch;
-import org.ackmark.bench.machine.probe.FlushTrial;
 import org.ackmark.wal.io.Joining;
 
 /**
@@ -33,7 +32,7 @@ final class StallTrial {
             .limit(Math.min(MAX_THREADS, Runtime.getRuntime().availableProcessors()))
             .toList();
     try (MachineWatch watch = MachineWatch.start(directory, System::nanoTime)) {
-      FlushTrial.keepSyncing(directory.path(), durationNs);
+      FlushTrial.keepSyncing(directory, durationNs);
       return watch.stop().use();
     } finally {
       Joining.uninterruptibly(computing);

@@ -4,7 +4,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import org.ackmark.bench.machine.probe.FlushTrial;
+import org.ackmark.bench.machine.IdleWatch;
 import org.ackmark.results.Quantities;
 
 /** Tests whether syncs reach the device, and whether other processes use the disk. */
@@ -14,9 +14,6 @@ final class SyncChecks {
 
   /** A disk with 15,000 revolutions per minute needs 2 ms for half a revolution. */
   private static final long FASTEST_ROTATION_NS = 1_000_000;
-
-  /** The fastest devices need 8 µs; only persistent memory needs less. */
-  private static final long FASTEST_DEVICE_NS = 4_000;
 
   private static final String REACHES = "syncs reach the device";
 
@@ -46,7 +43,7 @@ final class SyncChecks {
             "%d fdatasync, %d device flushes",
             trial.get().syncs(),
             trial.get().flushes().getAsLong());
-    boolean through = s.directory().writeCache().equals(Optional.of("write through"));
+    boolean through = s.directory().isWriteThrough();
     return through || trial.get().flushesPerSync().orElse(0.0) >= MIN_FLUSHES_PER_SYNC
         ? Symptom.fine(REACHES, evidence)
         : Symptom.warning(
@@ -62,8 +59,7 @@ final class SyncChecks {
     }
     long medianNs = trial.get().medianNs();
     String evidence = "fdatasync takes " + Quantities.time(medianNs);
-    boolean memory = s.disks().stream().anyMatch(d -> d.kind().equals("pmem"));
-    if (medianNs < FASTEST_DEVICE_NS && !memory) {
+    if (s.directory().isImplausiblyFast(medianNs)) {
       return Symptom.warning(
           "a sync is faster than any device",
           evidence,

@@ -14,7 +14,7 @@ import org.ackmark.bench.machine.DirectoryException;
 import org.ackmark.bench.machine.DirectoryException.Reason;
 import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.machine.UsableDirectory;
-import org.ackmark.bench.machine.device.BlockRig;
+import org.ackmark.bench.machine.device.FuseBlockDevices;
 
 /**
  * The directory that a run works in, claimed for this process until closed. A marker file in it
@@ -85,7 +85,7 @@ public final class WorkDirectory implements AutoCloseable {
       lock = locked(path, directory);
       Marker marker = Marker.open(path);
       if (!Marker.folders(path).isEmpty()) {
-        BlockRig.removeRemains(); // such as a file system of a crash lab
+        FuseBlockDevices.removeLeftovers(); // such as a file system of a crash lab
       }
       marker.deleteFolders();
       return new WorkDirectory(path, lock, marker);

@@ -11,7 +11,7 @@ import org.ackmark.bench.machine.WriteCaps;
  * @param caps what control groups allow this process
  * @param copiesOnWrite whether its file system writes trees of metadata with each sync
  */
-public record DeviceUse(
+record DeviceUse(
     Double writesPerSecond,
     double bytesPerSecond,
     Double flushesPerSecond,

@@ -8,7 +8,7 @@ import org.ackmark.results.Limit.Cause;
 import org.ackmark.results.Quantities;
 
 /** Names the limit of a rate, or of the slowest commits. Pure. */
-public final class Limits {
+final class Limits {
   /** Pauses that take this share of the time matter to a rate. */
   private static final double LARGE_SHARE = 0.10;
 
@@ -32,13 +32,11 @@ public final class Limits {
     this.device = new DeviceLimit(machine.device(), log);
   }
 
-  /** Returns why the log was not faster, although it always had records to write. */
-  public Limit ofRate() {
+  Limit ofRate() {
     return withStalls(pausedRate().orElseGet(this::runningRate));
   }
 
-  /** Returns why an open load missed its rate, although the log always had room for more. */
-  public Limit ofLateSender() {
+  Limit ofLateSender() {
     Limit limit = ofRate();
     boolean cpusLeft = limit.cause() == Cause.PROCESSOR && !uses(machine.cpus());
     return cpusLeft ? sender("One thread could not append at this rate.") : limit;
@@ -82,8 +80,7 @@ public final class Limits {
     return machine.usedCpus() != null && machine.usedCpus() >= BUSY_CPU_SHARE * cpus;
   }
 
-  /** Returns why the slowest commits of a load that kept its rate were slow. */
-  public Limit ofSlowCommits(SlowCommits slow) {
+  Limit ofSlowCommits(SlowCommits slow) {
     String waits =
         "The %s of %s or more, by what they waited for: %s."
             .formatted(

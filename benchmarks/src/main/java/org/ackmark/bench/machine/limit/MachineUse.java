@@ -1,6 +1,11 @@
 package org.ackmark.bench.machine.limit;
 
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.ackmark.bench.machine.WriteCaps;
+import org.ackmark.results.Cost;
+import org.ackmark.results.Limit;
 
 /**
  * What the machine did during a measurement. Immutable.
@@ -28,7 +33,60 @@ public record MachineUse(
 
   private static final double MIN_STALLED_SHARE = 0.01;
 
-  public Pauses pauses(Wait kind) {
+  /**
+   * Returns a copy with the use of processors and device that a cost implies, for a measurement
+   * without a {@link MachineWatch}.
+   *
+   * @param copiesOnWrite whether the file system writes trees of metadata with each sync
+   */
+  public MachineUse withCost(Cost cost, WriteCaps caps, boolean copiesOnWrite) {
+    double commits = cost.commitsPerSecond();
+    double syncs = Objects.requireNonNullElse(cost.syncsPerCommit(), 0.0) * commits;
+    Double flushes =
+        cost.deviceFlushesPerSync() == null ? null : syncs * cost.deviceFlushesPerSync();
+    double minWrites = syncs + Objects.requireNonNullElse(flushes, 0.0);
+    DeviceUse counted =
+        cost.deviceBytesPerCommit() == null
+            ? null
+            : new DeviceUse(
+                minWrites,
+                cost.deviceBytesPerCommit() * commits,
+                flushes,
+                false,
+                caps,
+                copiesOnWrite);
+    Double used = cost.cpuNsPerCommit() == null ? null : cost.cpuNsPerCommit() * commits / 1e9;
+    return new MachineUse(
+        elapsedNs, pauses, throttledNs, lostCpuPercent, used, cpus, cpuQuota, counted);
+  }
+
+  /** Returns why a log was not faster, although it always had records to write. */
+  public Limit limitOfRate(LogUse log) {
+    return new Limits(this, log).ofRate();
+  }
+
+  /** Returns why an open load missed its rate, although the log always had room for more. */
+  public Limit limitOfLateSender(LogUse log) {
+    return new Limits(this, log).ofLateSender();
+  }
+
+  /** Returns why the slowest commits of a load that kept its rate were slow. */
+  public Limit limitOfSlowCommits(LogUse log, SlowCommits slow) {
+    return new Limits(this, log).ofSlowCommits(slow);
+  }
+
+  /** Returns the bytes per second that all processes wrote to the device; 0 if not known. */
+  public double deviceBytesPerSecond() {
+    return device == null ? 0 : device.bytesPerSecond();
+  }
+
+  /** Describes how often the machine stood still; empty if that was not measured. */
+  public Optional<String> describeStalls() {
+    return Optional.ofNullable(pauses.get(Wait.PAUSED_MACHINE))
+        .map(all -> all.count() == 0 ? "no pause" : "stood still " + all.describe(elapsedNs));
+  }
+
+  Pauses pauses(Wait kind) {
     return pauses.getOrDefault(kind, Pauses.NONE);
   }
 

@@ -9,16 +9,13 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
-import org.ackmark.bench.machine.BlockDevice;
-import org.ackmark.bench.machine.DeviceCounters;
-import org.ackmark.bench.machine.FlushCounter;
 import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.machine.LostCpu;
 import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.machine.Usage;
 import org.ackmark.bench.machine.UsageCounter;
 import org.ackmark.bench.machine.WriteCaps;
-import org.ackmark.bench.machine.probe.Quartiles;
+import org.ackmark.results.Quartiles;
 import org.ackmark.wal.io.PosixDisk;
 
 /**
@@ -37,7 +34,7 @@ public final class MachineWatch implements AutoCloseable {
   private final LongSupplier clock;
   private final LostCpu lostCpu = new LostCpu(KernelFiles.live());
   private final UsageCounter usage;
-  private final Optional<FlushCounter> flushes;
+
   private final List<Double> writesPerSecond = new ArrayList<>(); // only for the watching thread
   private final CompletableFuture<Void> started = new CompletableFuture<>();
   private final CompletableFuture<Seen> seen = new CompletableFuture<>();
@@ -48,7 +45,18 @@ public final class MachineWatch implements AutoCloseable {
    *
    * @param pauses the longest pauses of each kind, by the watch's clock
    */
-  public record Seen(MachineUse use, Map<Wait, List<Span>> pauses) {}
+  public record Seen(MachineUse use, Map<Wait, List<Span>> pauses) {
+    /**
+     * Finds out what the commits that took at least {@code fromNs} waited for.
+     *
+     * @param rolls the changes of segment
+     * @param calls the longest calls to the device
+     */
+    public SlowCommits slowCommits(
+        List<Span> commits, long fromNs, List<Span> rolls, List<Span> calls) {
+      return new Attribution(pauses, rolls, calls).of(commits, fromNs);
+    }
+  }
 
   private record Reading(
       long atNs,
@@ -62,7 +70,6 @@ public final class MachineWatch implements AutoCloseable {
     this.directory = directory;
     this.clock = clock;
     this.usage = UsageCounter.of(directory);
-    this.flushes = FlushCounter.of(directory);
   }
 
   /** Starts a watch, and returns when it has read the counters. */
@@ -103,7 +110,7 @@ public final class MachineWatch implements AutoCloseable {
       meter.look();
       long nowNs = clock.getAsLong();
       if (nowNs - sampledNs >= SAMPLE_NS && writesPerSecond.size() < MAX_SAMPLES) {
-        Optional<Long> writes = writes();
+        Optional<Long> writes = directory.writes();
         perSecond(sampled, writes, nowNs - sampledNs).ifPresent(writesPerSecond::add);
         sampledNs = nowNs;
         sampled = writes;
@@ -126,12 +133,8 @@ public final class MachineWatch implements AutoCloseable {
         usage.read(),
         lostCpu.read(),
         lostCpu.withheldNs(),
-        writes(),
-        flushes.map(FlushCounter::read).orElse(OptionalLong.empty()));
-  }
-
-  private Optional<Long> writes() {
-    return directory.device().flatMap(BlockDevice::counters).map(DeviceCounters::writes);
+        directory.writes(),
+        directory.flushes());
   }
 
   private static Optional<Double> perSecond(Optional<Long> from, Optional<Long> to, long ns) {

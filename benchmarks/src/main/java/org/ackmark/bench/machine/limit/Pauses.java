@@ -3,7 +3,7 @@ package org.ackmark.bench.machine.limit;
 import org.ackmark.results.Quantities;
 
 /** The sum of all pauses of one kind. Immutable. */
-public record Pauses(long count, long totalNs, long longestNs) {
+record Pauses(long count, long totalNs, long longestNs) {
   public static final Pauses NONE = new Pauses(0, 0, 0);
 
   Pauses plus(long lengthNs) {

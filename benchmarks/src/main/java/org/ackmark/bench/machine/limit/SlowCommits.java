@@ -4,15 +4,22 @@ import static java.util.stream.Collectors.joining;
 
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.Map;
 import org.ackmark.results.Quantities;
 
 /**
  * The slowest commits of a load, counted by what they waited for. Immutable.
  *
+ * <p>They are found from a {@link Span} for each commit, whose note is the number of records in
+ * front of it, or {@link #SENT_LATE}.
+ *
  * @param fromNs response time from which a commit counted as slow
  */
 public record SlowCommits(long fromNs, Map<Wait, Long> byWait) {
+  /** The note of a commit that waited longer for its sender than for the log. */
+  public static final long SENT_LATE = -1;
+
   public SlowCommits {
     byWait = Map.copyOf(byWait);
   }
@@ -21,7 +28,17 @@ public record SlowCommits(long fromNs, Map<Wait, Long> byWait) {
     return byWait.values().stream().mapToLong(Long::longValue).sum();
   }
 
-  public long count(Wait wait) {
+  /** Returns the number of all slow commits and of each kind, by the names of their metrics. */
+  public Map<String, Long> metrics() {
+    Map<String, Long> counts = new HashMap<>();
+    counts.put("slowCommits", count());
+    for (Wait wait : Wait.values()) {
+      counts.put(wait.metric(), count(wait));
+    }
+    return counts;
+  }
+
+  long count(Wait wait) {
     return byWait.getOrDefault(wait, 0L);
   }
 

@@ -3,7 +3,7 @@ package org.ackmark.bench.machine.limit;
 import java.util.List;
 
 /** What a slow commit can have waited for. */
-public enum Wait {
+enum Wait {
   /** A collection that the JVM itself reports. */
   JVM_PAUSE("slowByJvmPause", "JVM pause"),
   /** The process stood still: the host, a CPU quota or a signal stopped it. */

@@ -39,6 +39,12 @@ public final class Floor implements AutoCloseable {
    */
   public static Floor open(Disk disk, FileMethod method, int sizeBytes, long fileBytes)
       throws IOException {
+    return open(disk, freeName(disk), method, sizeBytes, fileBytes);
+  }
+
+  /** Creates the file under a given name, in place of one that a killed process has left. */
+  public static Floor open(Disk disk, String name, FileMethod method, int sizeBytes, long fileBytes)
+      throws IOException {
     if (sizeBytes < 1 || fileBytes < sizeBytes) {
       throw new IllegalArgumentException("sizeBytes=" + sizeBytes + " fileBytes=" + fileBytes);
     }
@@ -46,7 +52,7 @@ public final class Floor implements AutoCloseable {
       throw new IllegalArgumentException(
           "sizeBytes=" + sizeBytes + " is not a multiple of blockBytes=" + disk.blockBytes());
     }
-    String name = freeName(disk);
+    ZeroedFile.delete(disk, name);
     try {
       ZeroedFile.create(disk, name, fileBytes);
       LogFile file = disk.open(name, method);

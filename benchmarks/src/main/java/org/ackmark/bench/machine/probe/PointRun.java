@@ -3,9 +3,8 @@ package org.ackmark.bench.machine.probe;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalLong;
-import org.ackmark.bench.machine.FlushCounter;
+import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.machine.probe.ProbeMethod.Layout;
 import org.ackmark.results.ProbePoint;
 import org.ackmark.results.latency.LatencyHistogram;
@@ -15,17 +14,16 @@ import org.ackmark.wal.io.LogFile;
 /** One setting of a probe, and its slices. For one thread. */
 final class PointRun {
   private final Setting setting;
-  private final Optional<FlushCounter> flushCounter;
+  private final MeasuredDirectory directory;
   private final LatencyHistogram latencies = new LatencyHistogram();
   private final List<Slice> slices = new ArrayList<>();
   private long flushes;
-  private boolean flushesKnown;
+  private boolean flushesKnown = true;
   private String skipped; // null unless the method is not possible here
 
-  PointRun(Setting setting, Optional<FlushCounter> flushCounter) {
+  PointRun(Setting setting, MeasuredDirectory directory) {
     this.setting = setting;
-    this.flushCounter = flushCounter;
-    this.flushesKnown = flushCounter.isPresent();
+    this.directory = directory;
   }
 
   Setting setting() {
@@ -70,7 +68,7 @@ final class PointRun {
   private void measure(LogFile file, long fileBytes, long sliceNs, long sliceBytes)
       throws IOException {
     long maxOperations = Math.max(1, sliceBytes / setting.sizeBytes());
-    OptionalLong before = flushCount();
+    OptionalLong before = directory.flushes();
     ProbeMethod method = setting.method();
     boolean circular = method.layout() == Layout.ZEROED;
     WriteLoop loop =
@@ -79,13 +77,9 @@ final class PointRun {
         setting.queueDepth() == 1
             ? loop.run(sliceNs, maxOperations, latencies)
             : loop.run(setting.queueDepth(), sliceNs, maxOperations, latencies));
-    OptionalLong after = flushCount();
+    OptionalLong after = directory.flushes();
     flushesKnown &= before.isPresent() && after.isPresent();
     flushes += after.orElse(0) - before.orElse(0);
-  }
-
-  private OptionalLong flushCount() {
-    return flushCounter.map(FlushCounter::read).orElse(OptionalLong.empty());
   }
 
   ProbePoint point() {

@@ -4,8 +4,6 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import org.ackmark.bench.machine.FlushCounter;
 import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.machine.UsableDirectory;
 import org.ackmark.wal.io.Disk;
@@ -47,9 +45,20 @@ public final class Probe {
     return run(new PosixDisk(directory.path()), progress);
   }
 
+  /**
+   * Repeats the rounds of the plan for a given time, however many bytes that takes, and keeps the
+   * results of each interval apart. Ends early if a method is not possible here.
+   *
+   * @param progress receives the seconds that have passed, and their total
+   * @throws IOException if a write or a sync failed, so the device can't be trusted
+   */
+  public ProbeSeries sustain(long totalNs, Progress progress) throws IOException {
+    return new SustainedProbe(directory, plan, totalNs).run(progress);
+  }
+
   ProbeResult run(Disk disk, Progress progress) throws IOException {
-    Optional<FlushCounter> flushCounter = FlushCounter.of(directory);
-    List<PointRun> runs = plan.settings().stream().map(s -> new PointRun(s, flushCounter)).toList();
+
+    List<PointRun> runs = plan.settings().stream().map(s -> new PointRun(s, directory)).toList();
     try (ProbeFiles files = new ProbeFiles(disk, directory.path(), plan)) {
       warmUp(files);
       measure(files, runs, progress);
@@ -64,7 +73,7 @@ public final class Probe {
       if (!seen.contains(setting.method())) {
         seen.add(setting.method());
         long warmUpNs = Math.min(WARM_UP_NS, plan.sliceNs());
-        slice(new PointRun(setting, Optional.empty()), files, warmUpNs);
+        slice(new PointRun(setting, directory), files, warmUpNs);
       }
     }
   }

@@ -69,7 +69,13 @@ final class ProbeFiles implements AutoCloseable {
       Tool.of(command, FALLOCATE_TIMEOUT).runAsIo();
     } catch (ToolException e) {
       throw new UnavailableException(
-          e, "the command fallocate is not installed", "fallocate refused by the file system");
+          switch (e.reason()) {
+            case NOT_STARTED -> "the command fallocate is not installed";
+            case EXIT_CODE ->
+                "fallocate refused by the file system: "
+                    + e.firstLine().orElse("it printed nothing");
+            case KILLED -> e.getMessage();
+          });
     }
   }
 

@@ -4,8 +4,6 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import org.ackmark.bench.machine.FlushCounter;
 import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.machine.UsableDirectory;
 import org.ackmark.bench.machine.probe.ProbeMethod.Layout;
@@ -19,7 +17,7 @@ import org.ackmark.wal.io.PosixDisk;
  * {@value #MAX_INTERVALS} intervals of a few kB. Blocks while it writes. Deletes its files before
  * it returns or throws. For one thread, once.
  */
-public final class SustainedProbe {
+final class SustainedProbe {
   /** One for each minute of a day. */
   static final int MAX_INTERVALS = 1_440;
 
@@ -29,7 +27,7 @@ public final class SustainedProbe {
   private final ProbePlan plan;
   private final long totalNs;
   private final long intervalNs;
-  private final Optional<FlushCounter> flushCounter;
+
   private final List<ProbeSeries.Interval> intervals = new ArrayList<>();
   private List<PointRun> runs; // of the current interval
   private long startNs;
@@ -40,17 +38,11 @@ public final class SustainedProbe {
     this.totalNs = totalNs;
     this.intervalNs =
         Math.max(plan.durationNs() / plan.rounds(), Math.ceilDiv(totalNs, MAX_INTERVALS));
-    this.flushCounter = FlushCounter.of(directory);
+
     this.runs = newRuns();
   }
 
-  /**
-   * Measures until the time is over, or until a method turns out not to be possible here.
-   *
-   * @param progress receives the seconds that have passed, and their total
-   * @throws IOException if a write or a sync failed, so the device can't be trusted
-   */
-  public ProbeSeries run(Probe.Progress progress) throws IOException {
+  ProbeSeries run(Probe.Progress progress) throws IOException {
     UsableDirectory.check(directory.path(), plan.occupiedBytes());
     Disk disk = new PosixDisk(directory.path());
     startNs = System.nanoTime();
@@ -100,7 +92,7 @@ public final class SustainedProbe {
   }
 
   private List<PointRun> newRuns() {
-    return plan.settings().stream().map(setting -> new PointRun(setting, flushCounter)).toList();
+    return plan.settings().stream().map(setting -> new PointRun(setting, directory)).toList();
   }
 
   private static ProbeSeries.Sample sample(PointRun run) {

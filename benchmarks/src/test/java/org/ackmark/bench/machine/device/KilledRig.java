@@ -11,7 +11,7 @@ final class KilledRig {
   public static void main(String[] args) throws Exception {
     Path work = Path.of(args[0]);
     PagedImage empty = Rig.empty(FileSystemType.EXT4);
-    BlockRig.Device served = BlockRig.open(work).attach("served", empty);
+    FuseBlockDevices.Device served = FuseBlockDevices.open(work).attach("served", empty);
     MountedFileSystem.mount(served.path(), work.resolve("served"), FileSystemType.EXT4, "");
     MemoryDevice memory = MemoryDevice.open("memory", empty.sizeBytes());
     memory.load(empty);

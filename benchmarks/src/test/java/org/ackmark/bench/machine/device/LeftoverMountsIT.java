@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.ackmark.bench.machine.KernelFiles;
-import org.ackmark.bench.machine.MountTable;
+import org.ackmark.bench.machine.Mount;
 import org.ackmark.bench.machine.doctor.WorkDirectory;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -42,7 +42,7 @@ class LeftoverMountsIT {
           MountedFileSystem.mount(device.path(), ours, FileSystemType.EXT4, "")) {
         Process killed = killed(KilledRig.class, "mounted", work, each -> leftMounts(each, 1));
 
-        BlockRig.open(work).close();
+        FuseBlockDevices.open(work).close();
         assertEquals(List.of(volume.folder()), mounts());
         assertEquals(List.of(), devices(owner(killed)));
         try (Stream<Path> left = Files.list(work)) {
@@ -66,7 +66,7 @@ class LeftoverMountsIT {
   void shouldFreeProcessThatWasKilledWhileItWaitedForItself() throws Exception {
     Process stuck =
         killed(StuckRig.class, "mounting", work, each -> !each.waitFor(1, TimeUnit.SECONDS));
-    BlockRig.open(work).close();
+    FuseBlockDevices.open(work).close();
     assertTrue(stuck.waitFor(60, TimeUnit.SECONDS), "it still waits");
     assertEquals(List.of(), mounts());
     assertEquals(List.of(), devices(owner(stuck)));
@@ -95,7 +95,7 @@ class LeftoverMountsIT {
       if (remains.areThere(killed)) {
         return killed;
       }
-      BlockRig.removeRemains();
+      FuseBlockDevices.removeLeftovers();
     }
     throw new AssertionError("a killed process leaves nothing");
   }
@@ -130,7 +130,7 @@ class LeftoverMountsIT {
   }
 
   private List<Path> mounts() {
-    return MountTable.read(KernelFiles.live()).mounts().stream()
+    return Mount.all(KernelFiles.live()).stream()
         .map(m -> m.point())
         .filter(p -> p.startsWith(work))
         .toList();

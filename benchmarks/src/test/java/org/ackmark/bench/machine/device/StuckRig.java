@@ -13,7 +13,7 @@ final class StuckRig {
   public static void main(String[] args) throws Exception {
     Path work = Path.of(args[0]);
     BlockImage silent = new Silent(FileSystemType.EXT4.smallBytes());
-    BlockRig.Device device = BlockRig.open(work).attach("silent", silent);
+    FuseBlockDevices.Device device = FuseBlockDevices.open(work).attach("silent", silent);
     MountedFileSystem.mount(device.path(), work.resolve("never"), FileSystemType.EXT4, "");
   }
 

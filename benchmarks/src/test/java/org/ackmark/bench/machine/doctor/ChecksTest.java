@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.ackmark.bench.machine.CannedTree;
 import org.ackmark.bench.machine.DirectoryException.Reason;
-import org.ackmark.bench.machine.limit.Pauses;
+import org.ackmark.bench.machine.IdleWatch;
 import org.ackmark.results.Finding;
 import org.ackmark.results.Finding.Severity;
 import org.junit.jupiter.api.Test;
@@ -116,8 +116,7 @@ class ChecksTest {
   @ParameterizedTest
   @CsvSource({"10, 140, WARNING", "1, 140, OK", "4, 5, OK"})
   void shouldWarnOfAMachineThatStallsOftenAndLong(long count, long totalMs, Severity severity) {
-    Pauses stalls = new Pauses(count, totalMs * 1_000_000, totalMs * 1_000_000 / count);
-    DirectoryTrials trials = Subjects.trials(120_000, 100, 0, stalls);
+    DirectoryTrials trials = Subjects.trials(120_000, 100, 0, count, totalMs * 1_000_000);
     Diagnosis diagnosis = Doctor.diagnose(Subjects.of("md-raid1", "/no/such", root, trials));
     assertEquals(severity, finding(diagnosis, "D39").severity());
   }

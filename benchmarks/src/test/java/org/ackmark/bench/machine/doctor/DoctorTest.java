@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
-import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.results.Finding;
 import org.ackmark.results.Finding.Severity;
 import org.junit.jupiter.api.Test;
@@ -23,7 +22,7 @@ class DoctorTest {
     Path target = Files.createDirectories(Path.of("target"));
     Path directory = Files.createTempDirectory(target, "doctor-test-");
     try {
-      Diagnosis diagnosis = new Doctor(KernelFiles.live()).examine(directory, BRIEF);
+      Diagnosis diagnosis = Doctor.examine(directory, BRIEF);
       boolean memory = diagnosis.of(Severity.REFUSAL).stream().anyMatch(f -> f.id().equals("D02"));
       assertEquals(memory ? 3 : 38, diagnosis.findings().size());
       try (Stream<Path> left = Files.list(directory)) {
@@ -36,8 +35,7 @@ class DoctorTest {
 
   @Test
   void shouldRefuseAMissingDirectoryWithoutAnException() {
-    Diagnosis diagnosis =
-        new Doctor(KernelFiles.live()).examine(temporary.resolve("missing/deep"), BRIEF);
+    Diagnosis diagnosis = Doctor.examine(temporary.resolve("missing/deep"), BRIEF);
     assertTrue(diagnosis.refused());
     Finding finding = diagnosis.of(Severity.REFUSAL).getFirst();
     assertEquals("D01", finding.id());
@@ -51,7 +49,7 @@ class DoctorTest {
     org.junit.jupiter.api.Assumptions.assumeTrue(
         Files.isWritable(shared) && Files.getFileStore(shared).type().equals("tmpfs"),
         "no tmpfs at /dev/shm");
-    Diagnosis diagnosis = new Doctor(KernelFiles.live()).examine(shared, BRIEF);
+    Diagnosis diagnosis = Doctor.examine(shared, BRIEF);
     assertEquals("D02", diagnosis.of(Severity.REFUSAL).getFirst().id());
   }
 }

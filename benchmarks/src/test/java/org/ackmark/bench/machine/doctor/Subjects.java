@@ -3,18 +3,15 @@ package org.ackmark.bench.machine.doctor;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.ackmark.bench.machine.CannedTree;
 import org.ackmark.bench.machine.DirectoryException;
+import org.ackmark.bench.machine.IdleWatch;
 import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.machine.Surroundings;
-import org.ackmark.bench.machine.limit.MachineUse;
-import org.ackmark.bench.machine.limit.Pauses;
-import org.ackmark.bench.machine.limit.Wait;
-import org.ackmark.bench.machine.probe.FlushTrial;
+import org.ackmark.bench.machine.limit.Samples;
 
 /** Subjects for the doctor's rules: canned machines, and trials that went as told. */
 final class Subjects {
@@ -26,16 +23,17 @@ final class Subjects {
   private Subjects() {}
 
   static DirectoryTrials trials(long medianNs, long flushes, double busyPercent) {
-    return trials(medianNs, flushes, busyPercent, Pauses.NONE);
+    return trials(medianNs, flushes, busyPercent, 0, 0);
   }
 
-  static DirectoryTrials trials(long medianNs, long flushes, double busyPercent, Pauses stalls) {
+  static DirectoryTrials trials(
+      long medianNs, long flushes, double busyPercent, long stalls, long stalledNs) {
     return new DirectoryTrials(
         Optional.of(new IdleWatch(Optional.of(busyPercent), 42, Optional.of(0.1), 0)),
         Optional.of(new FlushTrial(100, medianNs, OptionalLong.of(flushes))),
         Optional.of(
-            new MachineUse(
-                1_000_000_000, Map.of(Wait.PAUSED_MACHINE, stalls), 0, null, null, 2, null, null)),
+            Samples.stalled(
+                1_000_000_000, stalls, stalledNs, stalledNs / Math.max(1, stalls), null)),
         Optional.empty(),
         false,
         Optional.empty());

@@ -7,19 +7,19 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** An empty folder below the build's: on a disk more often than the temporary folder is. */
-final class BuildDirectory implements AutoCloseable {
+public final class BuildDirectory implements AutoCloseable {
   private final Path path;
 
-  BuildDirectory() throws IOException {
+  public BuildDirectory() throws IOException {
     Path target = Files.createDirectories(Path.of("target"));
     path = Files.createTempDirectory(target.toAbsolutePath(), "probe-test-");
   }
 
-  Path path() {
+  public Path path() {
     return path;
   }
 
-  List<String> names() throws IOException {
+  public List<String> names() throws IOException {
     try (Stream<Path> files = Files.list(path)) {
       return files.map(p -> p.getFileName().toString()).sorted().toList();
     }

@@ -12,8 +12,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.ackmark.bench.machine.DirectoryException;
-import org.ackmark.bench.machine.FlushCounter;
 import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.results.ProbePoint;
 import org.junit.jupiter.api.AfterEach;
@@ -99,25 +99,25 @@ class ProbeTest {
   /** The proof that the measured calls are syncs: the device counts them. */
   @Test
   void shouldFlushTheDeviceOnEachSync() throws IOException {
-    Optional<FlushCounter> counter = FlushCounter.of(measured());
+    OptionalLong counter = measured().flushes();
     Assumptions.assumeTrue(
         counter.isPresent(), () -> "no flush counter below " + measured().fileSystem());
     Assumptions.assumeTrue(
         measured().writeCache().equals(Optional.of("write back")), "no volatile cache to flush");
-    long before = counter.get().read().orElseThrow();
+    long before = measured().flushes().orElseThrow();
     List<Setting> settings =
         List.of(
             new Setting(ProbeMethod.FDATASYNC, BLOCK_BYTES, 1),
             new Setting(ProbeMethod.FSYNC, BLOCK_BYTES, 1),
             new Setting(ProbeMethod.DSYNC, BLOCK_BYTES, 1));
     ProbeResult result = run(settings);
-    assertTrue(counter.get().read().orElseThrow() > before);
+    assertTrue(measured().flushes().orElseThrow() > before);
     for (ProbePoint point : result.points()) {
       assertNotNull(point.deviceFlushesPerSync());
     }
     double flushes =
         result.measured(ProbeMethod.FDATASYNC, BLOCK_BYTES, 1).orElseThrow().deviceFlushesPerSync();
-    assertTrue(flushes >= Verdict.MIN_FLUSHES_PER_SYNC, "flushes per fdatasync: " + flushes);
+    assertTrue(flushes >= 0.9, "flushes per fdatasync: " + flushes);
   }
 
   @Test

@@ -1,13 +1,8 @@
-package org.ackmark.bench.machine.doctor;
+package org.ackmark.bench.machine;
 
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
-import org.ackmark.bench.machine.BlockDevice;
-import org.ackmark.bench.machine.CpuTime;
-import org.ackmark.bench.machine.DeviceCounters;
-import org.ackmark.bench.machine.KernelFiles;
-import org.ackmark.bench.machine.NetworkReader;
 
 /**
  * The activity of disks and processors while this process was idle.
@@ -17,13 +12,15 @@ import org.ackmark.bench.machine.NetworkReader;
  * @param stealPercent share of the processor time that the hypervisor gave to other machines
  * @param networkErrors number of damaged packets on physical network interfaces
  */
-record IdleWatch(
+public record IdleWatch(
     Optional<Double> busyPercent,
     long requests,
     Optional<Double> stealPercent,
     long networkErrors) {
   /** The system's own activity stays below this. */
-  static final double QUIET_PERCENT = 5;
+  public static final double QUIET_PERCENT = 5;
+
+  public static final long DEFAULT_WATCH_NS = DiskWait.bounded(2_000_000_000L);
 
   private static final int MAX_WATCHES = 5;
 
@@ -31,7 +28,7 @@ record IdleWatch(
    * Watches until the disks are idle, because earlier writes may still be written back; at most
    * five times.
    */
-  static IdleWatch run(List<BlockDevice> disks, KernelFiles files, long watchNs) {
+  public static IdleWatch run(List<BlockDevice> disks, KernelFiles files, long watchNs) {
     IdleWatch watch = once(disks, files, watchNs);
     for (int i = 1; i < MAX_WATCHES && watch.busyPercent.orElse(0.0) > QUIET_PERCENT; i++) {
       watch = once(disks, files, watchNs);

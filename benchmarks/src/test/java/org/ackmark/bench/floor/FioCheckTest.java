@@ -1,4 +1,4 @@
-package org.ackmark.bench.machine.probe;
+package org.ackmark.bench.floor;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -7,7 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.util.List;
-import org.ackmark.bench.machine.probe.FioReport.FioComparison;
+import org.ackmark.bench.floor.FioReport.FioComparison;
+import org.ackmark.bench.machine.probe.BuildDirectory;
+import org.ackmark.results.Quartiles;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 
@@ -26,13 +28,13 @@ class FioCheckTest {
   @Test
   void shouldReportFiosErrors() {
     assertThrows(
-        UnavailableException.class,
+        FioCheck.FioException.class,
         () -> FioCheck.opsPerSecond("{\"jobs\": [{\"error\": 22, \"write\": {\"iops\": 0}}]}"));
     assertThrows(
-        UnavailableException.class,
+        FioCheck.FioException.class,
         () -> FioCheck.opsPerSecond("{\"jobs\": [{\"error\": 0, \"write\": {\"iops\": 0}}]}"));
-    UnavailableException failure =
-        assertThrows(UnavailableException.class, () -> FioCheck.opsPerSecond("fio: broken\n"));
+    FioCheck.FioException failure =
+        assertThrows(FioCheck.FioException.class, () -> FioCheck.opsPerSecond("fio: broken\n"));
     assertEquals("fio reported an error: fio: broken", failure.getMessage());
   }
 

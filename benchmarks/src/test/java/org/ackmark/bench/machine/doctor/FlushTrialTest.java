@@ -1,4 +1,4 @@
-package org.ackmark.bench.machine.probe;
+package org.ackmark.bench.machine.doctor;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -8,6 +8,10 @@ import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.ackmark.bench.machine.KernelFiles;
+import org.ackmark.bench.machine.MeasuredDirectory;
+import org.ackmark.bench.machine.probe.BuildDirectory;
+import org.ackmark.bench.machine.probe.DirectTrial;
 import org.junit.jupiter.api.Test;
 
 class FlushTrialTest {
@@ -16,7 +20,8 @@ class FlushTrialTest {
   void shouldWriteAndDeleteItsFile() throws IOException {
     try (BuildDirectory directory = new BuildDirectory()) {
       Files.createFile(directory.path().resolve(".ackmark-flush-trial")); // a killed run left it
-      FlushTrial trial = FlushTrial.run(directory.path(), Optional.empty(), 3);
+      KernelFiles withoutCounters = KernelFiles.under(directory.path());
+      FlushTrial trial = FlushTrial.run(MeasuredDirectory.of(directory.path(), withoutCounters), 3);
       assertEquals(3, trial.syncs());
       assertTrue(trial.medianNs() > 0);
       assertEquals(Optional.empty(), trial.flushesPerSync());

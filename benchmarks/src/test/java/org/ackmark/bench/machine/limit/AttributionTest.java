@@ -1,12 +1,10 @@
-package org.ackmark.bench.load;
+package org.ackmark.bench.machine.limit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
-import org.ackmark.bench.machine.limit.Span;
-import org.ackmark.bench.machine.limit.Wait;
 import org.junit.jupiter.api.Test;
 
 class AttributionTest {
@@ -41,7 +39,7 @@ class AttributionTest {
     Attribution attribution =
         new Attribution(Map.of(Wait.JVM_PAUSE, from(0, 110)), from(0, 149), from(180, 500));
     assertEquals(Wait.QUEUE, waitOf(attribution, 1));
-    assertEquals(Wait.SENDER, waitOf(attribution, Attribution.SENT_LATE));
+    assertEquals(Wait.SENDER, waitOf(attribution, SlowCommits.SENT_LATE));
     assertEquals(Wait.UNKNOWN, waitOf(attribution, 0));
   }
 

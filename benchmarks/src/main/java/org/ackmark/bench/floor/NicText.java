@@ -1,13 +1,14 @@
-package org.ackmark.bench.replicas;
+package org.ackmark.bench.floor;
 
 import java.util.List;
+import org.ackmark.bench.replicas.NicProbe;
 import org.ackmark.results.ProbePoint;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.text.Columns;
 import org.ackmark.results.text.Paragraphs;
 import org.ackmark.results.text.TableStyle;
 
-public final class NicText {
+final class NicText {
   private NicText() {}
 
   /** Returns a table of the round trips to a place such as loopback, and conclusions. */

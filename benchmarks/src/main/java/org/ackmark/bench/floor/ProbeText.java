@@ -1,4 +1,4 @@
-package org.ackmark.bench.machine.probe;
+package org.ackmark.bench.floor;
 
 import java.util.List;
 import java.util.Optional;
@@ -6,6 +6,9 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.ackmark.bench.machine.MeasuredDirectory;
+import org.ackmark.bench.machine.probe.ProbeMethod;
+import org.ackmark.bench.machine.probe.ProbePlan;
+import org.ackmark.bench.machine.probe.ProbeResult;
 import org.ackmark.results.ProbePoint;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.text.Columns;
@@ -16,7 +19,7 @@ import org.ackmark.results.text.TableStyle;
  * Renders the device floor on one screen. Below 100 columns it omits the descriptions of the
  * methods.
  */
-public final class ProbeText {
+final class ProbeText {
   private static final int FULL_WIDTH = 100;
 
   private final ProbeResult result;
@@ -39,7 +42,7 @@ public final class ProbeText {
     screen.sizes();
     screen.depths(usualBytes);
     screen.text.line("");
-    Verdict.sentences(directory, result)
+    ProbeVerdict.sentences(directory, result)
         .forEach(sentence -> screen.text.paragraph("verdict: " + sentence));
     return screen.text.shown();
   }

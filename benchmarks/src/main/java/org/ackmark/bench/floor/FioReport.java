@@ -1,8 +1,9 @@
-package org.ackmark.bench.machine.probe;
+package org.ackmark.bench.floor;
 
 import java.util.List;
 import java.util.Locale;
 import org.ackmark.results.Quantities;
+import org.ackmark.results.Quartiles;
 import org.ackmark.results.text.Columns;
 import org.ackmark.results.text.TableStyle;
 
@@ -11,7 +12,7 @@ import org.ackmark.results.text.TableStyle;
  *
  * @param unavailable why fio was not run; null if it was
  */
-public record FioReport(String unavailable, List<FioComparison> comparisons) {
+record FioReport(String unavailable, List<FioComparison> comparisons) {
   public static final double AGREEMENT_PERCENT = 10;
 
   public FioReport {

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-class BlockRigIT {
+class FuseBlockDevicesIT {
   private static final String WRITE_AND_SYNC = "dd if=/dev/zero of=file bs=4096 count=1 conv=fsync";
 
   @TempDir private Path work;
@@ -25,8 +25,8 @@ class BlockRigIT {
     Rig.need(type);
     VolatileImage disk = new VolatileImage(Rig.empty(type));
     PagedImage left;
-    try (BlockRig rig = BlockRig.open(work);
-        BlockRig.Device device = rig.attach("disk", disk);
+    try (FuseBlockDevices rig = FuseBlockDevices.open(work);
+        FuseBlockDevices.Device device = rig.attach("disk", disk);
         MountedFileSystem volume =
             MountedFileSystem.mount(device.path(), work.resolve("live"), type, "")) {
       String script = "echo safe >a && sync a && echo lost >b && cat b";
@@ -46,8 +46,8 @@ class BlockRigIT {
     VolatileImage disk = new VolatileImage(Rig.empty(type));
     PagedImage afterPowerCut;
     PagedImage afterPanic;
-    try (BlockRig rig = BlockRig.open(work);
-        BlockRig.Device device = rig.attach("disk", disk);
+    try (FuseBlockDevices rig = FuseBlockDevices.open(work);
+        FuseBlockDevices.Device device = rig.attach("disk", disk);
         MountedFileSystem volume =
             MountedFileSystem.mount(device.path(), work.resolve("live"), type, "")) {
       Rig.shell(volume.folder(), 0, WRITE_AND_SYNC);
@@ -75,8 +75,8 @@ class BlockRigIT {
 
   private String syncFailure(Consumer<VolatileImage> fault) throws Exception {
     VolatileImage disk = new VolatileImage(Rig.empty(FileSystemType.EXT4));
-    try (BlockRig rig = BlockRig.open(work);
-        BlockRig.Device device = rig.attach("disk", disk);
+    try (FuseBlockDevices rig = FuseBlockDevices.open(work);
+        FuseBlockDevices.Device device = rig.attach("disk", disk);
         MountedFileSystem volume =
             MountedFileSystem.mount(device.path(), work.resolve("live"), FileSystemType.EXT4, "")) {
       fault.accept(disk);
@@ -94,8 +94,8 @@ class BlockRigIT {
             throw new IllegalArgumentException("offset=" + offset);
           }
         };
-    BlockRig rig = BlockRig.open(work);
-    try (BlockRig.Device device = rig.attach("faulty", faulty)) {
+    FuseBlockDevices rig = FuseBlockDevices.open(work);
+    try (FuseBlockDevices.Device device = rig.attach("faulty", faulty)) {
       Path folder = work.resolve("live");
       assertThrows(
           IOException.class,

@@ -1,4 +1,4 @@
-package org.ackmark.bench.machine.probe;
+package org.ackmark.bench.floor;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -14,6 +14,8 @@ import java.util.Locale;
 import java.util.OptionalDouble;
 import org.ackmark.bench.machine.CannedTree;
 import org.ackmark.bench.machine.MeasuredDirectory;
+import org.ackmark.bench.machine.probe.ProbeMethod;
+import org.ackmark.bench.machine.probe.ProbeResult;
 import org.ackmark.results.Latency;
 import org.ackmark.results.ProbePoint;
 import org.ackmark.results.text.TableStyle;
@@ -98,7 +100,7 @@ class ProbeTextTest {
   private String verdict(String tree, Double flushes, double perSecond, double drift) {
     ProbePoint point = ProbePoint.measured("fdatasync", 4096, 1, perSecond, LATENCY, flushes);
     ProbeResult result = new ProbeResult(List.of(point), OptionalDouble.of(drift));
-    return String.join("\n", Verdict.sentences(directory(tree), result));
+    return String.join("\n", ProbeVerdict.sentences(directory(tree), result));
   }
 
   @Test
@@ -136,6 +138,6 @@ class ProbeTextTest {
             List.of(ProbePoint.skipped("direct-dsync", 512, 1, "refused")), OptionalDouble.empty());
     assertEquals(
         List.of("no durable write was measured"),
-        Verdict.sentences(directory("ext4-virtio"), nothing));
+        ProbeVerdict.sentences(directory("ext4-virtio"), nothing));
   }
 }

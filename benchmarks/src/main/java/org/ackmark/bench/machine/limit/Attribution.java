@@ -1,4 +1,4 @@
-package org.ackmark.bench.load;
+package org.ackmark.bench.machine.limit;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -7,9 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.ackmark.bench.machine.limit.SlowCommits;
-import org.ackmark.bench.machine.limit.Span;
-import org.ackmark.bench.machine.limit.Wait;
 
 /**
  * Finds out what slow commits waited for. A cause applies if it covers at least half of the time
@@ -18,12 +15,6 @@ import org.ackmark.bench.machine.limit.Wait;
  * record was sent late, or it waited behind other records that were under way. Immutable.
  */
 final class Attribution {
-  /** The metric that counts the examined commits: the 20,000 slowest if there are more. */
-  static final String SLOW_COMMITS = "slowCommits";
-
-  /** The note of a commit that waited longer for its sender than for the log. */
-  static final long SENT_LATE = -1;
-
   /** A commit that spans many more calls than this waited for the records in front of it. */
   private static final int MAX_CALLS_PER_COMMIT = 20;
 
@@ -43,7 +34,7 @@ final class Attribution {
 
   /**
    * Counts the commits that took at least {@code fromNs}. The note of a commit is the number of
-   * records in front of it, or {@link #SENT_LATE}.
+   * records in front of it, or {@link SlowCommits#SENT_LATE}.
    */
   SlowCommits of(List<Span> commits, long fromNs) {
     Coverage device =
@@ -73,7 +64,7 @@ final class Attribution {
     if (isHalf(callsAndPauses.coveredNs(commit) - pausedNs, commit)) {
       return Wait.DEVICE;
     }
-    if (commit.note() == SENT_LATE) {
+    if (commit.note() == SlowCommits.SENT_LATE) {
       return Wait.SENDER;
     }
     boolean mixed = isHalf(2 * pausedNs, commit); // then the rest is not all queue either

@@ -13,13 +13,13 @@ import java.nio.file.Path;
  * <p>One per process, safe from any thread. Files on its devices are for other processes: a page
  * fault of this one on them would wait for itself, as a safepoint stops the threads that answer.
  */
-public final class BlockRig implements AutoCloseable {
+public final class FuseBlockDevices implements AutoCloseable {
   private final String owner = MountOwner.self().text();
   private final Images images = new Images();
   private final Path folder;
   private final FuseServer server;
 
-  private BlockRig(Path workFolder) throws IOException {
+  private FuseBlockDevices(Path workFolder) throws IOException {
     folder = workFolder.toAbsolutePath().resolve(owner);
     server = FuseServer.mount(owner, folder, images);
   }
@@ -55,13 +55,13 @@ public final class BlockRig implements AutoCloseable {
    *
    * @throws IOException if a means is missing: {@link LabRequirements#missing} says which
    */
-  public static BlockRig open(Path workFolder) throws IOException {
-    removeRemains();
-    return new BlockRig(workFolder);
+  public static FuseBlockDevices open(Path workFolder) throws IOException {
+    removeLeftovers();
+    return new FuseBlockDevices(workFolder);
   }
 
   /** Unmounts what killed processes left mounted, which would keep its folders from deletion. */
-  public static void removeRemains() throws IOException {
+  public static void removeLeftovers() throws IOException {
     LeftoverMounts.remove(MountOwner::dead);
   }
 

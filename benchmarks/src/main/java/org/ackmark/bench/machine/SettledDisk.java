@@ -1,4 +1,4 @@
-package org.ackmark.bench.session;
+package org.ackmark.bench.machine;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -6,30 +6,22 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import org.ackmark.bench.machine.BlockDevice;
-import org.ackmark.bench.machine.DeviceCounters;
-import org.ackmark.bench.machine.DiskWait;
-import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.process.Folders;
 
 /** Waits until earlier writes no longer disturb a measurement. */
-public final class SettledDisk {
+final class SettledDisk {
   private static final long LOOK_MS = 50;
   private static final long LONGEST_MS =
       TimeUnit.NANOSECONDS.toMillis(DiskWait.bounded(1_000_000_000L));
 
   private SettledDisk() {}
 
-  /**
-   * Syncs every file in the folders, then waits until the device of {@code directory} has finished
-   * earlier writes, for at most a second.
-   */
-  public static void await(Path directory, Collection<Path> folders)
+  static void await(MeasuredDirectory directory, Collection<Path> folders)
       throws IOException, InterruptedException {
     for (Path folder : folders) {
       Folders.sync(folder, true);
     }
-    awaitIdle(MeasuredDirectory.of(directory).disks());
+    awaitIdle(directory.disks());
   }
 
   private static void awaitIdle(List<BlockDevice> disks) throws InterruptedException {

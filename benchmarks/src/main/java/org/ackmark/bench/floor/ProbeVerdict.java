@@ -1,4 +1,4 @@
-package org.ackmark.bench.machine.probe;
+package org.ackmark.bench.floor;
 
 import java.util.Arrays;
 import java.util.Comparator;
@@ -7,20 +7,21 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.ackmark.bench.machine.MeasuredDirectory;
+import org.ackmark.bench.machine.probe.ProbeMethod;
+import org.ackmark.bench.machine.probe.ProbePlan;
+import org.ackmark.bench.machine.probe.ProbeResult;
 import org.ackmark.results.ProbePoint;
 import org.ackmark.results.Quantities;
 
 /** The conclusions from a probe's figures, in sentences. */
-public final class Verdict {
+final class ProbeVerdict {
   /** With fewer flushes per sync, some syncs did not flush the device. */
-  static final double MIN_FLUSHES_PER_SYNC = 0.9;
+  private static final double MIN_FLUSHES_PER_SYNC = 0.9;
 
   /** If rounds differ by more than this, the machine is not quiet enough. */
   private static final double STEADY_PERCENT = 10;
 
-  private static final double NO_DEVICE_IS_FASTER_NS = 4_000;
-
-  private Verdict() {}
+  private ProbeVerdict() {}
 
   static List<String> sentences(MeasuredDirectory directory, ProbeResult result) {
     Optional<ProbePoint> sync = reference(result);
@@ -45,7 +46,7 @@ public final class Verdict {
 
   private static String proof(ProbePoint sync, MeasuredDirectory directory) {
     Double flushes = sync.deviceFlushesPerSync();
-    if (isTooFast(sync, directory)) {
+    if (directory.isImplausiblyFast(1e9 / sync.opsPerSecond())) {
       String time = Quantities.time(1e9 / sync.opsPerSecond());
       return "NOT TO BE TRUSTED: " + time + " a sync is faster than any device";
     }
@@ -56,18 +57,9 @@ public final class Verdict {
     if (flushes >= MIN_FLUSHES_PER_SYNC) {
       return "syncs reach the device: " + each;
     }
-    return directory.writeCache().equals(Optional.of("write through"))
+    return directory.isWriteThrough()
         ? each + "; the device reports that it has no volatile cache"
         : "NOT TO BE TRUSTED: " + each + ", some syncs did not reach it";
-  }
-
-  /**
-   * Returns whether a write and its sync took less time than any device needs, so that some layer
-   * only pretends to sync.
-   */
-  public static boolean isTooFast(ProbePoint sync, MeasuredDirectory directory) {
-    return 1e9 / sync.opsPerSecond() < NO_DEVICE_IS_FASTER_NS
-        && directory.disks().stream().noneMatch(disk -> disk.kind().equals("pmem"));
   }
 
   private static String fastest(ProbeResult result, int sizeBytes) {

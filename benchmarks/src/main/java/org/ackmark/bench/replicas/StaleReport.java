@@ -1,11 +1,9 @@
-package org.ackmark.bench.quorum;
+package org.ackmark.bench.replicas;
 
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.ackmark.bench.replicas.Replication;
-import org.ackmark.bench.replicas.StaleStep;
 import org.ackmark.quorum.Quorum;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.stats.BinomialShare;
@@ -20,7 +18,7 @@ import org.ackmark.wal.Variant;
  *
  * @param steps one for each time between acknowledgement and read, ascending
  */
-record StaleReport(Setting setting, List<StaleStep> steps) {
+public record StaleReport(Setting setting, List<StaleStep> steps) {
   private static final double CONFIDENCE = 0.95;
 
   /**
@@ -28,10 +26,10 @@ record StaleReport(Setting setting, List<StaleStep> steps) {
    *
    * @param lagNs delay of the writes to one replica
    */
-  record Setting(Replication replication, Variant variant, long lagNs, long seed) {}
+  public record Setting(Replication replication, Variant variant, long lagNs, long seed) {}
 
   /** Returns whether a read missed a write although R + W &gt; N. */
-  boolean broken() {
+  public boolean broken() {
     return quorum().meets() && steps.stream().anyMatch(step -> step.measured().hits() > 0);
   }
 
@@ -39,7 +37,7 @@ record StaleReport(Setting setting, List<StaleStep> steps) {
     return setting.replication.quorum();
   }
 
-  String text(TableStyle style) {
+  public String text(TableStyle style) {
     Paragraphs text = new Paragraphs(style);
     heading().lines().forEach(text::paragraph);
     text.line("");
@@ -157,7 +155,7 @@ record StaleReport(Setting setting, List<StaleStep> steps) {
             .formatted(Collections.frequency(agreements, true), agreements.size());
   }
 
-  Map<String, Object> tree() {
+  public Map<String, Object> tree() {
     Map<String, Object> tree = new LinkedHashMap<>();
     tree.put("variant", setting.variant.label());
     tree.put("guarantee", setting.replication.guarantee(setting.variant).name());

@@ -1,4 +1,4 @@
-package org.ackmark.bench.profile;
+package org.ackmark.bench.replicas;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -9,8 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.ackmark.bench.input.ProfileException;
-import org.ackmark.bench.replicas.Hosts;
-import org.ackmark.bench.replicas.HostsReader;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,7 +41,7 @@ class BadHostsTest {
       })
   void mistakeThatIsNotNamed(String text, String sentence) throws IOException {
     Path file = Files.writeString(folder.resolve("hosts.yaml"), text);
-    ProfileException refused = assertThrows(ProfileException.class, () -> HostsReader.read(file));
+    ProfileException refused = assertThrows(ProfileException.class, () -> Hosts.read(file));
     assertTrue(refused.getMessage().contains(sentence), refused.getMessage());
     assertEquals(1, refused.getMessage().lines().count(), refused.getMessage());
   }
@@ -51,7 +49,7 @@ class BadHostsTest {
   @Test
   void fileThatIsNotThere() {
     Path file = folder.resolve("none.yaml");
-    ProfileException refused = assertThrows(ProfileException.class, () -> HostsReader.read(file));
+    ProfileException refused = assertThrows(ProfileException.class, () -> Hosts.read(file));
     assertTrue(refused.getMessage().endsWith("no such file of hosts"), refused.getMessage());
   }
 
@@ -65,7 +63,7 @@ class BadHostsTest {
         tls: {certificate: athens.pem, key: athens.key, authority: authority.pem}
         hosts: [{id: 1, address: "[::1]:7400"}]
         """);
-    Hosts hosts = HostsReader.read(file);
+    Hosts hosts = Hosts.read(file);
     assertEquals(TimeUnit.MILLISECONDS.toNanos(300), hosts.patienceNs());
     assertEquals(new Hosts.Keys("athens.pem", "athens.key", "authority.pem"), hosts.tls());
     assertEquals("::1", hosts.hosts().getFirst().host());

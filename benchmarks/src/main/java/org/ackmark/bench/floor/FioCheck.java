@@ -1,4 +1,4 @@
-package org.ackmark.bench.machine.probe;
+package org.ackmark.bench.floor;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -7,18 +7,23 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.ackmark.bench.floor.FioReport.FioComparison;
 import org.ackmark.bench.machine.UsableDirectory;
-import org.ackmark.bench.machine.probe.FioReport.FioComparison;
+import org.ackmark.bench.machine.probe.Floor;
+import org.ackmark.bench.machine.probe.ProbeMethod;
+import org.ackmark.bench.machine.probe.ProbePlan;
 import org.ackmark.bench.process.Tool;
 import org.ackmark.bench.process.ToolException;
+import org.ackmark.results.Quartiles;
 import org.ackmark.wal.io.Disk;
+import org.ackmark.wal.io.FileMethod;
 import org.ackmark.wal.io.PosixDisk;
 
 /**
  * Compares the probe with fio, if fio is installed: the same writes to the same kind of file, in
  * alternating slices. Blocks while they write.
  */
-public final class FioCheck {
+final class FioCheck {
   private static final String FILE_NAME = "fio-overwritten";
   private static final long FILE_BYTES = 64L << 20;
   private static final int SIZE_BYTES = ProbePlan.USUAL_SIZE_BYTES;
@@ -57,26 +62,23 @@ public final class FioCheck {
       fio(List.of("fio", "--version"), TIMEOUT);
       FioCheck check = new FioCheck(directory, sliceMs, pairs);
       return new FioReport(null, check.compare());
-    } catch (UnavailableException e) {
+    } catch (FioException e) {
       return new FioReport(e.getMessage(), List.of());
     }
   }
 
-  private List<FioComparison> compare() throws IOException, UnavailableException {
-    ZeroedFile.delete(disk, FILE_NAME);
+  private List<FioComparison> compare() throws IOException, FioException {
     List<FioComparison> all = new ArrayList<>();
-    try {
-      ZeroedFile.create(disk, FILE_NAME, FILE_BYTES);
+    // This floor only provides the zero-filled file that fio overwrites.
+    try (Floor _ = Floor.open(disk, FILE_NAME, FileMethod.FDATASYNC, SIZE_BYTES, FILE_BYTES)) {
       for (Job job : JOBS) {
         all.add(compare(job));
       }
-    } finally {
-      disk.delete(FILE_NAME);
     }
     return all;
   }
 
-  private FioComparison compare(Job job) throws IOException, UnavailableException {
+  private FioComparison compare(Job job) throws IOException, FioException {
     double[] ours = new double[pairs];
     double[] theirs = new double[pairs];
     double[] percent = new double[pairs];
@@ -102,7 +104,7 @@ public final class FioCheck {
   }
 
   /** Lets fio overwrite the file in order for a slice. */
-  private double fioOpsPerSecond(Job job) throws IOException, UnavailableException {
+  private double fioOpsPerSecond(Job job) throws IOException, FioException {
     List<String> command =
         new ArrayList<>(
             List.of(
@@ -122,29 +124,42 @@ public final class FioCheck {
   }
 
   /** Returns the operations per second in fio's output, which may have notes before the JSON. */
-  static double opsPerSecond(String output) throws IOException, UnavailableException {
+  static double opsPerSecond(String output) throws IOException, FioException {
     int start = output.indexOf('{');
     JsonNode job = start < 0 ? null : JSON.readTree(output.substring(start)).at("/jobs/0");
     if (job == null || job.path("error").asInt(-1) != 0) {
       String reason = output.strip().lines().findFirst().orElse("it printed nothing");
-      throw new UnavailableException("fio reported an error: " + reason);
+      throw new FioException("fio reported an error: " + reason);
     }
     double opsPerSecond = job.at("/write/iops").asDouble();
     if (opsPerSecond <= 0) {
-      throw new UnavailableException("fio wrote nothing");
+      throw new FioException("fio wrote nothing");
     }
     return opsPerSecond;
   }
 
   private static String fio(List<String> command, Duration timeout)
-      throws IOException, UnavailableException {
+      throws IOException, FioException {
     try {
       return Tool.of(command, timeout).runAsIo();
     } catch (ToolException e) {
-      throw new UnavailableException(
-          e,
-          "fio is not installed (Debian and Ubuntu: apt-get install fio; Fedora: dnf install fio)",
-          "fio failed");
+      throw new FioException(
+          switch (e.reason()) {
+            case NOT_STARTED ->
+                "fio is not installed (Debian and Ubuntu: apt-get install fio; Fedora: dnf install"
+                    + " fio)";
+            case EXIT_CODE -> "fio failed: " + e.firstLine().orElse("it printed nothing");
+            case KILLED -> e.getMessage();
+          });
+    }
+  }
+
+  /** Thrown when fio yields no result. The message says why. */
+  static final class FioException extends Exception {
+    private static final long serialVersionUID = 1L;
+
+    FioException(String message) {
+      super(message);
     }
   }
 }

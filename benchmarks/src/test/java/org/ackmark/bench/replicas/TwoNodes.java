@@ -1,4 +1,4 @@
-package org.ackmark.bench.cli;
+package org.ackmark.bench.replicas;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -7,10 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.ackmark.bench.process.Checkout;
-import org.ackmark.bench.replicas.Closing;
-import org.ackmark.bench.replicas.Names;
-import org.ackmark.bench.replicas.NodeOptions;
-import org.ackmark.bench.replicas.NodeServer;
 import org.ackmark.quorum.tcp.Secret;
 import org.ackmark.quorum.tcp.TcpOptions;
 
@@ -36,11 +32,11 @@ public record TwoNodes(NodeServer first, NodeServer second) implements AutoClose
 
   public static NodeServer node(int number, Path directory, String secret, String version)
       throws Exception {
-    TcpOptions tcp = TcpOptions.of(NodeOptions.CLUSTER);
+    TcpOptions tcp = TcpOptions.of(NodeServer.CLUSTER);
     InetSocketAddress any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-    NodeOptions options =
-        new NodeOptions(
-            Names.node(number),
+    NodeServer.Options options =
+        new NodeServer.Options(
+            number,
             directory,
             any,
             secret == null ? tcp : tcp.withSecret(Secret.of(secret)),

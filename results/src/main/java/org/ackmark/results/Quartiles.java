@@ -1,0 +1,40 @@
+package org.ackmark.results;
+
+import java.util.Arrays;
+
+/** The quartiles of a value that was measured several times. */
+public record Quartiles(double lower, double median, double upper) {
+
+  /**
+   * Returns the quartiles.
+   *
+   * @throws IllegalArgumentException if there are no values
+   */
+  public static Quartiles of(double... values) {
+    double[] sorted = sorted(values);
+    return new Quartiles(quantile(sorted, 0.25), middle(sorted), quantile(sorted, 0.75));
+  }
+
+  private static double[] sorted(double[] values) {
+    if (values.length == 0) {
+      throw new IllegalArgumentException("values=0");
+    }
+    double[] sorted = values.clone();
+    Arrays.sort(sorted);
+    return sorted;
+  }
+
+  /** Returns the middle value, or the mean of the two in the middle. */
+  private static double middle(double[] sorted) {
+    int middle = sorted.length / 2;
+    return sorted.length % 2 == 1 ? sorted[middle] : (sorted[middle - 1] + sorted[middle]) / 2;
+  }
+
+  /** Interpolates between two ranks. */
+  private static double quantile(double[] sorted, double share) {
+    double rank = share * (sorted.length - 1);
+    int below = (int) rank;
+    int above = Math.min(below + 1, sorted.length - 1);
+    return sorted[below] + (rank - below) * (sorted[above] - sorted[below]);
+  }
+}
