@@ -17,6 +17,6 @@
  * {@code quorum-full}) or a file, named by a path that contains a slash or ends in {@code .yaml} or
  * {@code .yml}.
  *
- * <p>{@code benchmarks/PROFILES.md} describes each key; a test compares it with the readers.
+ * <p>{@code benchmarks/docs/profiles.md} describes each key; a test compares it with the readers.
  */
 package org.ackmark.bench.profile;

@@ -15,7 +15,7 @@ final class ProfileOptions {
       names = "-p",
       paramLabel = "KEY=VALUE",
       description =
-          "Change a key of the profile, such as blocks=4; repeatable. benchmarks/PROFILES.md"
+          "Change a key of the profile, such as blocks=4; repeatable. benchmarks/docs/profiles.md"
               + " explains the keys.")
   List<String> overrides = new ArrayList<>();
 }

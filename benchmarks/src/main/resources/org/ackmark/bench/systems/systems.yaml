@@ -1,5 +1,5 @@
 # The durability settings of common systems in Ackmark's terms: the data behind `ackmark explain` and `ackmark check`.
-# benchmarks/SYSTEMS.md says what each key means.
+# benchmarks/docs/system-files.md says what each key means.
 
 systems:
 

@@ -44,7 +44,7 @@ class ProfilePageTest {
 
   @BeforeEach
   void read() throws IOException {
-    page = Files.readString(Path.of("PROFILES.md"));
+    page = Files.readString(Path.of("docs/profiles.md"));
   }
 
   @Test

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class SystemsTest {
-  private static final Path PAGE = Path.of("SYSTEMS.md");
+  private static final Path PAGE = Path.of("docs/system-files.md");
 
   @TempDir private Path folder;
 

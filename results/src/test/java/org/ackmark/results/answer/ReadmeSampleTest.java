@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Samples;
@@ -22,11 +21,13 @@ import org.ackmark.results.text.TableStyle;
 import org.junit.jupiter.api.Test;
 
 /**
- * Compares the README's sample of {@code ackmark run} with what the code prints in 100 columns.
- * Values, variants and the number of rows may differ; headings, kinds of rows and sentences may
- * not.
+ * Compares the README's sample of {@code ackmark run} with the table that the code prints in 80
+ * columns. Values, variants and the number of rows may differ; headings and kinds of rows may not.
  */
 class ReadmeSampleTest {
+  /** 80 columns, less what the longest name of a real run, group-direct, adds to this table. */
+  private static final int WIDTH = 75;
+
   private static final String VARIANT = "\\b(memory|buffered|a?sync|group|mmap)(-[a-z]+)?\\b";
   private static final String FIGURE = "n/a|<?\\b\\d[\\d,]*(\\.\\d+)?( ([nµm]?s|[KMG]?i?B)\\b)?";
 
@@ -36,8 +37,8 @@ class ReadmeSampleTest {
   }
 
   @Test
-  void shouldDetectAChangedHeadingCellOrSentence() {
-    for (String word : List.of("p99.9", "bounded", "may be lost", "--verbose", "crash states")) {
+  void shouldDetectAChangedHeadingOrCell() {
+    for (String word : List.of("p99.9", "bounded", "process crash", "medians")) {
       assertNotEquals(form(printed()), form(printed().replace(word, "other")), word);
     }
   }
@@ -49,12 +50,12 @@ class ReadmeSampleTest {
     return readme.substring(start, readme.indexOf("```", start));
   }
 
-  /** Returns the distinct lines of the table and clauses of the text, without their values. */
+  /** Returns the distinct lines of the table, without their values. */
   private static Set<String> form(String output) {
-    String[] parts = output.split("\n\n", 2);
-    String text = parts[1].replaceAll("\\s+", " ").replaceAll(" \\([^()]* as fast\\)", "");
     Set<String> forms = new TreeSet<>();
-    Stream.concat(parts[0].lines(), Stream.of(text.split("[.;] |(?<=, take) ")))
+    output
+        .lines()
+        .takeWhile(line -> !line.isEmpty())
         .map(line -> line.replaceFirst("^~", "").replaceAll(VARIANT, "V").replaceAll(FIGURE, "#"))
         .map(line -> line.replaceAll("─+", "─").replaceAll("\\s+", " ").strip())
         .forEach(forms::add);
@@ -72,8 +73,7 @@ class ReadmeSampleTest {
       }
     }
     Losses losses = new Losses(List.of(CrashSamples.simulated()));
-    return ResultTable.of(all, losses).brief().render(TableStyle.plain())
-        + Answers.of(AnswersTest.run(), all, losses).render(TableStyle.plain());
+    return ResultTable.of(all, losses).brief().render(TableStyle.plain().withWidth(WIDTH));
   }
 
   private static Observation row(

@@ -92,7 +92,7 @@ class FormatGoldenTest {
 
   @Test
   void shouldShowTheGoldenBytesOnTheFormatPage() throws IOException {
-    String page = Files.readString(Path.of("README.md"));
+    String page = Files.readString(Path.of("FORMAT.md"));
 
     assertTrue(page.contains(SEGMENT_HEADER + "\n" + ENTRIES));
   }

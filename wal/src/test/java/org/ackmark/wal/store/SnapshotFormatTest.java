@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SnapshotFormatTest {
   private static final String NAME = SnapshotName.of(42);
 
-  /** Shown with its explanation in the module's README. */
+  /** Shown with its explanation in wal/STORE.md. */
   private static final String GOLDEN =
       """
       41434b534e415031 01000000 00000000 2a00000000000000 0200000000000000
