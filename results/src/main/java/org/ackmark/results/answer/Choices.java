@@ -211,7 +211,7 @@ final class Choices {
   }
 
   /**
-   * What a log promises of an acknowledged write. Immutable.
+   * A log's promise for an acknowledged write. Immutable.
    *
    * @param windowNs the maximum loss in a power failure, from the oldest lost write to the newest;
    *     unbounded if the log states none

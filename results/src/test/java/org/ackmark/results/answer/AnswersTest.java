@@ -139,18 +139,18 @@ class AnswersTest {
   /** Whatever data is missing, a recommended log keeps its promise, is valid and is the fastest. */
   @Test
   void shouldNeverGiveAnAnswerThatItsOwnDataRefute() {
-    int told = 0;
+    int picks = 0;
     for (int seed = 0; seed < 300; seed++) {
       observations.clear();
       scatter(new Random(seed));
       for (Answer answer : answers().all()) {
         for (Answer.Pick pick : answer.picks()) {
           check(answer.need(), pick, seed);
-          told++;
+          picks++;
         }
       }
     }
-    assertTrue(told > 500, "told=" + told);
+    assertTrue(picks > 500, "picks=" + picks);
   }
 
   private void scatter(Random random) {

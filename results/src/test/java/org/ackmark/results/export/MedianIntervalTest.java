@@ -31,7 +31,7 @@ class MedianIntervalTest {
     assertEquals(5, values[0]);
   }
 
-  /** Of a skewed distribution, with as few values as a run has: where a mean and t would fail. */
+  /** Uses a few values of a skewed distribution, where a mean and Student's t would fail. */
   @Test
   void shouldCoverTheTrueMedianAtLeastAsOftenAsItClaims() {
     Random random = new Random(SEED);

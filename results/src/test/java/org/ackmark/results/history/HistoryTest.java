@@ -153,9 +153,9 @@ class HistoryTest {
 
     Series series = only(History.read(folder, null).searched(0));
 
-    Session doubtful = series.sessions().get(8);
-    assertTrue(doubtful.doubtful());
-    assertEquals("probe p50 rose by 90 %", doubtful.note());
+    Session unreliable = series.sessions().get(8);
+    assertTrue(unreliable.doubtful());
+    assertEquals("probe p50 rose by 90 %", unreliable.note());
     assertEquals(16, series.validSessions().size());
     assertEquals(1, series.changes().size());
     assertEquals("2026-02-09T120000Z-nightly", series.changes().getFirst().runAfter());

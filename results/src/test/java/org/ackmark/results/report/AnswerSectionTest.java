@@ -34,8 +34,8 @@ class AnswerSectionTest {
   void shouldRankNothingIfTheProfileReportsNoMeasurements() {
     String page = page(run("smoke"));
     assertTrue(page.contains("Every variant works here, 1 of 1."), page);
-    assertFalse(page.contains("41,000"), "a figure is shown");
-    assertFalse(page.contains("<table"), "there is a table of figures");
+    assertFalse(page.contains("41,000"), "a rate is shown");
+    assertFalse(page.contains("<table"), "there is a table of results");
   }
 
   @Test

@@ -68,7 +68,7 @@ class HeadlineTest {
     }
   }
 
-  /** That chart speaks only of logs whose loss was measured, and names the others. */
+  /** The loss chart covers only logs whose loss was measured, and names the others. */
   private static RunView ofKnownLoss(RunView run) {
     return new RunView(
         run.path(),

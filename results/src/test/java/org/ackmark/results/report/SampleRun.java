@@ -142,7 +142,7 @@ public final class SampleRun {
     return this;
   }
 
-  /** That many observations of one block each, with histograms. */
+  /** Writes that many observations of one block each, with histograms. */
   public static Path many(Path path, int count) {
     SampleRun run = at(path);
     run.probe(0, 300_000);

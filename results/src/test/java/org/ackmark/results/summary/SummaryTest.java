@@ -49,7 +49,7 @@ class SummaryTest {
     assertEquals(Status.DISTURBED, summary.worst());
     assertEquals(List.of("probe rose"), summary.reasons());
     assertFalse(summary.unreliable());
-    assertEquals(Status.OK, summary.mark(), "its figures rest on the other block");
+    assertEquals(Status.OK, summary.mark(), "its values come from the other block");
   }
 
   @Test

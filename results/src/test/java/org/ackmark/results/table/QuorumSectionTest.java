@@ -58,7 +58,7 @@ class QuorumSectionTest {
     assertEquals(squeezed(expected), squeezed(text.substring(0, text.indexOf("\n[1] ")).strip()));
   }
 
-  /** How wide columns are is the grid's business. */
+  /** Collapses runs of spaces, since column widths are tested elsewhere. */
   private static String squeezed(String text) {
     return text.strip().replaceAll("─+", "─").replaceAll("[ ]+", " ");
   }
