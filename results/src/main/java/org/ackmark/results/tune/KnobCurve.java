@@ -26,7 +26,7 @@ public record KnobCurve(String knob, String setting, long ratePerSecond, List<Po
    *
    * @param label the value in human-readable form
    * @param value the value, in nanoseconds for a time; absent if it is not a number
-   * @param sustained whether at least one trial sustained the rate
+   * @param held whether at least one trial sustained the rate
    * @param chosen whether this is the best setting of the run
    */
   public record Point(
