@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
     name = "compare",
-    description = "Compare a candidate with a base, and tell how certain the difference is.",
+    description = "Compare a candidate with a base, and show how certain the difference is.",
     footer = {
       "",
       "Example: ackmark compare results/runs/2026-05-04T10-00-00-gate",

@@ -79,7 +79,7 @@ public final class ExportCommand extends AckmarkCommand {
       description =
           "Also export observations that were disturbed or missed their rate. The formats can't"
               + " mark them.")
-  private boolean includeDoubtful;
+  private boolean includeUnreliable;
 
   @Override
   protected ExitCode run() {
@@ -116,7 +116,7 @@ public final class ExportCommand extends AckmarkCommand {
     RunDirectory.Observations observations = directory.observations();
     noteEnd(run, observations.torn());
     String chosen = arm(run.id(), Selection.arms(observations.all()));
-    Selection selection = Selection.of(observations.all(), chosen, includeDoubtful);
+    Selection selection = Selection.of(observations.all(), chosen, includeUnreliable);
     noteLeftOut(run, selection);
     return selection.observations().isEmpty()
         ? Optional.empty()

@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
       "  1  regressed",
       "  2  a file can't be read",
       "  3  inconclusive, or no valid baseline",
-      "  5  a benchmark failed, or has no figure where the base has one",
+      "  5  a benchmark failed, or has no value where the base has one",
       "Let 1, 2 and 5 fail the build, and let 3 warn: it never means that all is well."
     })
 public final class GateCommand extends AckmarkCommand {

@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
     name = "history",
-    description = "List the runs of a folder by date, and show where a figure changed.",
+    description = "List the runs of a folder by date, and show where a metric changed.",
     footer = {
       "",
       "Example: ackmark history",
@@ -52,7 +52,7 @@ public final class HistoryCommand extends ResultCommand {
   @Option(
       names = "--metric",
       description =
-          "Show this figure, such as p99Ns (default: the primary metric that the profile declares"
+          "Show this metric, such as p99Ns (default: the primary metric that the profile declares"
               + " for the variant).")
   private Metric metric;
 
@@ -91,13 +91,13 @@ public final class HistoryCommand extends ResultCommand {
         return percent;
       }
     } catch (NumberFormatException e) {
-      // said below
+      // reported below
     }
     throw new UsageException(
         "--min-change is " + minChange + ", must be a percentage from 0, below 1000");
   }
 
-  /** Only warns: the runs that the note is about may have been deleted. */
+  /** Prints only a warning, because the runs that the note is about may have been deleted. */
   private void warnOfUnknownVariant(Annotation note, List<String> known) {
     if (note.variant() != null && !known.isEmpty() && !known.contains(note.variant())) {
       terminal.note(

@@ -117,7 +117,7 @@ public final class MachinesCommand extends ResultCommand {
             .orElse(Format.TEXT);
   }
 
-  /** A path that exists is one, whatever signs are in it. */
+  /** An existing path is taken literally, even if it contains special characters. */
   private static void add(Path run, MachinesReader reader) {
     String text = run.toString();
     int sign = text.indexOf('=');

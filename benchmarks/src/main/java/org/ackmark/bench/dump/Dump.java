@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import org.ackmark.wal.format.BadHeaderException;
 import org.ackmark.wal.format.EntryHeader;
 import org.ackmark.wal.format.EntryType;
@@ -69,7 +70,7 @@ public record Dump(
    * @throws NotASegmentException if its first block is no readable header
    * @throws IOException if the file can't be read
    */
-  public static Dump of(Path file) throws IOException {
+  static Dump of(Path file) throws IOException {
     Path path = file.toAbsolutePath();
     if (!Files.isRegularFile(path)) {
       throw new NotASegmentException(
@@ -87,6 +88,15 @@ public record Dump(
     try (EntryCursor cursor = new EntryCursor(disk, name, header);
         Diagnosis diagnosis = new Diagnosis(disk, name, header)) {
       return read(name, header, cursor, diagnosis);
+    }
+  }
+
+  /** Returns the text that {@code ackmark dump} prints for a file; empty if it is no segment. */
+  public static Optional<String> text(Path file) throws IOException {
+    try {
+      return Optional.of(DumpText.render(of(file)));
+    } catch (NotASegmentException e) {
+      return Optional.empty();
     }
   }
 

@@ -3,7 +3,7 @@ package org.ackmark.bench.dump;
 import java.util.Locale;
 import org.ackmark.wal.format.SegmentHeader;
 
-public final class DumpText {
+final class DumpText {
   private DumpText() {}
 
   /** Returns the header, one line for each entry and gap, and the end of the run. */

@@ -3,7 +3,7 @@ package org.ackmark.bench.dump;
 import java.io.IOException;
 
 /** A file is no segment, or its header is damaged. The message is one sentence for the user. */
-public final class NotASegmentException extends IOException {
+final class NotASegmentException extends IOException {
   private static final long serialVersionUID = 1L;
 
   NotASegmentException(String sentence) {

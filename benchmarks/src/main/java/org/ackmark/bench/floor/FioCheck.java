@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.ackmark.bench.floor.FioReport.FioComparison;
-import org.ackmark.bench.machine.UsableDirectory;
+import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.machine.probe.Floor;
 import org.ackmark.bench.machine.probe.ProbeMethod;
 import org.ackmark.bench.machine.probe.ProbePlan;
@@ -57,7 +57,7 @@ final class FioCheck {
   }
 
   static FioReport run(Path directory, long sliceMs, int pairs) throws IOException {
-    UsableDirectory.check(directory, 2 * FILE_BYTES);
+    MeasuredDirectory.of(directory).requireWritable(2 * FILE_BYTES);
     try {
       fio(List.of("fio", "--version"), TIMEOUT);
       FioCheck check = new FioCheck(directory, sliceMs, pairs);

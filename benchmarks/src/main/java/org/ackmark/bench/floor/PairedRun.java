@@ -67,7 +67,7 @@ final class PairedRun {
       for (int i = 0; i < warmUpSlices(contest); i++) {
         loop.slice(sliceNs);
         cleanIfUnsynced(sides.log());
-        requireGoingOn();
+        throwIfStopped();
       }
       for (int i = -WARM_UP_PAIRS; i < pairs; i++) {
         Beside beside = pair(sides, loop, sliceNs);
@@ -78,7 +78,7 @@ final class PairedRun {
           }
         }
         cleanIfUnsynced(sides.log());
-        requireGoingOn();
+        throwIfStopped();
         if (i >= 0) {
           measured.add(beside.pair);
         }
@@ -100,7 +100,7 @@ final class PairedRun {
     }
   }
 
-  private static void requireGoingOn() throws InterruptedException {
+  private static void throwIfStopped() throws InterruptedException {
     if (Thread.interrupted()) {
       throw new InterruptedException("the pairs were interrupted");
     }

@@ -13,7 +13,7 @@ import org.ackmark.bench.machine.probe.ProbeResult;
 import org.ackmark.results.ProbePoint;
 import org.ackmark.results.Quantities;
 
-/** The conclusions from a probe's figures, in sentences. */
+/** The conclusions from a probe's results, in sentences. */
 final class ProbeVerdict {
   /** With fewer flushes per sync, some syncs did not flush the device. */
   private static final double MIN_FLUSHES_PER_SYNC = 0.9;

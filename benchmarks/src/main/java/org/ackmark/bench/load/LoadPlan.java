@@ -254,7 +254,7 @@ public record LoadPlan(
     }
     tree.put("outstanding", bound);
     tree.put("overrides", overrides);
-    tree.put("disturbedAbovePercent", Disturbance.GREATEST_PERCENT);
+    tree.put("disturbedAbovePercent", Disturbance.MAX_PERCENT);
     return tree;
   }
 

@@ -42,7 +42,7 @@ public final class RateObserver {
     this.runner = new RateRunner(plan, recording, parts);
     this.record = new BlockRecord(recording.results().observationLog(), recording.observed());
     this.past = new PastTrials(plan, recording.observed());
-    probe.goOn(recording.probed());
+    probe.resume(recording.probed());
   }
 
   public List<Observation> observations() {
@@ -70,7 +70,7 @@ public final class RateObserver {
     progress.pause(subject.label() + ": looking for its capacity");
     String name = subject.label().replace(' ', '_') + "_capacity";
     LoadResult estimate = runner.run(subject, 0, LoadPlan.ESTIMATE_NS, name).result();
-    recording.requireGoingOn();
+    recording.throwIfStopped();
     if (estimate.failure() != null) {
       keep(LoadFigures.withoutRate(plan, subject, record.size()).failed(estimate.failure()));
       return OptionalLong.empty();
@@ -123,7 +123,7 @@ public final class RateObserver {
     Instant startedAt = Instant.now();
     String name = LoadFigures.fileName(plan, subject, ratePerSecond, number);
     RateRunner.Ended ended = runner.run(subject, ratePerSecond, windowNs, name);
-    recording.requireGoingOn();
+    recording.throwIfStopped();
     LoadFigures figures =
         new LoadFigures(
             plan,

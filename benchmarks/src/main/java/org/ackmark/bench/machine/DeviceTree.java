@@ -19,7 +19,7 @@ record DeviceTree(KernelFiles files, MountTable mounts) {
   /** Stacks have two to four levels. The bound ends a tree that contains itself. */
   private static final int MAX_DEPTH = 10;
 
-  /** Beginnings of names, and what they stand for. */
+  /** Prefixes of device names, and the kind of device for each. */
   private static final String KINDS =
       "nvme=nvme vd=virtio sd=scsi xvd=xen dm-=dm md=md loop=loop mmcblk=mmc pmem=pmem nbd=nbd"
           + " rbd=rbd zram=zram ram=ram bcache=bcache";

@@ -81,7 +81,7 @@ public record KernelFiles(Path proc, Path sys) {
     }
   }
 
-  /** Parses a path; returns the root if the text is none. */
+  /** Parses a path; returns the root if the text is invalid. */
   static Path path(String text) {
     try {
       return Path.of(text);

@@ -53,8 +53,8 @@ public record MeasuredDirectory(
   }
 
   /**
-   * Returns a text from the devices below a directory and the boot id of this machine. It tells
-   * whether two directories, possibly on two hosts, share a device.
+   * Returns an identifier made of the devices below a directory and this machine's boot ID. Two
+   * directories, possibly on two hosts, share a device if their identifiers are equal.
    */
   public static String deviceIdentity(Path directory) {
     KernelFiles files = KernelFiles.live();
@@ -63,6 +63,15 @@ public record MeasuredDirectory(
         .map(BlockDevice::name)
         .sorted()
         .collect(Collectors.joining(",", boot.strip() + " ", ""));
+  }
+
+  /**
+   * Checks that {@code bytes} can be written here, by creating and deleting a file.
+   *
+   * @throws DirectoryException if they can't
+   */
+  public void requireWritable(long bytes) throws DirectoryException {
+    UsableDirectory.check(path, bytes);
   }
 
   /** Returns the file system's type, or {@code unknown}. */
@@ -85,15 +94,15 @@ public record MeasuredDirectory(
    * does; absent if a disk does not report it.
    */
   public Optional<String> writeCache() {
-    List<String> told =
+    List<String> reported =
         disks().stream().flatMap(d -> Stream.ofNullable(d.recorded().writeCache())).toList();
-    if (told.isEmpty() || told.size() < disks().size()) {
+    if (reported.isEmpty() || reported.size() < disks().size()) {
       return Optional.empty();
     }
-    return told.stream()
+    return reported.stream()
         .filter(c -> !c.equals("write through"))
         .findFirst()
-        .or(() -> told.stream().findFirst());
+        .or(() -> reported.stream().findFirst());
   }
 
   /**

@@ -24,7 +24,7 @@ public record Mount(
                   + " orangefs vboxsf vmhgfs")
               .split(" ", -1));
 
-  /** NTFS and exFAT of a user process call themselves {@code fuseblk}: they have a block device. */
+  /** NTFS and exFAT drivers in user space have the type {@code fuseblk}. */
   private static final Set<String> USER_PROCESS = Set.of("fuse", "fuseblk");
 
   /** Returns the mounts that this process sees, in the order of mounting. */
@@ -42,7 +42,7 @@ public record Mount(
     return NETWORK.contains(type) || USER_PROCESS.contains(type) || type.startsWith("fuse.");
   }
 
-  /** Whether each write goes to new blocks, so that nothing can be prepared for it. */
+  /** Returns whether each write goes to new blocks, so that preallocation does not help. */
   public boolean copiesOnWrite() {
     return PosixDisk.copiesOnWrite(type);
   }

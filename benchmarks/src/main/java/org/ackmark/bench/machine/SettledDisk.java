@@ -10,8 +10,8 @@ import org.ackmark.bench.process.Folders;
 
 /** Waits until earlier writes no longer disturb a measurement. */
 final class SettledDisk {
-  private static final long LOOK_MS = 50;
-  private static final long LONGEST_MS =
+  private static final long POLL_INTERVAL_MS = 50;
+  private static final long TIMEOUT_MS =
       TimeUnit.NANOSECONDS.toMillis(DiskWait.bounded(1_000_000_000L));
 
   private SettledDisk() {}
@@ -26,8 +26,8 @@ final class SettledDisk {
 
   private static void awaitIdle(List<BlockDevice> disks) throws InterruptedException {
     long before = writes(disks);
-    for (long waitedMs = 0; waitedMs < LONGEST_MS; waitedMs += LOOK_MS) {
-      Thread.sleep(LOOK_MS);
+    for (long waitedMs = 0; waitedMs < TIMEOUT_MS; waitedMs += POLL_INTERVAL_MS) {
+      Thread.sleep(POLL_INTERVAL_MS);
       long now = writes(disks);
       if (now == before) {
         return;

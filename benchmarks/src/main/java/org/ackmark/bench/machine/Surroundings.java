@@ -21,9 +21,9 @@ import org.ackmark.results.environment.Target;
 /** Reads the machine, its kernel, this JVM and the directories to measure. Stateless. */
 public final class Surroundings {
   /**
-   * The kernel's settings that affect figures, and their files. {@code dirtyRatioPercent} is the
-   * share of free memory that may wait to be written back, and 0 if the limit is in bytes. {@code
-   * ioUringDisabled} is 0 if all processes may use io_uring, 1 if some may, 2 if none may.
+   * The kernel's settings that affect measurements, and their files. {@code dirtyRatioPercent} is
+   * the share of free memory that may wait to be written back, and 0 if the limit is in bytes.
+   * {@code ioUringDisabled} is 0 if all processes may use io_uring, 1 if some may, 2 if none may.
    */
   private static final Map<String, String> SETTINGS =
       Map.of(

@@ -13,7 +13,7 @@ import org.ackmark.bench.machine.DirectoryException.Reason;
  * Checks whether files can be created in a directory by creating one, because root ignores
  * permissions.
  */
-public final class UsableDirectory {
+final class UsableDirectory {
   private static final String NAME_PREFIX = ".ackmark-";
 
   private UsableDirectory() {}

@@ -31,8 +31,8 @@ public record Usage(OptionalLong deviceBytes, OptionalLong cpuNs) {
   }
 
   /**
-   * Returns null if the count is absent or stood still: a device whose statistics are switched off
-   * shows the same number forever.
+   * Returns null if the count is absent or did not change: a device whose statistics are switched
+   * off shows the same number forever.
    */
   public Double deviceBytesPer(long commits) {
     return each(deviceBytes, commits);

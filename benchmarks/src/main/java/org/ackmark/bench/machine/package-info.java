@@ -1,5 +1,5 @@
 /**
- * The environment of a measurement: the machine, and the devices below a directory.
+ * The environment of a measurement: the machine, the devices below a directory, and their counters.
  *
  * <pre>
  *   Surroundings ── CpuInfo, CgroupFolders, NetworkReader

@@ -1,5 +1,5 @@
 /**
- * Carries this program to machines that have neither Maven nor a JDK nor its sources.
+ * Packages this program for machines that have neither Maven nor a JDK nor its sources.
  *
  * <p>The Maven profile {@code package} in {@code benchmarks/pom.xml} makes the archives, and {@code
  * benchmarks/src/main/package} says what they hold. Unpacked, an archive is used as it is: its

@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
  * and it stays registered with the JVM until closed.
  */
 public final class Interruption implements AutoCloseable {
-  private static final long PATIENCE_S = 20;
+  private static final long TIMEOUT_S = 20;
 
   /** This class registers a shutdown hook when first used, which fails once the JVM is ending. */
   private static final String REGISTERS_LATE =
@@ -36,7 +36,7 @@ public final class Interruption implements AutoCloseable {
     }
     ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly);
     try {
-      written.await(PATIENCE_S, TimeUnit.SECONDS);
+      written.await(TIMEOUT_S, TimeUnit.SECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -5,9 +5,9 @@ public final class TerminalWidth {
   private static final int UNKNOWN = 80;
 
   /** With fewer columns no table fits, and longer lines are hard to read. */
-  private static final int LEAST = 60;
+  private static final int MIN_COLUMNS = 60;
 
-  private static final int MOST = 120;
+  private static final int MAX_COLUMNS = 120;
 
   private TerminalWidth() {}
 
@@ -18,7 +18,7 @@ public final class TerminalWidth {
 
   static int of(String columns) {
     return columns != null && columns.matches("[1-9][0-9]{0,4}")
-        ? Math.clamp(Integer.parseInt(columns), LEAST, MOST)
+        ? Math.clamp(Integer.parseInt(columns), MIN_COLUMNS, MAX_COLUMNS)
         : UNKNOWN;
   }
 }

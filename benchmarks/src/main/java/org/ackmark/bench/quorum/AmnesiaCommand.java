@@ -42,7 +42,7 @@ final class AmnesiaCommand extends ResultCommand {
       names = "--replicas",
       defaultValue = "5",
       description = "Largest number of replicas to test, up to 7 (default: ${DEFAULT-VALUE}).")
-  private int mostReplicas;
+  private int maxReplicas;
 
   @Option(
       names = "--level",
@@ -54,11 +54,11 @@ final class AmnesiaCommand extends ResultCommand {
 
   @Override
   protected ExitCode run() {
-    OptionValues.within("--replicas", mostReplicas, 1, Quorum.MOST_REPLICAS);
+    OptionValues.within("--replicas", maxReplicas, 1, Quorum.MOST_REPLICAS);
     List<Level> levels = level == null ? List.of(Level.WRITTEN, Level.SYNCED) : List.of(level);
     Map<Level, List<AmnesiaCell>> amnesia = new LinkedHashMap<>();
-    levels.forEach(each -> amnesia.put(each, AmnesiaTable.of(mostReplicas, each)));
-    List<BlackoutCell> blackout = BlackoutTable.of(mostReplicas);
+    levels.forEach(each -> amnesia.put(each, AmnesiaTable.of(maxReplicas, each)));
+    List<BlackoutCell> blackout = BlackoutTable.of(maxReplicas);
     if (json) {
       print(JsonText.pretty(tree(amnesia, blackout)));
     } else {

@@ -122,7 +122,7 @@ final class CheckCommand extends AckmarkCommand {
   @Override
   protected ExitCode run() throws IOException, InterruptedException {
     if (file != null) {
-      return say(read()) ? ExitCode.OK : ExitCode.NOT_MET;
+      return report(read()) ? ExitCode.OK : ExitCode.NOT_MET;
     }
     try {
       return check();
@@ -151,7 +151,7 @@ final class CheckCommand extends AckmarkCommand {
       if (out != null) {
         HistoryJson.write(history, out);
       }
-      boolean linearizable = say(history);
+      boolean linearizable = report(history);
       if (asked.linearizable()) {
         return linearizable ? ExitCode.OK : ExitCode.DATA_LOST;
       }
@@ -229,7 +229,7 @@ final class CheckCommand extends AckmarkCommand {
     return history;
   }
 
-  private boolean say(History history) {
+  private boolean report(History history) {
     long startNs = System.nanoTime();
     Verdict verdict = new RegisterChecker().check(history);
     double seconds = (System.nanoTime() - startNs) / NS_PER_SECOND;

@@ -19,13 +19,11 @@ import org.ackmark.bench.replicas.Placement;
 import org.ackmark.bench.replicas.Protocol;
 import org.ackmark.bench.replicas.ReplicaHosts;
 import org.ackmark.bench.replicas.Replication;
-import org.ackmark.bench.replicas.StaleRegisters;
 import org.ackmark.bench.replicas.StaleReport;
 import org.ackmark.quorum.Quorum;
 import org.ackmark.results.json.JsonText;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Variant;
-import org.ackmark.wal.io.PosixDisk;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -131,13 +129,16 @@ final class StaleCommand extends ResultCommand {
 
   private StaleReport measure(StaleReport.Setting setting, WorkDirectory work)
       throws IOException, InterruptedException {
-    try (ReplicaHosts hosts = ReplicaHosts.of(places.hosts(), null);
-        StaleRegisters registers =
-            new StaleRegisters(
-                setting, work.folder("stale"), PosixDisk::new, places.hosts().orElse(null))) {
+    try (ReplicaHosts hosts = ReplicaHosts.of(places.hosts(), null)) {
       terminal.err().print(hosts.text());
-      return registers.measure(
-          afters.stream().distinct().sorted().toList(), reads, (int) recordBytes);
+      List<Long> aftersNs = afters.stream().distinct().sorted().toList();
+      return StaleReport.measure(
+          setting,
+          aftersNs,
+          reads,
+          (int) recordBytes,
+          work.folder("stale"),
+          places.hosts().orElse(null));
     }
   }
 

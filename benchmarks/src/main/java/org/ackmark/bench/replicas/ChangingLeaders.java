@@ -37,7 +37,7 @@ import org.ackmark.wal.store.Versioned;
 
 /**
  * A store on a replicated log in this process that repeatedly loses its leader: the leader is
- * disconnected while writes are under way, the next replica takes over, and the old leader returns
+ * disconnected while writes are in flight, the next replica takes over, and the old leader returns
  * as a follower. Reads and new writes wait meanwhile, like a client that looks for the leader.
  * Thread-safe.
  */
@@ -59,7 +59,7 @@ public final class ChangingLeaders implements KeyValue {
 
   private record Lead(NodeId node, Service replica, LogStore store) {}
 
-  /** The leader was lost while this write was under way. It may have taken effect or not. */
+  /** The leader was lost while this write was in flight. It may have taken effect or not. */
   static final class LeaderLostException extends IOException {
     private static final long serialVersionUID = 1;
 

@@ -7,11 +7,11 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/** Closes several things, even if some of them fail. */
+/** Closes several resources, even if some of them fail. */
 final class Closing {
   private Closing() {}
 
-  /** Closes them in parallel, which suits things that mostly wait. Like {@link #all} otherwise. */
+  /** Closes them in parallel, which is faster if they mostly wait. Fails like {@link #all}. */
   public static void together(Iterable<? extends AutoCloseable> things) throws IOException {
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       List<Future<Void>> closings = new ArrayList<>();

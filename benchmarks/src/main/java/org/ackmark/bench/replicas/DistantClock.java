@@ -8,7 +8,7 @@ final class DistantClock {
   /** Unsynchronized clocks drift by some tens of microseconds in this time. */
   private static final long FRESH_NS = 2_000_000_000;
 
-  private TimedExchange soonest; // null before the first answer
+  private TimedExchange fastest; // null before the first answer
 
   /**
    * Returns by how much the replica's clock is ahead, accurate to half of the shortest round trip.
@@ -16,11 +16,11 @@ final class DistantClock {
    * @param latest the latest exchange, which the replica answered immediately
    */
   long aheadNs(TimedExchange latest) {
-    if (soonest == null
-        || latest.roundTripNs() <= soonest.roundTripNs()
-        || latest.backNs() - soonest.backNs() > FRESH_NS) {
-      soonest = latest;
+    if (fastest == null
+        || latest.roundTripNs() <= fastest.roundTripNs()
+        || latest.backNs() - fastest.backNs() > FRESH_NS) {
+      fastest = latest;
     }
-    return soonest.aheadNs();
+    return fastest.aheadNs();
   }
 }

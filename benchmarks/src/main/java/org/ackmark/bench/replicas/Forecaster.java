@@ -31,7 +31,7 @@ final class Forecaster {
   private static final int MAX_ROUNDS = 500;
   private static final int MIN_ROUNDS = 10;
   private static final long TIME_NS = 1_000_000_000;
-  private static final long PATIENCE_S = 10;
+  private static final long TIMEOUT_S = 10;
 
   private final Nodes nodes;
   private final Network network;
@@ -77,9 +77,10 @@ final class Forecaster {
         w);
   }
 
-  private void rounds(int least, int most, long timeNs) throws IOException, InterruptedException {
+  private void rounds(int minRounds, int maxRounds, long timeNs)
+      throws IOException, InterruptedException {
     long endNs = System.nanoTime() + timeNs;
-    for (int i = 0; i < least || i < most && System.nanoTime() - endNs < 0; i++) {
+    for (int i = 0; i < minRounds || i < maxRounds && System.nanoTime() - endNs < 0; i++) {
       round();
     }
   }
@@ -99,13 +100,12 @@ final class Forecaster {
     answers.get(nodes.here()).add(new Answer(hereNs, hereNs));
     try {
       CompletableFuture<?>[] all = asked.values().toArray(CompletableFuture[]::new);
-      CompletableFuture.allOf(all).get(PATIENCE_S, TimeUnit.SECONDS);
+      CompletableFuture.allOf(all).get(TIMEOUT_S, TimeUnit.SECONDS);
     } catch (TimeoutException e) {
       List<NodeId> silent =
           asked.keySet().stream().filter(node -> !asked.get(node).isDone()).toList();
       throw new NodeException(
-          "%s has not answered a probe for %s s"
-              .formatted(NodeException.names(silent), PATIENCE_S));
+          "%s has not answered a probe for %s s".formatted(NodeException.names(silent), TIMEOUT_S));
     } catch (ExecutionException e) {
       throw new NodeException(e.getCause().getMessage());
     }

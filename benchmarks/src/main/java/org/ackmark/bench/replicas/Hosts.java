@@ -11,7 +11,7 @@ import java.util.List;
  * @param secretFile file with the secret that all nodes share, at the same path on each host; null
  *     if the environment holds the secret
  * @param tls keys of the replica in this process; null for unencrypted connections
- * @param patienceNs how long to wait until a node can be reached
+ * @param patienceNs the connection timeout; the name is part of the JSON that other builds read
  */
 public record Hosts(List<Host> hosts, String secretFile, Keys tls, long patienceNs) {
 

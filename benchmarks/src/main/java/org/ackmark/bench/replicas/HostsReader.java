@@ -20,8 +20,8 @@ final class HostsReader {
   private static final List<String> HOST_KEYS =
       List.of("id", "address", "ssh", "command", "directory");
   private static final List<String> TLS_KEYS = List.of("certificate", "key", "authority");
-  private static final long DEFAULT_PATIENCE_NS = TimeUnit.SECONDS.toNanos(20);
-  private static final Rule<Long> PATIENCE_NS = Rule.between("100ms", "1h");
+  private static final long DEFAULT_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(20);
+  private static final Rule<Long> TIMEOUT_NS = Rule.between("100ms", "1h");
   private static final int MAX_PORT = 65_535;
   private static final Rule<Integer> ID = Rule.count(1, Quorum.MOST_REPLICAS - 1);
   private static final Rule<String> ADDRESS =
@@ -56,7 +56,7 @@ final class HostsReader {
         hosts,
         fields.one("secretFile", Rule.text(), null),
         keys(fields),
-        fields.one("patience", PATIENCE_NS, DEFAULT_PATIENCE_NS));
+        fields.one("patience", TIMEOUT_NS, DEFAULT_TIMEOUT_NS));
   }
 
   private static Hosts.Keys keys(Fields fields) {

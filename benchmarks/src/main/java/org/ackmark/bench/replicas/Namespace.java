@@ -87,7 +87,7 @@ final class Namespace implements AutoCloseable {
     run("ip -n %s link set %s down".formatted(name, inside));
   }
 
-  void mend() throws IOException, InterruptedException {
+  void reconnect() throws IOException, InterruptedException {
     run("ip -n %s link set %s up".formatted(name, inside));
   }
 

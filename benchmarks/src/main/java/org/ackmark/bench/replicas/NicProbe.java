@@ -32,32 +32,32 @@ public final class NicProbe {
 
   static final int SMALL_BYTES = 64;
 
-  /** Number of small requests under way, as many clients would cause. */
+  /** Number of small requests in flight, as many clients would cause. */
   static final int SMALL_DEPTH = 64;
 
   private static final List<Integer> SIZES_BYTES =
       List.of(SMALL_BYTES, 1 << 10, 4 << 10, 16 << 10, STREAM_BYTES, 256 << 10, 1 << 20);
-  private static final int WARM_UP_SHARE = 4; // the warm-up takes this part of a window
+  private static final int WARM_UP_SHARE = 4; // the warm-up takes a quarter of a window
   private static final int FIRST_WARM_UPS = 3; // windows, for the compilers on both sides
 
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   private final TcpNetwork network;
   private final NodeId self;
   private final NodeId node;
-  private final Duration patience;
+  private final Duration timeout;
 
   /** Creates a probe from the node {@code self} to another, reachable one. */
   NicProbe(TcpNetwork network, NodeId self, NodeId node) {
-    this(network, self, node, PATIENCE);
+    this(network, self, node, TIMEOUT);
   }
 
-  /** Waits {@code patience} for the last replies. */
-  NicProbe(TcpNetwork network, NodeId self, NodeId node, Duration patience) {
+  /** Creates a probe that waits {@code timeout} for the last replies. */
+  NicProbe(TcpNetwork network, NodeId self, NodeId node, Duration timeout) {
     this.network = network;
     this.self = self;
     this.node = node;
-    this.patience = patience;
+    this.timeout = timeout;
   }
 
   /** Starts a node on this machine, and measures each point for {@code windowNs}. */
@@ -85,7 +85,7 @@ public final class NicProbe {
     return points;
   }
 
-  /** Measures requests of one size, with a fixed number under way. */
+  /** Measures requests of one size, with a fixed number in flight. */
   ProbePoint point(int sizeBytes, int depth, long windowNs)
       throws IOException, InterruptedException {
     exchange(sizeBytes, depth, windowNs / WARM_UP_SHARE);
@@ -101,14 +101,14 @@ public final class NicProbe {
     for (int i = 0; i < depth; i++) {
       exchange.send();
     }
-    if (!exchange.outstanding.await(windowNs + patience.toNanos(), TimeUnit.NANOSECONDS)) {
+    if (!exchange.outstanding.await(windowNs + timeout.toNanos(), TimeUnit.NANOSECONDS)) {
       throw new IOException("node=" + node + " does not answer");
     }
     return exchange;
   }
 
   /**
-   * Keeps a number of requests under way for some time. Each reply sends the next request on the
+   * Keeps a number of requests in flight for some time. Each reply sends the next request on the
    * network's thread, so that no other thread has to wake up.
    */
   private final class Exchange {

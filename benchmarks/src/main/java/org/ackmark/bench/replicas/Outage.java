@@ -13,7 +13,7 @@ public final class Outage {
   /** A slow disk, about like a rotating one under load. */
   private static final long SLOW_SYNC_NS = 20_000_000;
 
-  private static final long LONGEST_NAP_NS = 10_000_000;
+  private static final long POLL_INTERVAL_NS = 10_000_000;
 
   private final RemoteNodes nodes;
   private final NodeId victim;
@@ -59,7 +59,7 @@ public final class Outage {
   private boolean sleptUntil(long sinceStartNs) {
     long leftNs = sinceStartNs;
     while (leftNs > 0 && !ending) {
-      LockSupport.parkNanos(Math.min(leftNs, LONGEST_NAP_NS));
+      LockSupport.parkNanos(Math.min(leftNs, POLL_INTERVAL_NS));
       leftNs = sinceStartNs - (System.nanoTime() - startNs);
     }
     return !ending;
@@ -86,8 +86,8 @@ public final class Outage {
   }
 
   /**
-   * Ends the measurement, and restores the replica if it still has the fault. Throws what made the
-   * fault or the restoration fail.
+   * Ends the measurement, and restores the replica if it still has the fault. Throws if the fault
+   * or the restoration has failed.
    */
   public void end() throws IOException, InterruptedException {
     ending = true;

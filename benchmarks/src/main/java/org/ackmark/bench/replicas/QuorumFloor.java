@@ -8,7 +8,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /**
- * Measures the least cost of a group of records that all replicas must receive and sync: F, the
+ * Measures the minimum cost of a group of records that all replicas must receive and sync: F, the
  * mean time of one write and sync in this process while all other replicas do the same, plus T, the
  * round trip of as many bytes to one of them when idle. For one thread.
  */
@@ -27,14 +27,14 @@ public final class QuorumFloor implements AutoCloseable {
     this.bytes = bytes;
   }
 
-  public record Least(long syncNs, double roundTripNs) {
+  public record Minimum(long syncNs, double roundTripNs) {
     public double totalNs() {
       return syncNs + roundTripNs;
     }
   }
 
   /** Measures for this long. The replicas must be idle otherwise. */
-  public Least slice(long durationNs) throws IOException, InterruptedException {
+  public Minimum slice(long durationNs) throws IOException, InterruptedException {
     long shareNs = durationNs / SHARES;
     var asked = new ControlMessage.SyncAll(bytes, (SHARES - 1) * shareNs);
     long syncNs;
@@ -51,7 +51,7 @@ public final class QuorumFloor implements AutoCloseable {
       throw new IOException("a replica could not sync: " + e.getCause().getMessage(), e);
     }
     double roundTripNs = 1e9 / network.point(bytes, 1, shareNs).opsPerSecond();
-    return new Least(syncNs, roundTripNs);
+    return new Minimum(syncNs, roundTripNs);
   }
 
   @Override

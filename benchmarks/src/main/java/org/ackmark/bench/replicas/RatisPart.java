@@ -23,7 +23,8 @@ import org.ackmark.wal.WalCounters;
  */
 record RatisPart(RatisSync sync, String group, List<String> addresses) {
   /**
-   * Long, because replicas that share a disk may all wait for one sync without losing the leader.
+   * This is long, because replicas that share a disk may all wait for one sync without losing the
+   * leader.
    */
   private static final Duration ELECTION = Duration.ofSeconds(1);
 

@@ -7,7 +7,7 @@ import org.ackmark.quorum.ratis.RatisSync;
 import org.ackmark.wal.Level;
 
 /**
- * How Apache Ratis syncs and reads. Immutable.
+ * The sync mode and the read mode of Apache Ratis. Immutable.
  *
  * @param sync when its log syncs, which determines the level at which it acknowledges
  * @param reads whether the leader asks the other replicas before it answers

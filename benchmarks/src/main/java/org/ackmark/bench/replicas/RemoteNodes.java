@@ -26,13 +26,13 @@ import org.ackmark.wal.WalCounters;
 
 /** Replicas in other processes or on other hosts, connected by TCP. */
 final class RemoteNodes implements Nodes {
-  /** Limit for a connection: on a busy machine, a new node takes some seconds to start. */
-  static final Duration CONNECT = Duration.ofSeconds(20);
+  /** Timeout for a connection: on a busy machine, a new node takes some seconds to start. */
+  static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(20);
 
-  /** Limit for an answer: a node may open a log after a crash, on a slow disk. */
-  private static final Duration ANSWER = Duration.ofSeconds(60);
+  /** Timeout for an answer: a node may open a log after a crash, on a slow disk. */
+  private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(60);
 
-  private static final long LOOK_MS = 5;
+  private static final long POLL_INTERVAL_MS = 5;
 
   private final List<NodeId> all;
   private final SortedMap<NodeId, InetSocketAddress> addresses;
@@ -131,7 +131,7 @@ final class RemoteNodes implements Nodes {
    * @throws NodeException if it can't be reached, does not answer in time, or could not do it
    */
   ControlMessage ask(NodeId node, ControlMessage request) throws IOException, InterruptedException {
-    long endNs = System.nanoTime() + ANSWER.toNanos();
+    long endNs = System.nanoTime() + ANSWER_TIMEOUT.toNanos();
     CompletableFuture<ControlMessage> answer = new CompletableFuture<>();
     while (!answer.isDone()) {
       awaitConnection(node);
@@ -149,14 +149,14 @@ final class RemoteNodes implements Nodes {
       throws NodeException, InterruptedException {
     while (!answer.isDone() && reachable(node) && network.waiting() > 0) {
       if (System.nanoTime() - endNs > 0) {
-        throw noAnswer(node, ANSWER);
+        throw noAnswer(node, ANSWER_TIMEOUT);
       }
       try {
-        answer.get(LOOK_MS, TimeUnit.MILLISECONDS);
+        answer.get(POLL_INTERVAL_MS, TimeUnit.MILLISECONDS);
       } catch (TimeoutException e) {
-        // looks again whether the connection is still there
+        // the loop checks the connection again
       } catch (ExecutionException e) {
-        throw new IllegalStateException("nobody fails it", e);
+        throw new IllegalStateException("the answer never completes exceptionally", e);
       }
     }
   }
@@ -165,19 +165,19 @@ final class RemoteNodes implements Nodes {
     long endNs = System.nanoTime() + connect.toNanos();
     while (!reachable(node)) {
       OptionalInt exitCode = own == null ? OptionalInt.empty() : own.exitCode(node);
-      if (exitCode.isPresent()) { // nobody starts it again while it is asked
+      if (exitCode.isPresent()) { // it is not restarted during a request
         throw new NodeException(
             "the process of %s has ended with code %s".formatted(place(node), exitCode.getAsInt()));
       }
       if (System.nanoTime() - endNs > 0) {
         throw noAnswer(node, connect);
       }
-      Thread.sleep(LOOK_MS);
+      Thread.sleep(POLL_INTERVAL_MS);
     }
   }
 
   private NodeException noAnswer(NodeId node, Duration limit) {
-    CompletableFuture.runAsync(() -> {}, network.thread()).join(); // it may just learn the reason
+    CompletableFuture.runAsync(() -> {}, network.thread()).join(); // lets it record the reason
     String last = incidents.get(addresses.get(node));
     return new NodeException(
         "%s has not answered for %s s%s"

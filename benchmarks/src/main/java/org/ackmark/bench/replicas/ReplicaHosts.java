@@ -125,7 +125,7 @@ public record ReplicaHosts(HostList list, List<Described> nodes, List<Finding> f
   }
 
   /**
-   * Returns findings that do not prevent a run but distort its figures.
+   * Returns findings that do not prevent a run but distort its results.
    *
    * @param device the device of the replica in this process; null if there is none
    */
@@ -167,7 +167,7 @@ public record ReplicaHosts(HostList list, List<Described> nodes, List<Finding> f
         Severity.WARNING,
         "replicas share one disk",
         node.node() + " and " + other + " have their files on the same device of one machine",
-        "what more replicas cost is too high here, and a lost disk takes them all: give each its"
-            + " own");
+        "give each replica its own disk: a shared one overstates the cost of replication, and"
+            + " its failure loses them all");
   }
 }

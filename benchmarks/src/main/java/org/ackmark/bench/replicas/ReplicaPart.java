@@ -20,7 +20,7 @@ import org.ackmark.wal.store.LogStore;
 import org.ackmark.wal.store.StoreOptions;
 
 /**
- * What a replica keeps. Immutable.
+ * The role of a replica, and the options of its log. Immutable.
  *
  * @param level level at which a replica of registers acknowledges; the leader of a log sends it
  *     with each request

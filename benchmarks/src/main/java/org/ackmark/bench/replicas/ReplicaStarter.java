@@ -70,6 +70,7 @@ final class ReplicaStarter {
     }
     TcpOptions options =
         TcpOptions.of(NodeServer.CLUSTER).withSecret(Secret.of(secret)).withSession(SESSION);
-    return new RemoteNodes(Names.node(0), own.addresses(), options, own, RemoteNodes.CONNECT);
+    return new RemoteNodes(
+        Names.node(0), own.addresses(), options, own, RemoteNodes.CONNECT_TIMEOUT);
   }
 }

@@ -47,16 +47,19 @@ public final class Replicas implements AutoCloseable {
   /** Fixed, so that each run loses the same messages as far as the order of threads allows. */
   private static final long LOSS_SEED = 20_260_101;
 
-  /** Long, because replicas that share a disk may stall together without being lost. */
+  /** This is long, because replicas that share a disk may stall together without being lost. */
   static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   /** Longer than a sync takes, and much shorter than a restart of a node. */
   private static final Duration RETRY = Duration.ofMillis(500);
 
-  /** Very long, because the time without acknowledgements is measured, and must not end the run. */
+  /**
+   * This is very long, because the time without acknowledgements is measured, and must not end the
+   * run.
+   */
   private static final Duration FAULT_TIMEOUT = Duration.ofMinutes(2);
 
-  /** Long, because new processes on a busy machine may need several elections. */
+  /** This is long, because new processes on a busy machine may need several elections. */
   private static final Duration ELECTION_TIMEOUT = Duration.ofMinutes(1);
 
   private final Replication replication;
@@ -195,7 +198,7 @@ public final class Replicas implements AutoCloseable {
     }
   }
 
-  /** Returns a meter for the least cost of groups of this size; empty if there is no network. */
+  /** Returns a meter for the minimum cost of groups of this size; empty if there is no network. */
   public Optional<QuorumFloor> floor(int bytes) throws IOException {
     return nodes instanceof RemoteNodes remote
         ? Optional.of(new QuorumFloor(remote, new SyncProbe(beside(), bytes), bytes))

@@ -17,7 +17,7 @@ import org.ackmark.wal.Variant;
 
 /**
  * How a log or a store is replicated. Together with the variant of each replica's log it determines
- * replicated figures. Immutable.
+ * the results. Immutable.
  *
  * @param quorum N, R, W and the level at which each of the W acknowledges
  * @param ratis how Ratis syncs and reads; null unless the protocol is {@link Protocol#RATIS}

@@ -37,7 +37,7 @@ import org.ackmark.wal.store.Bytes;
  * a replica, because its own replica would always answer first. It writes again only when every
  * replica has answered both the write and the read, so that writes never overlap. For one thread.
  */
-public final class StaleRegisters implements AutoCloseable {
+final class StaleRegisters implements AutoCloseable {
   private static final Bytes KEY = Bytes.utf8("k");
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 

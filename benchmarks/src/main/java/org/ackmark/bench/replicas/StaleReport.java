@@ -1,5 +1,7 @@
 package org.ackmark.bench.replicas;
 
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,6 +14,7 @@ import org.ackmark.results.text.Columns;
 import org.ackmark.results.text.Paragraphs;
 import org.ackmark.results.text.TableStyle;
 import org.ackmark.wal.Variant;
+import org.ackmark.wal.io.PosixDisk;
 
 /**
  * The result of a measurement of stale reads. Immutable.
@@ -22,11 +25,28 @@ public record StaleReport(Setting setting, List<StaleStep> steps) {
   private static final double CONFIDENCE = 0.95;
 
   /**
-   * What was measured. Immutable.
+   * The parameters of the measurement. Immutable.
    *
    * @param lagNs delay of the writes to one replica
    */
   public record Setting(Replication replication, Variant variant, long lagNs, long seed) {}
+
+  /**
+   * Opens the replicas, measures the reads for each delay, and closes them again.
+   *
+   * @param aftersNs delays between acknowledgement and read, without duplicates
+   * @param valueBytes size of a value, at least 8
+   * @param directory directory in which each replica on this machine has a folder
+   * @param hosts hosts of the replicas on other machines; null for none
+   * @throws IOException if a replica does not answer in time
+   */
+  public static StaleReport measure(
+      Setting setting, List<Long> aftersNs, int reads, int valueBytes, Path directory, Hosts hosts)
+      throws IOException, InterruptedException {
+    try (StaleRegisters registers = new StaleRegisters(setting, directory, PosixDisk::new, hosts)) {
+      return registers.measure(aftersNs, reads, valueBytes);
+    }
+  }
 
   /** Returns whether a read missed a write although R + W &gt; N. */
   public boolean broken() {

@@ -8,7 +8,7 @@ import org.ackmark.quorum.net.Message;
  */
 sealed interface StampMessage extends Message {
 
-  /** A request whose time is wanted. Answered by {@link Answer}. */
+  /** A request that asks for a timestamp. Answered by {@link Answer}. */
   record Ask(Message request) implements StampMessage {}
 
   /**

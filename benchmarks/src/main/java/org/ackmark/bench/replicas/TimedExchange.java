@@ -4,7 +4,7 @@ package org.ackmark.bench.replicas;
  * One request to a replica and its answer. Immutable.
  *
  * @param sentNs time of the request, by the clock of this machine
- * @param atNs time at which the replica had done what was requested, by its own clock or by the one
+ * @param atNs time at which the replica had carried out the request, by its own clock or by the one
  *     here
  * @param backNs time of the answer, by the clock of this machine
  */
@@ -19,8 +19,8 @@ record TimedExchange(long sentNs, long atNs, long backNs) {
   }
 
   /**
-   * Returns a copy with all times by the clock here. The request was done between question and
-   * answer.
+   * Returns a copy with all times by the clock here. The replica's time is clamped to the round
+   * trip.
    */
   TimedExchange here(long aheadNs) {
     return new TimedExchange(sentNs, Math.clamp(atNs - aheadNs, sentNs, backNs), backNs);

@@ -40,7 +40,7 @@ final class TimedNetwork implements Network {
           if (!(reply instanceof StampMessage.Answer(Message answer, long atNs))) {
             throw new IllegalArgumentException("reply=" + reply);
           }
-          noted.come(to, request, new TimedExchange(sentNs, atNs, System.nanoTime()));
+          noted.record(to, request, new TimedExchange(sentNs, atNs, System.nanoTime()));
           listener.replied(node, answer);
         });
   }
@@ -55,7 +55,7 @@ final class TimedNetwork implements Network {
       this.replicas = replicas;
     }
 
-    private synchronized void come(NodeId replica, Message request, TimedExchange exchange) {
+    private synchronized void record(NodeId replica, Message request, TimedExchange exchange) {
       (request instanceof RegisterMessage.Query ? reads : writes).put(replica, exchange);
       notifyAll();
     }
@@ -66,16 +66,16 @@ final class TimedNetwork implements Network {
           .toList();
     }
 
-    /** Blocks until every replica has answered both, so that no request is under way. */
-    synchronized void awaitAll(long patienceNs) throws NodeException, InterruptedException {
-      long endNs = System.nanoTime() + patienceNs;
+    /** Blocks until every replica has answered both, so that no request is in flight. */
+    synchronized void awaitAll(long timeoutNs) throws NodeException, InterruptedException {
+      long endNs = System.nanoTime() + timeoutNs;
       while (!silent().isEmpty()) {
         long leftNs = endNs - System.nanoTime();
         if (leftNs <= 0) {
           throw new NodeException(
               "%s has not answered for %s s"
                   .formatted(
-                      NodeException.names(silent()), TimeUnit.NANOSECONDS.toSeconds(patienceNs)));
+                      NodeException.names(silent()), TimeUnit.NANOSECONDS.toSeconds(timeoutNs)));
         }
         TimeUnit.NANOSECONDS.timedWait(this, leftNs);
       }

@@ -6,7 +6,7 @@
  *   Replicas ── Nodes ─┬─ LocalNodes ─────────────────────────────┬── RunningReplica
  *                      └─ RemoteNodes ══ TCP ══ NodeServer ── NodeSession
  *   RecordedClients, ChangingLeaders      record a history for the checkers of the module quorum
- *   StaleRegisters                        counts reads that miss a write
+ *   StaleRegisters, StaleReport           count reads that miss a write
  *   NicProbe, QuorumFloor                 measure the network, and a round trip with syncs
  * </pre>
  *

@@ -104,7 +104,7 @@ record ObservationAttempt(
       return builder.disturbed(result.remark());
     }
     Disturbance disturbance = Disturbance.between(beforeNs, afterNs, subject.limitPercent());
-    boolean disturbed = subject.arm() != null && disturbance.isGreat();
+    boolean disturbed = subject.arm() != null && disturbance.exceedsLimit();
     return disturbed ? builder.disturbed(disturbance.reason()) : builder.ok();
   }
 

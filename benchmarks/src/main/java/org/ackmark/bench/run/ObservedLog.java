@@ -55,7 +55,7 @@ record ObservedLog(PlannedObservation planned) {
 
   /** Returns by how much the device may change during the block, in percent. */
   int limitPercent() {
-    return inTurns() ? Disturbance.GREATEST_IN_TURNS_PERCENT : Disturbance.GREATEST_PERCENT;
+    return inTurns() ? Disturbance.MAX_TIME_SLICED_PERCENT : Disturbance.MAX_PERCENT;
   }
 
   /**

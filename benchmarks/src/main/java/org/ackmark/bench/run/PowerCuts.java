@@ -74,7 +74,7 @@ final class PowerCuts {
     CrashNotes findings = new CrashNotes(console::overwrite, console::overwrite);
     try {
       lab.run(rest, findings);
-      recording.requireGoingOn();
+      recording.throwIfStopped();
       findings.confirm();
     } finally {
       console.overwrite("");

@@ -55,8 +55,8 @@ final class RunSession implements Experiment {
   @Override
   public Identity identity() {
     ObjectNode profile = new JsonMapper().valueToTree(plan.profile().resolvedTree());
-    profile.put("disturbedAbovePercent", Disturbance.GREATEST_PERCENT);
-    profile.put("disturbedInTurnsAbovePercent", Disturbance.GREATEST_IN_TURNS_PERCENT);
+    profile.put("disturbedAbovePercent", Disturbance.MAX_PERCENT);
+    profile.put("disturbedInTurnsAbovePercent", Disturbance.MAX_TIME_SLICED_PERCENT);
     return new Identity(METHOD_VERSION, plan.profile().name(), profile, plan.schedule().seed());
   }
 
@@ -95,7 +95,7 @@ final class RunSession implements Experiment {
             subjects, recording.observed(), probedBlocks(recording), plan.finalists());
     UsageCounter counter = UsageCounter.of(MeasuredDirectory.of(recording.work().path()));
     Usage before = counter.read();
-    probe.goOn(recording.probed());
+    probe.resume(recording.probed());
     record = new BlockRecord(recording.results().observationLog(), agenda.past());
     try (ArmHosts _ = hosts;
         JmhParts parts = new JmhParts(recording.results());
@@ -176,7 +176,7 @@ final class RunSession implements Experiment {
       for (List<ObservedLog> arms : byPoint(block)) {
         progress.begin(title(arms.getFirst(), last));
         List<ObservationAttempt> attempts = runner.run(arms, record.before());
-        recording.requireGoingOn();
+        recording.throwIfStopped();
         for (ObservationAttempt attempt : attempts) {
           record.add(attempt);
           progress.end(title(attempt.subject(), last), attempt.summary());

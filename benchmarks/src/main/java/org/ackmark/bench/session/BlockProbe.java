@@ -58,7 +58,7 @@ public final class BlockProbe {
   }
 
   /** Adds the points that an earlier attempt at the run has measured. */
-  public void goOn(List<ProbePoint> earlier) {
+  public void resume(List<ProbePoint> earlier) {
     taken.addAll(0, earlier);
   }
 

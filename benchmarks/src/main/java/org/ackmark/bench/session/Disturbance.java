@@ -11,13 +11,13 @@ import org.ackmark.results.Quantities;
  */
 public record Disturbance(double percent, int limitPercent) {
   /** The limit for observations that run one after another; recorded with each run. */
-  public static final int GREATEST_PERCENT = 30;
+  public static final int MAX_PERCENT = 30;
 
   /**
-   * The limit for arms that take turns, so that each gets the same share of a faster or slower
-   * device. Beyond it, it counts as another device. Recorded with each run.
+   * The limit for arms that alternate in time slices, so that each gets the same share of a faster
+   * or slower device. A device that changes more counts as a different one. Recorded with each run.
    */
-  public static final int GREATEST_IN_TURNS_PERCENT = 100;
+  public static final int MAX_TIME_SLICED_PERCENT = 100;
 
   /** Returns the change between two medians of the reference write; either may be null. */
   public static Disturbance between(Long beforeNs, Long afterNs, int limitPercent) {
@@ -29,7 +29,7 @@ public record Disturbance(double percent, int limitPercent) {
     return new Disturbance(sign * 100 * (Math.max(ratio, 1 / ratio) - 1), limitPercent);
   }
 
-  public boolean isGreat() {
+  public boolean exceedsLimit() {
     return Math.abs(percent) > limitPercent;
   }
 

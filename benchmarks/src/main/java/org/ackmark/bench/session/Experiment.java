@@ -7,8 +7,8 @@ import org.ackmark.results.Arm;
 import org.ackmark.results.Observation;
 
 /**
- * What a run measures. {@link RecordedSession} does all that is the same for every run, and calls
- * these methods in their order. For one thread, once.
+ * The measurement of a run. {@link RecordedSession} does the work that is common to all runs, and
+ * calls these methods in their order. For one thread, once.
  */
 public interface Experiment {
   /**
@@ -51,8 +51,8 @@ public interface Experiment {
   }
 
   /**
-   * Measures what earlier attempts at the run have not measured. Writes each result to disk at
-   * once, so that a crash loses at most one. Blocks until all is done.
+   * Takes the measurements that earlier attempts at the run have not taken. Writes each result to
+   * disk at once, so that a crash loses at most one. Blocks until all is done.
    *
    * @throws InterruptedException if the run was stopped
    */

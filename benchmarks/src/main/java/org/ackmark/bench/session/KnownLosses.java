@@ -74,7 +74,7 @@ public record KnownLosses(List<Path> folders) {
   private Losses find(List<LogSpec> planned, Recorded recorded, PrintStream notes) {
     Set<String> measured =
         recorded.observations().stream()
-            .filter(KnownLosses::canTell)
+            .filter(KnownLosses::appliesTo)
             .map(observation -> observation.point().variant())
             .collect(Collectors.toSet());
     if (measured.isEmpty()) {
@@ -142,7 +142,7 @@ public record KnownLosses(List<Path> folders) {
    * measured another build, which may lose other data, or several replicas, which lose less than
    * one.
    */
-  private static boolean canTell(Observation observation) {
+  private static boolean appliesTo(Observation observation) {
     return observation.arm() == null && Replication.of(observation.point()).isEmpty();
   }
 }

@@ -14,7 +14,7 @@ public final class ProgressLine {
   private final long startNs = System.nanoTime();
   private int before; // observations of earlier attempts at the run
   private int done;
-  private String figures = "";
+  private String lastResult = "";
 
   /**
    * Creates the line.
@@ -39,7 +39,7 @@ public final class ProgressLine {
 
   public void end(String title, String found) {
     done++;
-    figures = " | " + found;
+    lastResult = " | " + found;
     console.progress(line(done, title));
   }
 
@@ -65,7 +65,7 @@ public final class ProgressLine {
   private String line(int number, String title) {
     String head =
         total == 0 ? "[" + number + "]" : "[" + number + "/" + total + "] " + left() + " |";
-    return head + " " + title + figures;
+    return head + " " + title + lastResult;
   }
 
   private String left() {

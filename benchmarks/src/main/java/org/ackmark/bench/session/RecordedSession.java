@@ -27,7 +27,7 @@ import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.json.Redactor;
 
 /**
- * Carries out a recorded run, whatever it measures: claims the directory, asks the doctor, creates
+ * Carries out a recorded run, whatever it measures: claims the directory, runs the doctor, creates
  * or reopens the run's files, lets the {@link Experiment} measure, and leaves complete files
  * wherever it stops. Blocks for all of it. For one thread, once.
  */
@@ -192,7 +192,7 @@ public final class RecordedSession {
   }
 
   /**
-   * Returns the run in a directory as it was started. One run can't hold the figures of two
+   * Returns the run in a directory as it was started. One run can't hold the results of two
    * programs, two machines or two profiles.
    *
    * @param now the run that would continue it

@@ -59,7 +59,7 @@ public record Recording(
    *
    * @throws InterruptedException if the run is to stop
    */
-  public void requireGoingOn() throws InterruptedException {
+  public void throwIfStopped() throws InterruptedException {
     if (interruption.requested()) {
       throw new InterruptedException("the run is being stopped");
     }

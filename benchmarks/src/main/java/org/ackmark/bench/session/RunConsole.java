@@ -12,13 +12,13 @@ public record RunConsole(PrintStream notes, boolean terminal) {
   private static final String OVERWRITE = "\r\u001b[K";
 
   /** A line that wraps can't be overwritten, and a terminal has at least 80 columns. */
-  private static final int LONGEST = 79;
+  private static final int MAX_COLUMNS = 79;
 
   /** Replaces the last line of a terminal; an empty text clears it. Does nothing elsewhere. */
   public void overwrite(String text) {
     if (terminal) {
       String line = shown(text);
-      notes.print(OVERWRITE + line.substring(0, Math.min(line.length(), LONGEST)));
+      notes.print(OVERWRITE + line.substring(0, Math.min(line.length(), MAX_COLUMNS)));
       notes.flush();
     }
   }

@@ -49,8 +49,8 @@ public final class UsualConditions {
     this.foreign = foreign;
   }
 
-  private record Range(double least, double most) {
-    static Range of(Stream<Double> values, double leastDistance) {
+  private record Range(double min, double max) {
+    static Range of(Stream<Double> values, double minDistance) {
       double[] all = values.mapToDouble(Double::doubleValue).toArray();
       if (all.length < MIN_VALUES) {
         return new Range(Double.NEGATIVE_INFINITY, Double.POSITIVE_INFINITY);
@@ -58,12 +58,12 @@ public final class UsualConditions {
       Quartiles quartiles = Quartiles.of(all);
       double far = FAR_OUT * (quartiles.upper() - quartiles.lower());
       return new Range(
-          Math.min(quartiles.lower() - far, quartiles.median() - leastDistance),
-          Math.max(quartiles.upper() + far, quartiles.median() + leastDistance));
+          Math.min(quartiles.lower() - far, quartiles.median() - minDistance),
+          Math.max(quartiles.upper() + far, quartiles.median() + minDistance));
     }
 
     boolean holds(double value) {
-      return value >= least && value <= most;
+      return value >= min && value <= max;
     }
   }
 
@@ -73,7 +73,7 @@ public final class UsualConditions {
     return new UsualConditions(
         Range.of(
             all.stream().flatMap(UsualConditions::diskNs).map(Math::log),
-            Math.log(1 + Disturbance.GREATEST_PERCENT / 100.0)),
+            Math.log(1 + Disturbance.MAX_PERCENT / 100.0)),
         Range.of(
             all.stream().map(Conditions::lostCpuPercent).filter(Objects::nonNull), MIN_LOST_POINTS),
         foreignSyncs,
@@ -113,8 +113,8 @@ public final class UsualConditions {
               + " %,.0f are usual",
           1e9 / conditions.diskBeforeP50Ns(),
           1e9 / conditions.diskAfterP50Ns(),
-          1e9 / Math.exp(disk.most),
-          1e9 / Math.exp(disk.least));
+          1e9 / Math.exp(disk.max),
+          1e9 / Math.exp(disk.min));
     }
     Double lost = conditions.lostCpuPercent();
     if (lost != null && !lostCpu.holds(lost)) {
@@ -123,16 +123,16 @@ public final class UsualConditions {
           "%.0f %% of the requested processor time went to others; in this run up to %.0f %% are"
               + " usual",
           lost,
-          lostCpu.most);
+          lostCpu.max);
     }
     OptionalDouble others = foreignSyncs.percent(observation);
-    if (others.isPresent() && others.getAsDouble() > foreign.most) {
+    if (others.isPresent() && others.getAsDouble() > foreign.max) {
       return String.format(
           Locale.ROOT,
           "others used the disk meanwhile: %,.0f syncs for 100 of the log; in this run up to %,.0f"
               + " are usual",
           others.getAsDouble(),
-          foreign.most);
+          foreign.max);
     }
     return null;
   }
@@ -146,14 +146,14 @@ public final class UsualConditions {
    */
   private record ForeignSyncs(Map<String, Double> ownFlushesPerSync) {
     static ForeignSyncs of(List<Observation> observations) {
-      Map<String, Double> least = new HashMap<>();
+      Map<String, Double> min = new HashMap<>();
       for (Observation each : observations) {
         Double flushes = each.cost().deviceFlushesPerSync();
         if (flushes != null) { // fewer than one: several syncs at once have shared it
-          least.merge(each.point().variant(), Math.max(1, flushes), Math::min);
+          min.merge(each.point().variant(), Math.max(1, flushes), Math::min);
         }
       }
-      return new ForeignSyncs(least);
+      return new ForeignSyncs(min);
     }
 
     /**

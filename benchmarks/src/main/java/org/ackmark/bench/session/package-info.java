@@ -1,5 +1,5 @@
 /**
- * A recorded run, whatever it measures: claimed directory, doctor, files, Ctrl-C, continuation.
+ * A recorded run, whatever it measures: claimed directory, doctor, files, Ctrl-C, resuming.
  *
  * <pre>
  *   RecordedSession ── SessionOptions (where, on which terms)
@@ -7,6 +7,6 @@
  *      └── Experiment.measure(Recording) ── BlockProbe, BlockRecord
  * </pre>
  *
- * <p>What is measured is an {@link org.ackmark.bench.session.Experiment}.
+ * <p>Each kind of measurement implements {@link org.ackmark.bench.session.Experiment}.
  */
 package org.ackmark.bench.session;

@@ -84,7 +84,7 @@ final class LossCheck {
         new CrashNotes(recording.console()::overwrite, recording.console()::overwrite);
     new SimulatedLab(recording.run().seed(), StateBudget.ofTime(SIMULATED_NS), failed)
         .run(candidates.stream().map(each -> TestedLog.of(each.options())).toList(), notebook);
-    recording.requireGoingOn();
+    recording.throwIfStopped();
     Environment environment = recording.environment();
     return CrashResult.of(
         recording.run(),

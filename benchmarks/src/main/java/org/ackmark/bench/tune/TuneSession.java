@@ -107,7 +107,7 @@ final class TuneSession implements Experiment {
       TimedTrials trials = new TimedTrials(new LoadTrials(observer, budget), budget, elapsedNs);
       Tuner.LossJudge judge = finalists -> trials.inTime(() -> losses.broken(finalists));
       TuningResult tuning = new Tuner(candidates, trials, judge).tune();
-      recording.requireGoingOn(); // Ctrl-C may have come together with the end of the budget
+      recording.throwIfStopped(); // Ctrl-C may have come together with the end of the budget
       Optional<String> failure = tuning.best().failure();
       if (failure.isPresent()) {
         return new ExperimentEnd(RunStatus.FAILED, "no load ran: " + failure.get(), List.of());

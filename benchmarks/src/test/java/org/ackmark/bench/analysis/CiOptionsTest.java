@@ -23,7 +23,7 @@ class CiOptionsTest {
   @TempDir private Path folder;
 
   @Test
-  void shouldShowNothingWhereNobodyAsked() throws IOException {
+  void shouldShowNothingByDefault() throws IOException {
     assertEquals("", shown(Map.of()));
     assertEquals("", shown(Map.of("GITHUB_ACTIONS", "false", "GITHUB_STEP_SUMMARY", "")));
   }
@@ -56,7 +56,7 @@ class CiOptionsTest {
   }
 
   @Test
-  void shouldTellThatTheSummaryCannotBeWritten() throws IOException {
+  void shouldReportThatTheSummaryCannotBeWritten() throws IOException {
     String missing = folder.resolve("missing/summary.md").toString();
     String said = shown(Map.of("GITHUB_STEP_SUMMARY", missing));
     assertTrue(said.startsWith("Note: the step summary can't be written: "), said);

@@ -68,7 +68,7 @@ class CompareCommandTest {
   }
 
   @Test
-  void shouldTellABuildServerWhatItPrints() throws Exception {
+  void shouldReportThePrintedResultToABuildServer() throws Exception {
     Path xml = folder.resolve("gate.xml");
     String slower = paired("slower", 0.8).toString();
     Invocation.of("gate", slower, "--margin", "5%", "--junit", xml.toString());
@@ -78,9 +78,9 @@ class CompareCommandTest {
     assertTrue(Files.readString(xml).contains("failures=\"0\" errors=\"0\" skipped=\"0\""));
   }
 
-  /** What the last build left there must not pass for this one's result. */
+  /** The previous build's report must not be taken for this one's. */
   @Test
-  void shouldTellABuildServerThatThereIsNoBaseline() throws Exception {
+  void shouldReportAMissingBaselineToABuildServer() throws Exception {
     Path xml = Files.writeString(folder.resolve("gate.xml"), "<testsuite/>");
     Invocation gate =
         Invocation.of(
@@ -185,7 +185,7 @@ class CompareCommandTest {
     assertTrue(Files.readString(xml).contains("<error type=\"failed\""));
   }
 
-  /** Without a baseline nothing can be judged, but that a benchmark failed is known. */
+  /** Nothing can be compared without a baseline, but a failed benchmark is still reported. */
   @Test
   void shouldFailWhereABenchmarkFailedAndThereIsNoBaseline() throws Exception {
     String run = session("holed", Duration.ZERO, false).toString();
@@ -230,7 +230,7 @@ class CompareCommandTest {
   }
 
   @Test
-  void shouldKeepNoCalibrationThatCannotFindAFifth() throws Exception {
+  void shouldKeepNoCalibrationThatCannotDetectTwentyPercent() throws Exception {
     String[] words = {"calibrate", "--to", folder.resolve("kept").toString(), "--from"};
     Invocation wild = Invocation.of(with(words, control("wild", 0.5)));
     assertEquals(ExitCode.INCONCLUSIVE.code(), wild.code(), wild::err);
@@ -291,8 +291,8 @@ class CompareCommandTest {
     return directory.path();
   }
 
-  /** Of two benchmarks, the second of which may fail. */
-  private Path session(String name, Duration ago, boolean sound) throws IOException {
+  /** Records a run of two benchmarks, the second of which may fail. */
+  private Path session(String name, Duration ago, boolean valid) throws IOException {
     Point sync =
         new Point(
             "commit",
@@ -308,7 +308,7 @@ class CompareCommandTest {
         log.append(observed(null, block, 1e5 + ago.toDays()));
         ObservationBuilder second = Observation.of(sync, block, 1).time(now, 1_000_000_000L);
         Cost cost = new Cost(5000L, 5000.0 + ago.toDays(), 1.0, 1.0, 1100.0, null, null, null);
-        log.append(sound ? second.cost(cost).ok() : second.failed("why"));
+        log.append(valid ? second.cost(cost).ok() : second.failed("why"));
       }
     }
     return directory.path();

@@ -26,17 +26,17 @@ class ExportCommandTest {
     "bmf,      '\"value\": 40025.0'",
     "otava,    ',40025.0,'",
   })
-  void shouldWriteToStandardOutputAndNothingElseThere(String format, String figure) {
-    Invocation invocation = Invocation.of("export", sound("run").path(), "--to", format);
+  void shouldWriteToStandardOutputAndNothingElseThere(String format, String value) {
+    Invocation invocation = Invocation.of("export", valid("run").path(), "--to", format);
     assertEquals(ExitCode.OK.code(), invocation.code(), invocation.err());
     assertEquals("", invocation.err());
-    assertTrue(invocation.out().contains(figure), invocation.out());
+    assertTrue(invocation.out().contains(value), invocation.out());
     assertTrue(invocation.out().endsWith("\n"));
   }
 
   @Test
   void shouldWriteToAFileOrIntoAFolder() throws IOException {
-    String run = sound("run").path();
+    String run = valid("run").path();
     Path file = folder.resolve("results.json");
     assertOk(Invocation.of("export", run, "--to", "bmf", "--out", file.toString()));
     assertTrue(Files.readString(file).contains("\"throughput\""));
@@ -47,7 +47,7 @@ class ExportCommandTest {
   @Test
   void shouldMakeAFolderForTheTwoFilesOfTheAction() throws IOException {
     Path out = folder.resolve("a/b");
-    assertOk(Invocation.of("export", sound("run").path(), "--to", "gha", "--out", out.toString()));
+    assertOk(Invocation.of("export", valid("run").path(), "--to", "gha", "--out", out.toString()));
     assertTrue(Files.readString(out.resolve("customBiggerIsBetter.json")).contains("commits/s"));
     assertTrue(Files.readString(out.resolve("customSmallerIsBetter.json")).contains("p99Ns"));
   }
@@ -55,13 +55,13 @@ class ExportCommandTest {
   @Test
   void shouldJoinSeveralRunsWhereTheFormatCan() {
     Invocation otava =
-        Invocation.of("export", sound("a").path(), sound("b").path(), "--to", "otava");
+        Invocation.of("export", valid("a").path(), valid("b").path(), "--to", "otava");
     assertOk(otava);
     assertEquals(3, otava.out().lines().count());
   }
 
   @Test
-  void shouldLeaveOutWhatIsDoubtfulAndSaySo() {
+  void shouldOmitUnreliableObservationsAndSaySo() {
     RecordedRun run =
         RecordedRun.at(folder.resolve("run"))
             .with(
@@ -69,16 +69,16 @@ class ExportCommandTest {
                 RecordedRun.measured(null, 1).ok(),
                 RecordedRun.measured(null, 2).disturbed("the probe moved"),
                 RecordedRun.failed(3));
-    Invocation sound = Invocation.of("export", run.path(), "--to", "benchfmt");
-    assertEquals(2, benchmarks(sound));
-    assertEquals("run: left out 1 disturbed, 1 failed (see --include-doubtful)\n", sound.err());
+    Invocation valid = Invocation.of("export", run.path(), "--to", "benchfmt");
+    assertEquals(2, benchmarks(valid));
+    assertEquals("run: left out 1 disturbed, 1 failed (see --include-doubtful)\n", valid.err());
     Invocation all = Invocation.of("export", run.path(), "--to", "benchfmt", "--include-doubtful");
     assertEquals(3, benchmarks(all));
     assertEquals("run: left out 1 failed\n", all.err());
   }
 
   @Test
-  void shouldConcludeNothingFromDoubtfulObservationsOnly() throws IOException {
+  void shouldConcludeNothingFromUnreliableObservationsOnly() throws IOException {
     RecordedRun run =
         RecordedRun.at(folder.resolve("run"))
             .with(RecordedRun.measured(null, 0).disturbed("the probe moved"));
@@ -98,7 +98,7 @@ class ExportCommandTest {
     assertRefused(Invocation.of("export", run, "--to", "jmh"), "base, candidate; choose one");
     Invocation wrong = Invocation.of("export", run, "--to", "jmh", "--arm", "candidat");
     assertRefused(wrong, "did you mean 'candidate'?");
-    Invocation none = Invocation.of("export", sound("run").path(), "--to", "jmh", "--arm", "base");
+    Invocation none = Invocation.of("export", valid("run").path(), "--to", "jmh", "--arm", "base");
     assertRefused(none, "has no arms");
   }
 
@@ -114,7 +114,7 @@ class ExportCommandTest {
 
   @Test
   void shouldNeverWriteOverAFileOfARun() throws IOException {
-    String run = sound("run").path();
+    String run = valid("run").path();
     Path observations = Path.of(run, "observations.jsonl");
     byte[] before = Files.readAllBytes(observations);
     assertRefused(
@@ -126,11 +126,11 @@ class ExportCommandTest {
   }
 
   @Test
-  void shouldNotPutFiguresOfDifferentMethodsInOneFile() {
+  void shouldNotPutResultsOfDifferentMethodsInOneFile() {
     Invocation invocation =
         Invocation.of(
             "export",
-            sound("a").path(),
+            valid("a").path(),
             RecordedRun.at(folder.resolve("b"), 2, "6.1")
                 .with(RecordedRun.measured(null, 0).ok())
                 .path(),
@@ -145,7 +145,7 @@ class ExportCommandTest {
     RecordedRun other =
         RecordedRun.at(folder.resolve("b"), 1, "6.2").with(RecordedRun.measured(null, 0).ok());
     Invocation invocation =
-        Invocation.of("export", sound("a").path(), other.path(), "--to", "otava");
+        Invocation.of("export", valid("a").path(), other.path(), "--to", "otava");
     assertOk(invocation);
     assertTrue(invocation.err().contains("different machines"), invocation.err());
   }
@@ -154,11 +154,11 @@ class ExportCommandTest {
   void shouldNameAFolderThatCannotBeWritten() {
     Path out = folder.resolve("missing/out.json");
     Invocation invocation =
-        Invocation.of("export", sound("run").path(), "--to", "jmh", "--out", out.toString());
+        Invocation.of("export", valid("run").path(), "--to", "jmh", "--out", out.toString());
     assertRefused(invocation, "cannot be written: no such directory");
   }
 
-  private RecordedRun sound(String name) {
+  private RecordedRun valid(String name) {
     return RecordedRun.at(folder.resolve(name))
         .with(RecordedRun.measured(null, 0).ok(), RecordedRun.measured(null, 1).ok());
   }

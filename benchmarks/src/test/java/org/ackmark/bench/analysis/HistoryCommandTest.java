@@ -86,7 +86,7 @@ class HistoryCommandTest {
   }
 
   @Test
-  void shouldGiveAProgramTheSame() throws IOException {
+  void shouldPrintTheSameResultAsJson() throws IOException {
     nights(8, 8);
     Files.createDirectory(folder.resolve("stray"));
 
@@ -120,7 +120,7 @@ class HistoryCommandTest {
   }
 
   @Test
-  void shouldNotFindAChangeInAFigureThatNobodyMeasured() throws IOException {
+  void shouldNotFindAChangeInAnUnmeasuredMetric() throws IOException {
     nights(8, 0);
 
     Invocation invocation = Invocation.of("history", folder.toString(), "--metric", "efficiency");
@@ -152,7 +152,7 @@ class HistoryCommandTest {
   }
 
   @Test
-  void shouldNameAFolderThatIsNone() throws IOException {
+  void shouldNameAPathThatIsNoFolder() throws IOException {
     assertRefused(Invocation.of("history", folder.toString()), "holds no run");
     Path absent = folder.resolve("absent");
     assertRefused(Invocation.of("history", absent.toString()), "no such directory");

@@ -41,7 +41,7 @@ class MachinesCommandTest {
   }
 
   @Test
-  void shouldReadAReleasedRunAndClaimNoFiguresOfASmokeTest() {
+  void shouldReadAReleasedRunAndShowNoResultsOfASmokeTest() {
     Invocation call = Invocation.of("machines", "old=" + RELEASED);
     assertEquals(ExitCode.OK.code(), call.code(), call::err);
     assertTrue(call.out().contains("~ old   not measured"), call::out);

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.ackmark.results.json.JsonText;
@@ -31,7 +32,7 @@ class DumpTest {
   @TempDir private Path directory;
 
   @Test
-  void recordsThatAreNotShown() throws Exception {
+  void shouldShowAllRecords() throws Exception {
     Dump dump = Dump.of(segment());
     List<Long> lsns = records(dump);
     assertEquals(Stream.iterate(1L, n -> n + 1).limit(RECORDS).toList(), lsns);
@@ -42,7 +43,7 @@ class DumpTest {
   }
 
   @Test
-  void damagedRecordThatHidesThoseBehindIt() throws Exception {
+  void shouldShowTheRecordsAfterADamagedOne() throws Exception {
     Path file = segment();
     Dump whole = Dump.of(file);
     Dump.Entry fourth = whole.entries().get(3);
@@ -54,13 +55,13 @@ class DumpTest {
     Dump.Entry gap = dump.entries().get(3);
     assertTrue(gap.isGap());
     assertEquals(fourth.offset(), gap.offset());
-    assertTrue(DumpText.render(dump).contains("valid entries follow it"));
+    assertTrue(Dump.text(file).orElseThrow().contains("valid entries follow it"));
     JsonNode json = new JsonMapper().readTree(JsonText.pretty(dump));
     assertEquals("gap", json.at("/entries/3/type").textValue());
   }
 
   @Test
-  void tornHeaderThatIsTakenForAnEntry() throws Exception {
+  void shouldNotTakeATornHeaderForAnEntry() throws Exception {
     Path file = segment();
     Dump.Entry last = Dump.of(file).entries().getLast();
     flip(file, last.offset() + 30);
@@ -68,7 +69,7 @@ class DumpTest {
   }
 
   @Test
-  void damagedHeaderOfTheSegmentThatIsReadAllTheSame() throws Exception {
+  void shouldRejectADamagedSegmentHeader() throws Exception {
     Path file = segment();
     flip(file, 20);
     NotASegmentException e = assertThrows(NotASegmentException.class, () -> Dump.of(file));
@@ -76,7 +77,7 @@ class DumpTest {
   }
 
   @Test
-  void headerOfALaterVersionThatIsGuessedAt() throws Exception {
+  void shouldRejectAHeaderOfALaterVersion() throws Exception {
     Path file = segment();
     flip(file, 8);
     NotASegmentException e = assertThrows(NotASegmentException.class, () -> Dump.of(file));
@@ -84,7 +85,7 @@ class DumpTest {
   }
 
   @Test
-  void fileCutInsideARecordThatIsCalledDamaged() throws Exception {
+  void shouldReportATruncatedRecordAsTruncated() throws Exception {
     Path file = segment();
     Dump.Entry seventh = Dump.of(file).entries().get(6);
     cut(file, seventh.offset() + 60);
@@ -98,7 +99,7 @@ class DumpTest {
   }
 
   @Test
-  void fileCutInsideItsHeaderOrEmpty() throws Exception {
+  void shouldRejectATruncatedHeader() throws Exception {
     Path file = segment();
     for (int bytes : new int[] {SegmentHeader.BYTES - 1, 0}) {
       cut(file, bytes);
@@ -108,7 +109,7 @@ class DumpTest {
   }
 
   @Test
-  void fileThatIsOpenedForWriting() throws Exception {
+  void shouldOpenFilesReadOnly() throws Exception {
     try (LogFile file = new ReadOnlyDisk(directory).open(segmentName(), FileMethod.FDATASYNC)) {
       assertThrows(UnsupportedOperationException.class, file::sync);
       assertTrue(file.sizeBytes() > 0);
@@ -116,10 +117,11 @@ class DumpTest {
   }
 
   @Test
-  void fileThatIsNoSegment() throws Exception {
+  void shouldRejectAFileThatIsNoSegment() throws Exception {
     Path file = Files.writeString(directory.resolve("text"), "x".repeat(5000));
     NotASegmentException e = assertThrows(NotASegmentException.class, () -> Dump.of(file));
     assertTrue(e.getMessage().contains("not a segment"), e.getMessage());
+    assertEquals(Optional.empty(), Dump.text(file));
     assertThrows(NotASegmentException.class, () -> Dump.of(directory));
     assertThrows(NotASegmentException.class, () -> Dump.of(directory.resolve("none/at/all")));
   }

@@ -74,7 +74,7 @@ class FioCheckTest {
   void shouldNotTakeAMovingDiskForADifference() {
     FioReport report = reportOf(new Quartiles(-30, -16, 5));
     assertFalse(report.agrees());
-    assertTrue(report.text().contains("can't tell: the disk's speed changed by more than 10 %"));
+    assertTrue(report.text().contains("inconclusive: the disk's speed changed by more than 10 %"));
   }
 
   @Test

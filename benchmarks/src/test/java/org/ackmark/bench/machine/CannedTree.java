@@ -9,9 +9,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * Lays out {@code /proc} and {@code /sys} as a machine showed them, from a text: a line that names
- * a file is followed by its content, in lines that begin with a bar; {@code a -> b} is a link to
- * {@code b} below the same root.
+ * Recreates a machine's {@code /proc} and {@code /sys} from a text. A line that names a file is
+ * followed by its content, in lines that begin with a bar; {@code a -> b} is a link to {@code b}
+ * below the same root.
  */
 public final class CannedTree {
   private final Path root;

@@ -15,7 +15,7 @@ class LostCpuTest {
   @TempDir Path root;
 
   @Test
-  void shouldCountWhatTheHypervisorTookOfWhatWasAskedFor() throws IOException {
+  void shouldCountStolenTimeAsAShareOfRequestedTime() throws IOException {
     LostCpu cpu = new LostCpu(KernelFiles.under(root));
     write("proc/stat", "cpu  100 0 100 5000 300 0 0 10 0 0\ncpu0 1 1 1 1");
     LostCpu.Reading before = cpu.read().orElseThrow();
@@ -26,7 +26,7 @@ class LostCpuTest {
   }
 
   @Test
-  void shouldCountWhatTheLimitOfAControlGroupWithheld() throws IOException {
+  void shouldCountTimeThatAControlGroupThrottled() throws IOException {
     write("proc/self/cgroup", "0::/box");
     write("proc/self/mountinfo", "30 23 0:26 / /sys/fs/cgroup rw - cgroup2 cgroup2 rw");
     write("proc/stat", "cpu  100 0 0 0 0 0 0 0 0 0");
@@ -39,7 +39,7 @@ class LostCpuTest {
   }
 
   @Test
-  void shouldKnowNothingWhereTheKernelTellsNothing() {
+  void shouldBeEmptyWithoutKernelCounters() {
     assertEquals(Optional.empty(), new LostCpu(KernelFiles.under(root)).read());
     assertTrue(new LostCpu(KernelFiles.live()).read().isPresent());
   }

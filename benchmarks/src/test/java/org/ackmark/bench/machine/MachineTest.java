@@ -106,7 +106,7 @@ class MachineTest {
   }
 
   @Test
-  void shouldLeaveOutWhatNoFileTells() {
+  void shouldOmitFactsOfMissingFiles() {
     Environment nothing =
         Surroundings.read(
             KernelFiles.under(root.resolve("none")), List.of(Path.of("/no/such")), Instant.EPOCH);
@@ -141,7 +141,7 @@ class MachineTest {
   }
 
   @Test
-  void shouldShareOutStolenTime() {
+  void shouldComputeTheStolenShare() {
     CpuTime earlier = new CpuTime(1_000, 10, 0);
     assertEquals(5.0, new CpuTime(1_200, 20, 0).stealPercentSince(earlier));
     assertEquals(0.0, earlier.stealPercentSince(earlier));

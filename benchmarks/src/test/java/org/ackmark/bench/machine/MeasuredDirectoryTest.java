@@ -40,7 +40,7 @@ class MeasuredDirectoryTest {
   }
 
   @Test
-  void shouldReadWhatADiskSaysOfItself() {
+  void shouldReadTheAttributesOfADisk() {
     Device disk = directory("xfs-nvme", "/mnt/fast disk").disks().getFirst().recorded();
     assertEquals("nvme", disk.kind());
     assertEquals("SAMSUNG MZQL2960HCJR-00A07", disk.model());
@@ -70,7 +70,9 @@ class MeasuredDirectoryTest {
     assertEquals(Optional.of("write back"), mirror.writeCache());
   }
 
-  /** The device that is mounted counts none of an NVMe drive, its disks none of a dm-multipath. */
+  /**
+   * A multipath NVMe drive counts flushes only on its paths, a dm-multipath device only on itself.
+   */
   @ParameterizedTest
   @CsvSource({"nvme-multipath, 734, 62", "dm-multipath, 512, 62"})
   void shouldCountTheFlushesOfADriveWithSeveralPaths(String tree, long flushes, long busyMs) {
@@ -119,7 +121,7 @@ class MeasuredDirectoryTest {
   }
 
   @Test
-  void shouldEndATreeThatLeadsBackIntoItself() throws Exception {
+  void shouldStopAtACycleOfDevices() throws Exception {
     KernelFiles files =
         CannedTree.lay(
             """
@@ -134,7 +136,7 @@ class MeasuredDirectoryTest {
   }
 
   @Test
-  void shouldPassOverLinesThatAreNoMounts() throws Exception {
+  void shouldSkipMalformedMountLines() throws Exception {
     KernelFiles files =
         CannedTree.lay(
             """

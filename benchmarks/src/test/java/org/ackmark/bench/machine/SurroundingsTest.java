@@ -33,7 +33,7 @@ class SurroundingsTest {
   }
 
   @Test
-  void shouldRecordWhatHasNoFieldAsFacts() {
+  void shouldRecordOtherSettingsAsFacts() {
     Environment environment = environment(CannedTree.load("ext4-virtio", root), "/no/such");
     assertEquals(Optional.of(false), environment.facts().value("target0Ext4Journal"));
     assertEquals(Optional.of(256L), environment.facts().value("target0NrRequests"));

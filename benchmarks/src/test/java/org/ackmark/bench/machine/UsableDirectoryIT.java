@@ -43,13 +43,13 @@ class UsableDirectoryIT {
     assertRefused(Reason.NOT_A_DIRECTORY, Files.createFile(directory.resolve("file")), 0);
   }
 
-  /** {@code /proc} takes no files, from root neither. */
+  /** Not even root can create a file in {@code /proc}. */
   @Test
   void shouldRefuseADirectoryThatTakesNoFiles() {
     assertRefused(Reason.READ_ONLY, Path.of("/proc"), 0);
   }
 
-  /** {@code /dev/full} for names: a byte can't be written, and a name can. */
+  /** On a full disk a file can be created, but not written. */
   @Test
   void shouldLeaveNothingOnAFullDisk() throws Exception {
     Path disk = Files.createDirectory(directory.resolve("full"));

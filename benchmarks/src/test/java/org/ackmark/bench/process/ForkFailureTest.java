@@ -8,7 +8,7 @@ import org.openjdk.jmh.runner.RunnerException;
 
 class ForkFailureTest {
   @Test
-  void exceptionOfTheBenchmarkThatIsNotTold() {
+  void shouldReportTheBenchmarksException() {
     IllegalStateException ofJmh = new IllegalStateException("Benchmark error during the run");
     ofJmh.addSuppressed(new IOException("no space left\nin two lines"));
     RunnerException e = new RunnerException("Benchmark caught the exception", ofJmh);
@@ -16,7 +16,7 @@ class ForkFailureTest {
   }
 
   @Test
-  void jvmThatDiedWithoutAWord() {
+  void shouldReportAJvmThatDiedWithoutAnException() {
     assertEquals(
         "RunnerException: forked VM failed with exit code 137",
         ForkFailure.in(new RunnerException("forked VM failed with exit code 137")));

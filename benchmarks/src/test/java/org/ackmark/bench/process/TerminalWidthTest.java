@@ -10,7 +10,7 @@ class TerminalWidthTest {
   @CsvSource(
       nullValues = "none",
       value = {"none, 80", "'', 80", "0, 80", "wide, 80", "100, 100", "20, 60", "400, 120"})
-  void shouldTakeAWidthThatTextCanHave(String columns, int width) {
+  void shouldClampTheWidth(String columns, int width) {
     assertEquals(width, TerminalWidth.of(columns));
   }
 }

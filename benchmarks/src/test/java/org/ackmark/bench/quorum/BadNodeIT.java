@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@Timeout(60) // a node that starts after all serves for ever
+@Timeout(60) // a node that wrongly starts would never end
 class BadNodeIT {
   @TempDir private Path folder;
 
@@ -38,7 +38,7 @@ class BadNodeIT {
         "--id 1 --certificate a.pem             | need each other: give all three",
         "--id 1 --certificate a --key b --authority c | file=a is missing",
       })
-  void shouldSayWhatWasAskedWrongly(String words, String sentence) {
+  void shouldNameAnInvalidOption(String words, String sentence) {
     assertRefused(2, sentence, words.split(" +"));
   }
 

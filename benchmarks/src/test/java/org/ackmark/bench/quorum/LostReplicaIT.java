@@ -31,13 +31,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/**
- * Replicas that are lost while a run measures them: it ends, keeps what was measured, and says whom
- * it lost.
- */
+/** Tests that a run which loses a replica ends, keeps its results, and names the replica. */
 @Timeout(300)
 class LostReplicaIT {
-  /** What JMH says when it begins to measure, after warming up. */
+  /** JMH's output at the start of the measurement, after the warm-up. */
   private static final String MEASURES = "\nIteration   1:";
 
   private static final String FILLER = "filler";
@@ -65,7 +62,7 @@ class LostReplicaIT {
   }
 
   @Test
-  void killedReplicaThatTakesWhatWasMeasuredWithIt() throws Exception {
+  void shouldKeepTheResultsWhenAReplicaIsKilled() throws Exception {
     String profile = folder.profile("group", WORKLOAD.formatted("3/2/2, 3/1/3", "processes"));
     Invocation run = struck(List.of("3-2-2", "3-1-3"), () -> node(2).destroyForcibly(), profile);
     assertEquals(ExitCode.FAILED.code(), run.code(), run.err());
@@ -85,7 +82,7 @@ class LostReplicaIT {
   }
 
   @Test
-  void fullDiskOfOneReplicaThatNobodyHearsOf() throws Exception {
+  void shouldReportTheFullDiskOfOneReplica() throws Exception {
     Path small = Files.createDirectory(folder.path().resolve("small"));
     mount(small);
     try (TwoNodes nodes = TwoNodes.start(folder.path().resolve("one"), small, null)) {
@@ -114,7 +111,7 @@ class LostReplicaIT {
     }
   }
 
-  /** A run in which that is done to each quorum while it is measured. */
+  /** Starts a run, and applies the fault to each quorum while it is measured. */
   private Invocation struck(List<String> quorums, Callable<?> strike, String... words)
       throws Exception {
     AtomicBoolean late = new AtomicBoolean();
@@ -167,13 +164,13 @@ class LostReplicaIT {
     return folder.path().resolve("out");
   }
 
-  /** The line is ended when the measurement is. */
+  /** JMH ends the line when the measurement ends. */
   private boolean isMeasured(String quorum) throws IOException {
     String said = said(quorum);
     return !said.isEmpty() && !said.contains("\n");
   }
 
-  /** What JMH has said since it began to measure. */
+  /** Returns JMH's output since the start of the measurement. */
   private String said(String quorum) throws IOException {
     Path parts = out().resolve("parts");
     if (!Files.exists(parts)) {
@@ -195,7 +192,7 @@ class LostReplicaIT {
         .orElseThrow();
   }
 
-  /** The process of that replica; its words are more than the JDK reads. */
+  /** Returns the replica's process. Its command line is longer than the JDK reports. */
   private static ProcessHandle node(int id) {
     return ProcessHandle.current()
         .descendants()

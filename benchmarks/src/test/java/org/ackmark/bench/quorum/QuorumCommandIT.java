@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class QuorumCommandIT {
   @Test
-  void defaultTableThatLeavesOutAWriteQuorumOrALevel() {
+  void shouldPlanEveryWriteQuorumAndLevelByDefault() {
     Invocation run = Invocation.of("quorum", "run", "--dry-run");
     assertEquals(0, run.code(), run.err());
     assertTrue(run.out().contains("group_commit_callbacks-64_1KiB_log-5-3-3-written"), run.out());
@@ -27,7 +27,7 @@ class QuorumCommandIT {
   }
 
   @Test
-  void optionsThatChangeNothing() {
+  void shouldApplyTheOptions() {
     Invocation run =
         Invocation.of("quorum", "run", "--dry-run", "--quorum", "7/4/4,3/2/2", "--level", "synced");
     assertEquals(0, run.code(), run.err());
@@ -36,7 +36,7 @@ class QuorumCommandIT {
   }
 
   @Test
-  void engineWhoseProfileShowsAVariant() {
+  void shouldShowNoVariantForAnEngine() {
     Invocation run = Invocation.of("quorum", "run", "--engine", "ratis", "--dry-run");
     assertEquals(0, run.code(), run.err());
     assertTrue(
@@ -48,7 +48,7 @@ class QuorumCommandIT {
   }
 
   @Test
-  void syncOfAnEngineThatIsNotTheOnlyOne() {
+  void shouldUseOnlyTheChosenSyncModeOfAnEngine() {
     Invocation run =
         Invocation.of("run", "--engine", "ratis", "--sync", "unsafe-flush", "--dry-run");
     assertEquals(0, run.code(), run.err());
@@ -57,7 +57,7 @@ class QuorumCommandIT {
   }
 
   @Test
-  void processesOfAnEngineThatTakeAnotherQuorumThanItsMajority() {
+  void shouldUseAMajorityForTheProcessesOfAnEngine() {
     Invocation run =
         Invocation.of("quorum", "run", "--engine", "ratis", "--processes", "3", "--dry-run");
     assertEquals(0, run.code(), run.err());
@@ -66,7 +66,7 @@ class QuorumCommandIT {
   }
 
   @Test
-  void variantThatCanNotBeReplicatedAndStopsTheOthers() {
+  void shouldNotStopForAVariantThatCanNotBeReplicated() {
     Invocation run = Invocation.of("run", "smoke", "--dry-run", "--quorum", "3/2/2");
     assertEquals(0, run.code(), run.err());
     assertTrue(run.out().contains("memory is left out: it has no files"), run.out());
@@ -75,7 +75,7 @@ class QuorumCommandIT {
   }
 
   @Test
-  void variantThatNobodyAskedForAndIsRefused() {
+  void shouldNotRefuseAVariantThatWasNotRequested() {
     String[] words = {"run", "quick", "--dry-run", "--quorum", "3/2/2", "--variant", "group"};
     Invocation run = Invocation.of(words);
     assertEquals(0, run.code(), run.err());
@@ -87,7 +87,7 @@ class QuorumCommandIT {
   }
 
   @Test
-  void benchmarkOnASingleLogAmongReplicatedOnes() {
+  void shouldNotMixASingleLogWithReplicatedOnes() {
     Invocation run = Invocation.of("run", "full", "--dry-run", "--quorum", "3/2/2", "--json");
     assertEquals(0, run.code(), run.err());
     assertFalse(run.out().contains("\"recovery\""));
@@ -95,7 +95,7 @@ class QuorumCommandIT {
   }
 
   @Test
-  void tableOfAmnesiaThatItsRuleDoesNotTell() throws IOException {
+  void shouldPrintAnAmnesiaTableThatMatchesItsRule() throws IOException {
     Invocation amnesia = Invocation.of("quorum", "amnesia", "--replicas", "3", "--json");
     assertEquals(0, amnesia.code(), amnesia.err());
     JsonNode tree = new JsonMapper().readTree(amnesia.out());
@@ -110,7 +110,7 @@ class QuorumCommandIT {
   }
 
   @Test
-  void tableOfAmnesiaThatNobodyCanRead() {
+  void shouldPrintAReadableAmnesiaTable() {
     Invocation amnesia =
         Invocation.of("quorum", "amnesia", "--replicas", "3", "--level", "written");
     assertEquals(0, amnesia.code(), amnesia.err());
@@ -166,14 +166,14 @@ class QuorumCommandIT {
     "check --engine ratis --replication abd-3-2-2-synced, name different protocols",
     "check --replication ratis-3-3-1-synced, always takes a majority"
   })
-  void mistakeThatIsNotNamed(String words, String sentence) {
+  void shouldNameTheMistake(String words, String sentence) {
     Invocation invocation = Invocation.of(("quorum " + words).split(" "));
     assertEquals(2, invocation.code(), invocation.err());
     assertTrue(invocation.err().contains(sentence), invocation.err());
   }
 
   @Test
-  void registersThatHaveNoOrder() throws IOException {
+  void shouldFindRegistersLinearizable() throws IOException {
     try (DiskFolder folder = new DiskFolder()) {
       Path history = folder.path().resolve("history.json");
       Invocation check =
@@ -195,7 +195,7 @@ class QuorumCommandIT {
   }
 
   @Test
-  void ratisThatHasNoOrderOrClaimsAVariant() throws IOException {
+  void shouldFindRatisLinearizableAndNameNoVariant() throws IOException {
     try (DiskFolder folder = new DiskFolder()) {
       String data = folder.path().resolve("data").toString();
       Invocation check =
@@ -215,7 +215,7 @@ class QuorumCommandIT {
   }
 
   @Test
-  void historyWithoutAnOrderThatPasses() throws IOException {
+  void shouldFailAHistoryThatIsNotLinearizable() throws IOException {
     try (DiskFolder folder = new DiskFolder()) {
       Path history = folder.path().resolve("history.json");
       Files.writeString(

@@ -12,7 +12,7 @@ import org.ackmark.bench.cli.Invocation;
 import org.ackmark.bench.run.DiskFolder;
 import org.junit.jupiter.api.Test;
 
-/** Reads that must meet a write, and reads that need not. */
+/** Tests reads with quorums that overlap, and with quorums that do not. */
 class StaleCommandIT {
   /** Far longer than any write takes, so that a replica surely lacks what another acknowledged. */
   private static final String LAG = "100ms";
@@ -31,7 +31,7 @@ class StaleCommandIT {
   }
 
   @Test
-  void quorumsThatMeetAndMissAWrite() throws IOException {
+  void shouldMissNoWriteWithOverlappingQuorums() throws IOException {
     JsonNode tree = tree(stale("--quorum 3/2/2 --reads 20 --after 0us,1ms --lag 20ms --json"));
     assertEquals("none", tree.path("readRepair").asText());
     assertEquals(20_000_000, tree.path("emulatedLagNs").asLong());
@@ -47,7 +47,7 @@ class StaleCommandIT {
 
   /** One replica gets each write late, and may be the first to answer: then a read is stale. */
   @Test
-  void replicaThatLagsAndIsNotNoticed() throws IOException {
+  void shouldDetectALaggingReplica() throws IOException {
     JsonNode tree = tree(stale("--quorum 2/1/1 --reads 20 --after 0us,250ms --json --lag " + LAG));
     JsonNode atOnce = tree.path("steps").path(0);
     assertTrue(atOnce.path("stale").asInt() > 0, atOnce.toString());
@@ -59,7 +59,7 @@ class StaleCommandIT {
   }
 
   @Test
-  void tableThatHidesItsGuaranteeOrWhatIsEmulated() throws IOException {
+  void shouldShowTheGuaranteeAndTheEmulatedDelays() throws IOException {
     Invocation table = stale("--processes 2 --reads 10 --after 0us --lag 20ms --delay 1ms");
     assertEquals(0, table.code(), table.err());
     String text = table.out().replaceAll("\\s+", " ");

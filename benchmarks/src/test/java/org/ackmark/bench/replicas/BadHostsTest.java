@@ -39,7 +39,7 @@ class BadHostsTest {
         "{tls: {key: k}, hosts: [{id: 1, address: 'a:1'}]}      | key 'certificate' is missing",
         "{tls: {kay: k}, hosts: [{id: 1, address: 'a:1'}]}      | did you mean 'key'?",
       })
-  void mistakeThatIsNotNamed(String text, String sentence) throws IOException {
+  void shouldNameTheMistake(String text, String sentence) throws IOException {
     Path file = Files.writeString(folder.resolve("hosts.yaml"), text);
     ProfileException refused = assertThrows(ProfileException.class, () -> Hosts.read(file));
     assertTrue(refused.getMessage().contains(sentence), refused.getMessage());
@@ -47,14 +47,14 @@ class BadHostsTest {
   }
 
   @Test
-  void fileThatIsNotThere() {
+  void shouldReportAMissingFile() {
     Path file = folder.resolve("none.yaml");
     ProfileException refused = assertThrows(ProfileException.class, () -> Hosts.read(file));
     assertTrue(refused.getMessage().endsWith("no such file of hosts"), refused.getMessage());
   }
 
   @Test
-  void keysAndPatienceThatAreNotRead() throws IOException {
+  void shouldReadTheKeysAndTheTimeout() throws IOException {
     Path file = folder.resolve("hosts.yaml");
     Files.writeString(
         file,

@@ -16,7 +16,7 @@ import org.ackmark.wal.store.Batch;
 import org.ackmark.wal.store.Bytes;
 import org.junit.jupiter.api.Test;
 
-/** Whether the check of replicated logs notices acknowledged writes that are gone. */
+/** Tests that the check of replicated logs detects lost acknowledged writes. */
 class ChangingLeadersIT {
   private static final Bytes KEY = Bytes.utf8("key");
   private static final int READS = 20;
@@ -45,14 +45,14 @@ class ChangingLeadersIT {
   }
 
   @Test
-  void shouldNoticeThatReplicasForgetWhatTheyStored() {
+  void shouldDetectReplicasThatLoseTheirData() {
     assertThrows(
         ChangingLeaders.HistoryLostException.class,
         () -> changes(folder -> new SimDisk(folder.toString())));
   }
 
   @Test
-  void shouldMissNothingWhereReplicasKeepWhatTheyStored() throws Exception {
+  void shouldPassReplicasThatKeepTheirData() throws Exception {
     Map<Path, SimDisk> disks = new ConcurrentHashMap<>();
     int changes =
         changes(folder -> disks.computeIfAbsent(folder, each -> new SimDisk(each.toString())));

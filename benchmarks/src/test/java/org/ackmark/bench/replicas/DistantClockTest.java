@@ -7,13 +7,13 @@ import org.junit.jupiter.api.Test;
 class DistantClockTest {
   private static final long AHEAD_NS = 3_600_000_000_000L;
 
-  /** One that took so long there and so long back. */
+  /** Returns an exchange with these delays in each direction. */
   private static TimedExchange exchange(long sentNs, long thereNs, long backNs) {
     return new TimedExchange(sentNs, sentNs + thereNs + AHEAD_NS, sentNs + thereNs + backNs);
   }
 
   @Test
-  void shouldTellByTheAnswerThatCameSoonest() {
+  void shouldUseTheShortestRoundTrip() {
     DistantClock clock = new DistantClock();
     assertEquals(AHEAD_NS, clock.aheadNs(exchange(1_000, 30, 30)));
     TimedExchange late = exchange(5_000, 700, 30);
@@ -21,7 +21,7 @@ class DistantClockTest {
     assertEquals(5_700, late.here(AHEAD_NS).atNs());
   }
 
-  /** Clocks drift: what was true of them is not true for ever. */
+  /** Clocks drift, so an old offset becomes wrong. */
   @Test
   void shouldForgetAnAnswerThatIsOld() {
     DistantClock clock = new DistantClock();
@@ -30,9 +30,9 @@ class DistantClockTest {
     assertEquals(AHEAD_NS + 10, clock.aheadNs(later));
   }
 
-  /** A wrong guess of the clock can't put what was done before its question. */
+  /** A wrong offset must not move a request's execution before its sending. */
   @Test
-  void shouldKeepWhatWasDoneBetweenQuestionAndAnswer() {
+  void shouldClampTheRemoteTimeToTheRoundTrip() {
     TimedExchange exchange = exchange(1_000, 5, 50);
     assertEquals(1_000, exchange.here(AHEAD_NS + 20).atNs());
     assertEquals(1_055, exchange.here(AHEAD_NS - 80).atNs());

@@ -45,12 +45,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 class FaultIT {
   private static final int ROUNDS = Integer.getInteger("quorum.faults", 2);
   private static final long SEED = Long.getLong("seed", 20_261_123);
-  private static final Duration PATIENT = Duration.ofSeconds(30);
+  private static final Duration LONG_TIMEOUT = Duration.ofSeconds(30);
   private static final Duration CUT = Duration.ofSeconds(Integer.getInteger("quorum.cut", 0));
   private static final int CLIENTS = 4;
   private static final int KEYS = 3;
 
-  /** Puts replicas out of action and back, one at a time, while clients work. */
+  /** Fails and restores replicas, one at a time, while clients work. */
   private interface Strike {
     void at(NodeId victim) throws Exception;
   }
@@ -59,7 +59,7 @@ class FaultIT {
   @ValueSource(booleans = {true, false})
   void shouldLoseNoAcknowledgedWriteWhileReplicasAreKilledAndPaused(boolean registers)
       throws Exception {
-    try (Fleet fleet = Fleet.of(false, 0, PATIENT)) {
+    try (Fleet fleet = Fleet.of(false, 0, LONG_TIMEOUT)) {
       KeyValue store = fleet.open(registers);
       SplittableRandom random = new SplittableRandom(SEED);
       History history =
@@ -92,7 +92,7 @@ class FaultIT {
     }
   }
 
-  /** For a minute at most: clients that have failed begin no more. */
+  /** Waits at most a minute, because failed clients start no more operations. */
   private static void awaitBegun(RecordedClients.Working working, long operations)
       throws InterruptedException {
     for (int i = 0; i < 6_000 && working.begun() < operations; i++) {
@@ -125,7 +125,7 @@ class FaultIT {
     assertTrue(verdict.linearizable(), () -> "seed=" + SEED + " " + verdict.violations());
   }
 
-  /** With either one of the others away a write still gets its two of three. */
+  /** A write still gets two of three acknowledgements while either other replica is down. */
   private static void requireBackInQuorum(Fleet fleet, KeyValue store) throws Exception {
     for (NodeId away : fleet.nodes().elsewhere()) {
       fleet.own().kill(away);
@@ -139,7 +139,7 @@ class FaultIT {
   /** Registers read from memory: a slow disk alone would not show. */
   @Test
   void shouldWaitForASlowReplicaWhereAllMustAnswerARead() throws Exception {
-    try (Fleet fleet = Fleet.of(false, 0, PATIENT)) {
+    try (Fleet fleet = Fleet.of(false, 0, LONG_TIMEOUT)) {
       KeyValue store = fleet.open(true, new Quorum(3, 3, 1, Level.SYNCED));
       store.put(Bytes.utf8("k"), Bytes.utf8("v"));
       fleet.nodes().slow(Fleet.CYRENE, TimeUnit.MILLISECONDS.toNanos(400));
@@ -159,16 +159,16 @@ class FaultIT {
     IOException failure =
         assertThrows(IOException.class, () -> store.put(Bytes.utf8("k"), Bytes.utf8("after")));
     assertTrue(failure.getMessage().contains("w=2 of n=3"), failure.getMessage());
-    assertThrows(IOException.class, fleet::close); // the store that has failed says so once more
+    assertThrows(IOException.class, fleet::close); // a failed store throws its failure again
   }
 
   /**
-   * The replica that leads is lost, and what the two others hold is compared with what was
-   * acknowledged. Where one acknowledges alone that is missing: the check can fail.
+   * Loses the leader, and compares the other two replicas with the acknowledged writes. With a
+   * write quorum of one some are missing, which shows that the check can fail.
    */
   @ParameterizedTest
   @CsvSource({"true, 2", "false, 2", "true, 1", "false, 1"})
-  void shouldMissWhatWasAcknowledgedOnlyWhereOneReplicaDoesAlone(boolean registers, int w)
+  void shouldLoseAcknowledgedWritesOnlyWithAWriteQuorumOfOne(boolean registers, int w)
       throws Exception {
     try (Fleet fleet = Fleet.of(false, 0, Duration.ofSeconds(5))) {
       KeyValue store = fleet.open(registers, new Quorum(3, w, w, Level.SYNCED));
@@ -205,7 +205,7 @@ class FaultIT {
     return found;
   }
 
-  /** Whatever a node wrote since it began, what went wrong with it too. */
+  /** Returns all that a node has written to standard error. */
   private static void requireNoSecret(Fleet fleet) throws IOException {
     int searched = 0;
     try (Stream<Path> files = Files.walk(fleet.folder())) {
@@ -220,7 +220,7 @@ class FaultIT {
 
   private static Fleet inNamespaces(long bandwidthBytesPerSecond) throws Exception {
     try {
-      return Fleet.of(true, bandwidthBytesPerSecond, PATIENT);
+      return Fleet.of(true, bandwidthBytesPerSecond, LONG_TIMEOUT);
     } catch (NodeException e) {
       Assumptions.abort("NETWORK NAMESPACES SKIPPED: " + e.getMessage());
       throw e;
@@ -238,7 +238,7 @@ class FaultIT {
                 Namespace namespace = fleet.namespace(victim);
                 namespace.cut();
                 TimeUnit.MILLISECONDS.sleep(500);
-                namespace.mend();
+                namespace.reconnect();
               });
       requireLinearizable(history);
       requireBackInQuorum(fleet, store);
@@ -254,7 +254,7 @@ class FaultIT {
     }
   }
 
-  /** TCP alone would try again after as long as the cut had lasted, and call nobody gone. */
+  /** TCP alone would retry only after a time as long as the cut, and would report no failure. */
   @Test
   void shouldNoticeACutAndAnswerSoonAfterItsEnd() throws Exception {
     try (Fleet fleet = inNamespaces(0)) {
@@ -272,7 +272,7 @@ class FaultIT {
       long noticedNs = System.nanoTime() - cutNs;
       TimeUnit.NANOSECONDS.sleep(Math.max(0, CUT.toNanos() - noticedNs));
       var written = store.writeAsync(Batch.put(Bytes.utf8("k"), Bytes.utf8("during")));
-      namespace.mend();
+      namespace.reconnect();
       long endNs = System.nanoTime();
       written.toCompletableFuture().join();
       long answeredNs = System.nanoTime();
@@ -280,15 +280,16 @@ class FaultIT {
           "cut noticed after %d ms, the first answer %d ms after its end%n",
           TimeUnit.NANOSECONDS.toMillis(noticedNs),
           TimeUnit.NANOSECONDS.toMillis(answeredNs - endNs));
-      if (CUT.compareTo(RemoteNodes.CONNECT) < 0) { // who asks does not wait longer
-        assertInstanceOf(ControlMessage.Probed.class, asked.join()); // its answer met the cut
+      if (CUT.compareTo(RemoteNodes.CONNECT_TIMEOUT) < 0) { // the caller's timeout
+        assertInstanceOf(
+            ControlMessage.Probed.class, asked.join()); // its answer was lost in the cut
       }
     }
   }
 
-  /** The link's time is the least that a payload of that size can take. */
+  /** A payload of that size takes at least its transmission time on the link. */
   @Test
-  void shouldForeseeWhatABoundOfTheBandwidthCosts() throws Exception {
+  void shouldPredictTheCostOfABandwidthLimit() throws Exception {
     try (Fleet fleet = inNamespaces(2 << 20)) {
       fleet.open(false);
       Forecast forecast =

@@ -42,7 +42,7 @@ final class Fleet implements AutoCloseable {
   private static final WalOptions SMALL = WalOptions.of(Variant.GROUP).withSegmentBytes(1 << 20);
   private static final String SECRET = "a secret of the tests alone";
   private static final String SESSION = "test";
-  private static final Duration PATIENT = Duration.ofSeconds(30);
+  private static final Duration LONG_TIMEOUT = Duration.ofSeconds(30);
   private static final TcpOptions TCP =
       TcpOptions.of("ackmark").withSecret(Secret.of(SECRET)).withSession(SESSION);
 
@@ -59,7 +59,7 @@ final class Fleet implements AutoCloseable {
     this.timeout = timeout;
   }
 
-  /** In processes, or in network namespaces. */
+  /** Starts the replicas as processes, optionally in network namespaces. */
   static Fleet of(boolean namespaces, long bandwidthBytesPerSecond, Duration timeout)
       throws Exception {
     Fleet fleet = new Fleet(new DiskFolder(), timeout);
@@ -80,7 +80,7 @@ final class Fleet implements AutoCloseable {
       fleet.start(starts);
       fleet.nodes =
           new RemoteNodes(
-              Names.node(0), fleet.own.addresses(), TCP, fleet.own, RemoteNodes.CONNECT);
+              Names.node(0), fleet.own.addresses(), TCP, fleet.own, RemoteNodes.CONNECT_TIMEOUT);
       return fleet;
     } catch (Exception e) {
       try (fleet) {
@@ -89,7 +89,7 @@ final class Fleet implements AutoCloseable {
     }
   }
 
-  /** At once: each takes a second to. */
+  /** Starts them in parallel, because each takes a second. */
   private void start(List<Callable<NodeProcess>> starts) throws Exception {
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       for (Future<NodeProcess> started : threads.invokeAll(starts)) {
@@ -114,7 +114,7 @@ final class Fleet implements AutoCloseable {
     return folder.path();
   }
 
-  /** Registers by ABD, or a store on a replicated log, two of three. */
+  /** Opens ABD registers or a store on a replicated log, with a quorum of two of three. */
   KeyValue open(boolean registers) throws Exception {
     return open(registers, TWO_OF_THREE);
   }
@@ -132,10 +132,10 @@ final class Fleet implements AutoCloseable {
     return kept(coordinator(1, quorum, timeout));
   }
 
-  private RegisterStore coordinator(int incarnation, Quorum quorum, Duration patience) {
+  private RegisterStore coordinator(int incarnation, Quorum quorum, Duration timeout) {
     RegisterOptions options =
         RegisterOptions.abd(nodes.all(), quorum)
-            .withTimeout(patience)
+            .withTimeout(timeout)
             .withRetry(Duration.ofMillis(200));
     return new RegisterStore(nodes.here(), incarnation, options, nodes.network(), timer);
   }
@@ -151,8 +151,8 @@ final class Fleet implements AutoCloseable {
     }
   }
 
-  /** By the node that is here, as far as those nodes go. */
-  private KeyValue led(RemoteNodes by, Quorum quorum, Duration patience, PosixDisk disk)
+  /** Opens a store whose leader is the local node of {@code by}. */
+  private KeyValue led(RemoteNodes by, Quorum quorum, Duration timeout, PosixDisk disk)
       throws IOException {
     LogCluster cluster =
         new LogCluster(
@@ -162,29 +162,28 @@ final class Fleet implements AutoCloseable {
             by.network(),
             timer,
             Workers.threads(by.here().name()),
-            LogOptions.DEFAULTS.withTimes(patience, LogOptions.DEFAULTS.retry()));
+            LogOptions.DEFAULTS.withTimes(timeout, LogOptions.DEFAULTS.retry()));
     LogOpener leader = QuorumWal.opener(cluster, LogOpener.of(SMALL), true, by::serve);
     return kept(LogStore.open(disk, leader, StoreOptions.DEFAULTS));
   }
 
   /**
-   * What the two others hold, both of which were killed: the replica that is here, and has led, is
-   * gone and its disk with it. A quorum of two of three finds there what two of three have
-   * acknowledged.
+   * Opens a store on the two killed replicas, after the local leader is lost with its disk. A read
+   * quorum of two finds every write that two of three have acknowledged.
    */
   KeyValue survivors(boolean registers) throws Exception {
     loseWhatIsHere();
     own.start(CYRENE);
     if (registers) {
       own.start(BYZANTIUM);
-      return kept(coordinator(2, TWO_OF_THREE, PATIENT));
+      return kept(coordinator(2, TWO_OF_THREE, LONG_TIMEOUT));
     }
     SortedMap<NodeId, InetSocketAddress> others = own.addresses();
     others.put(nodes.here(), others.remove(BYZANTIUM)); // where nobody listens any more
-    RemoteNodes there = new RemoteNodes(BYZANTIUM, others, TCP, null, RemoteNodes.CONNECT);
+    RemoteNodes there = new RemoteNodes(BYZANTIUM, others, TCP, null, RemoteNodes.CONNECT_TIMEOUT);
     opened.addFirst(there);
     Path kept = folder.path().resolve(BYZANTIUM.name()).resolve(SESSION);
-    return led(there, TWO_OF_THREE, PATIENT, new PosixDisk(kept));
+    return led(there, TWO_OF_THREE, LONG_TIMEOUT, new PosixDisk(kept));
   }
 
   private void loseWhatIsHere() {

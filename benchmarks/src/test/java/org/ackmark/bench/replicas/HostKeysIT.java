@@ -42,9 +42,9 @@ class HostKeysIT {
     }
   }
 
-  private static Hosts hosts(int port, Hosts.Keys keys, int patienceSeconds) {
+  private static Hosts hosts(int port, Hosts.Keys keys, int timeoutSeconds) {
     Hosts.Host host = new Hosts.Host(1, "127.0.0.1", port, null, "ackmark", "data");
-    return new Hosts(List.of(host), null, keys, TimeUnit.SECONDS.toNanos(patienceSeconds));
+    return new Hosts(List.of(host), null, keys, TimeUnit.SECONDS.toNanos(timeoutSeconds));
   }
 
   @Test
@@ -60,7 +60,7 @@ class HostKeysIT {
     return folder.resolve(name);
   }
 
-  /** One certificate that bears both names and is its own authority. */
+  /** Creates one certificate that has both names and is its own authority. */
   private void makeKeys() throws Exception {
     Path store = file("keys.p12");
     String tool = Path.of(System.getProperty("java.home"), "bin", "keytool").toString();

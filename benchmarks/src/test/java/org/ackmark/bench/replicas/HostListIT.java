@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class HostListIT {
-  private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(3);
+  private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(3);
   private static final ReplicaPart FOLLOWER =
       new ReplicaPart(
           ReplicaPart.Role.FOLLOWER,
@@ -37,7 +37,7 @@ class HostListIT {
   @TempDir private Path folder;
 
   @Test
-  void shouldStartByShellWordsWithSpacesAndEndWithTheCoordinator() throws Exception {
+  void shouldQuoteSpacesForSshAndEndWithTheCoordinator() throws Exception {
     Path odd = Files.createDirectories(folder.resolve("it's a $(touch pwned) folder"));
     Path secret = Files.writeString(odd.resolve("the secret"), "a secret of the tests alone");
     Path directory = odd.resolve("the data");
@@ -55,10 +55,10 @@ class HostListIT {
   }
 
   @Test
-  void shouldSayWhatSshSays() throws IOException {
+  void shouldReportTheErrorOfSsh() throws IOException {
     Path ssh = script("ssh", "echo \"ssh: could not resolve hostname $2\" >&2; exit 255");
     Host host = new Host(1, "127.0.0.1", 7400, "nowhere", "ackmark", "data");
-    Hosts hosts = new Hosts(List.of(host), "secret", null, PATIENCE_NS);
+    Hosts hosts = new Hosts(List.of(host), "secret", null, TIMEOUT_NS);
     NodeException failed =
         assertThrows(NodeException.class, () -> HostList.start(hosts, List.of(ssh.toString())));
     assertEquals(
@@ -69,7 +69,7 @@ class HostListIT {
   @Test
   void shouldSayWhichHostDoesNotAnswer() throws Exception {
     try (HeldPort port = new HeldPort()) {
-      Hosts hosts = new Hosts(List.of(host("127.0.0.1", port.number())), null, null, PATIENCE_NS);
+      Hosts hosts = new Hosts(List.of(host("127.0.0.1", port.number())), null, null, TIMEOUT_NS);
       NodeException failed = assertThrows(NodeException.class, () -> HostList.describe(hosts));
       String said = failed.getMessage();
       assertTrue(said.startsWith("node byzantium at 127.0.0.1:"), said);
@@ -110,7 +110,7 @@ class HostListIT {
       addresses.put(Names.node(1), server.address());
       TcpOptions session = tcp.withSession("log");
       try (RemoteNodes nodes =
-          new RemoteNodes(Names.node(0), addresses, session, null, RemoteNodes.CONNECT)) {
+          new RemoteNodes(Names.node(0), addresses, session, null, RemoteNodes.CONNECT_TIMEOUT)) {
         nodes.open(Names.node(1), FOLLOWER);
       }
     }
@@ -120,7 +120,7 @@ class HostListIT {
     return new Host(1, name, port, null, "ackmark", "data");
   }
 
-  /** Does what ssh and the shell on the other side do: joins the words and reads them again. */
+  /** Imitates ssh and the remote shell: joins the words and parses them again. */
   private String remoteShell() throws IOException {
     String text =
         """
@@ -149,7 +149,7 @@ class HostListIT {
     return file;
   }
 
-  /** The node's lock goes with its process. */
+  /** The node's lock is released when its process ends. */
   private static void awaitUnlocked(Path lock) throws Exception {
     assertTrue(Files.exists(lock), "the node never locked " + lock);
     long endNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);

@@ -17,7 +17,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** {@code --hosts} with nodes that will not do: one sentence, soon, and no trace of a secret. */
+/**
+ * Tests that {@code --hosts} rejects unusable nodes quickly, in one sentence that reveals no
+ * secret.
+ */
 @Timeout(120)
 class HostsCommandIT {
   private static final String SECRET = "a secret of the tests alone";
@@ -60,21 +63,21 @@ class HostsCommandIT {
     return List.of("quorum", "check", "--replication", "abd-3-2-2-synced-hosts");
   }
 
-  /** The same nodes, for a test in which they must answer, on a busy machine too. */
-  private static Path patient(Path hosts) throws IOException {
+  /** Raises the timeout, for a test in which the nodes must answer even on a busy machine. */
+  private static Path withLongTimeout(Path hosts) throws IOException {
     String text = Files.readString(hosts);
     return Files.writeString(hosts, text.replace("patience: 1s", "patience: 60s"));
   }
 
   @Test
-  void secretThatTheNodesDoNotKnow() throws Exception {
+  void shouldRejectAWrongSecret() throws Exception {
     try (TwoNodes nodes = TwoNodes.start(path("one"), path("two"), SECRET)) {
       Path other = Files.writeString(path("other"), OTHER);
       Path hosts = nodes.hosts(path("hosts.yaml"), other);
       requireRefused(5, "node byzantium at 127.0.0.1:", run(), hosts);
       requireRefused(5, "has not answered for 1 s", check(), hosts);
       Path right = Files.writeString(path("right"), SECRET);
-      Path good = patient(nodes.hosts(path("good.yaml"), right));
+      Path good = withLongTimeout(nodes.hosts(path("good.yaml"), right));
       Invocation control =
           Invocation.of(
               "quorum",
@@ -92,7 +95,7 @@ class HostsCommandIT {
   }
 
   @Test
-  void nodeThatDoesNotAnswer() throws Exception {
+  void shouldReportANodeThatDoesNotAnswer() throws Exception {
     try (HeldPort one = new HeldPort();
         HeldPort two = new HeldPort()) {
       Path hosts = TwoNodes.hosts(path("hosts.yaml"), null, one.number(), two.number());
@@ -102,23 +105,23 @@ class HostsCommandIT {
   }
 
   @Test
-  void nodeAndItsCopy() throws Exception {
+  void shouldRejectANodeAndItsCopy() throws Exception {
     Files.createDirectories(path("one"));
     Files.createDirectories(path("two"));
     Files.writeString(path("one").resolve("node-identity"), "the same");
     Files.writeString(path("two").resolve("node-identity"), "the same");
     try (TwoNodes nodes = TwoNodes.start(path("one"), path("two"), null)) {
-      Path hosts = patient(nodes.hosts(path("hosts.yaml"), null));
+      Path hosts = withLongTimeout(nodes.hosts(path("hosts.yaml"), null));
       requireRefused(2, "byzantium and cyrene are the same node, or copies of it", run(), hosts);
     }
   }
 
   @Test
-  void nodeOfAnotherVersion() throws Exception {
+  void shouldRejectANodeOfAnotherVersion() throws Exception {
     try (NodeServer one = TwoNodes.node(1, path("one"), null, Checkout.version());
         NodeServer two = TwoNodes.node(2, path("two"), null, "0.0.1")) {
       int[] ports = {one.address().getPort(), two.address().getPort()};
-      Path hosts = patient(TwoNodes.hosts(path("hosts.yaml"), null, ports));
+      Path hosts = withLongTimeout(TwoNodes.hosts(path("hosts.yaml"), null, ports));
       for (List<String> words : List.of(run(), check(), List.of("quorum", "stale"))) {
         requireRefused(2, "cyrene runs ackmark 0.0.1, but this is", words, hosts);
       }

@@ -27,7 +27,7 @@ class NicProbeIT {
   private static final long WINDOW_NS = 5_000_000;
 
   @Test
-  void shouldMeasureTheWayToAnotherProcess(@TempDir Path directory) throws Exception {
+  void shouldMeasureRoundTripsToAnotherProcess(@TempDir Path directory) throws Exception {
     List<ProbePoint> points = NicProbe.overLoopback(directory, WINDOW_NS);
     assertEquals(9, points.size());
     for (ProbePoint point : points) {
@@ -53,7 +53,7 @@ class NicProbeIT {
   }
 
   @Test
-  void shouldReadBackWhatItWroteAndNoAnswerTooLong() throws Exception {
+  void shouldDecodeARequestAndRejectAnOversizedAnswer() throws Exception {
     EchoCodec codec = new EchoCodec();
     ByteBuffer bytes = ByteBuffer.allocate(1 + 4 + 4 + 3);
     EchoMessage.Ask ask = new EchoMessage.Ask(ByteBuffer.wrap(new byte[] {1, 2, 3}), 64);

@@ -23,7 +23,9 @@ import org.ackmark.wal.store.KeyValue;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Replicas of Apache Ratis that are processes: they count, and go on without one of them. */
+/**
+ * Tests that Ratis replicas in separate processes count their syncs, and survive the loss of one.
+ */
 @Timeout(300)
 class RatisProcessesIT {
   private static final long SEED = Long.getLong("seed", 20_261_123);

@@ -21,7 +21,7 @@ class ReplicaHostsTest {
   }
 
   @Test
-  void shouldTakeNodesThatDiffer() {
+  void shouldAcceptDistinctNodes() {
     List<Described> nodes = List.of(node(1, "a", "1", 0), node(2, "b", "1", -400));
     ReplicaHosts.requireAlike(nodes, "1");
     assertEquals(List.of(), ReplicaHosts.findings(nodes, "disk-here"));

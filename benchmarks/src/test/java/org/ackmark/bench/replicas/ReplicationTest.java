@@ -25,7 +25,7 @@ class ReplicationTest {
   }
 
   @Test
-  void labelThatReadsBackAsSomethingElse() {
+  void shouldParseItsOwnLabel() {
     Replication replication = replication(Protocol.ABD, TWO_OF_THREE);
     assertEquals("abd-3-2-2-written", replication.label());
     assertEquals(Optional.of(replication), Replication.labelled(replication.label()));
@@ -38,7 +38,7 @@ class ReplicationTest {
   }
 
   @Test
-  void labelOfRatisThatReadsBackAsAnotherSync() {
+  void shouldKeepTheSyncModeOfRatisInTheLabel() {
     for (RatisSync sync : RatisSync.values()) {
       Replication ratis = ratis(sync);
       assertEquals(Optional.of(ratis), Replication.labelled(ratis.label()));
@@ -49,7 +49,7 @@ class ReplicationTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"2ms", "p95"})
-  void hedgingThatIsLostInALabelOrInResults(String after) {
+  void shouldKeepHedgingInLabelsAndResults(String after) {
     String label = "abd-3-2-2-written-hedged-" + after + "-processes";
     Replication hedged = Replication.labelled(label).orElseThrow();
     assertEquals(label, hedged.label());
@@ -58,7 +58,7 @@ class ReplicationTest {
   }
 
   @Test
-  void ratisThatPromisesWhatAVariantDoes() {
+  void shouldNotGiveRatisTheGuaranteeOfAVariant() {
     assertEquals(Guarantee.POWER_LOSS, ratis(RatisSync.FORCED).guarantee(Variant.BUFFERED));
     assertEquals(
         Guarantee.PROCESS_CRASH, ratis(RatisSync.UNSAFE_FLUSH).guarantee(Variant.BUFFERED));
@@ -101,18 +101,18 @@ class ReplicationTest {
         "ratis-3-2-2-synced-hedged-p95",
         "ratis-1-1-1-received"
       })
-  void labelOfNothingThatIsTaken(String label) {
+  void shouldRejectAnInvalidLabel(String label) {
     assertThrows(IllegalArgumentException.class, () -> Replication.labelled(label));
   }
 
   @Test
-  void logThatIsReadFromTooFew() {
+  void shouldRejectALogWithTooSmallAReadQuorum() {
     Quorum quorum = new Quorum(3, 1, 2, Level.SYNCED);
     assertThrows(IllegalArgumentException.class, () -> replication(Protocol.LOG, quorum));
   }
 
   @Test
-  void guaranteeBeyondTheLevel() {
+  void shouldNotGuaranteeMoreThanTheLevel() {
     Replication written = replication(Protocol.ABD, TWO_OF_THREE);
     assertEquals(Guarantee.PROCESS_CRASH, written.guarantee(Variant.GROUP));
     assertEquals(Guarantee.PROCESS_CRASH, written.guarantee(Variant.BUFFERED));
@@ -123,14 +123,14 @@ class ReplicationTest {
   }
 
   @Test
-  void promiseOfAnOrderWhereReadsMissWrites() {
+  void shouldNotClaimLinearizabilityIfReadsCanMissWrites() {
     assertTrue(replication(Protocol.ABD, TWO_OF_THREE).linearizable());
     assertFalse(replication(Protocol.ABD, new Quorum(3, 1, 2, Level.SYNCED)).linearizable());
     assertFalse(replication(Protocol.LWW, TWO_OF_THREE).linearizable());
   }
 
   @Test
-  void parametersUnderOtherNamesThanResultsRead() {
+  void shouldNameItsParametersAsResultsReadThem() {
     assertEquals(
         List.of("protocol", "replicas", "readQuorum", "writeQuorum", "level"),
         List.copyOf(replication(Protocol.ABD, TWO_OF_THREE).parameters().keySet()));

@@ -44,7 +44,7 @@ public record TwoNodes(NodeServer first, NodeServer second) implements AutoClose
     return NodeServer.start(options, (_, _) -> {});
   }
 
-  /** Writes what {@code --hosts} reads. */
+  /** Writes the file for {@code --hosts}. */
   public Path hosts(Path file, Path secretFile) throws IOException {
     return hosts(file, secretFile, first.address().getPort(), second.address().getPort());
   }

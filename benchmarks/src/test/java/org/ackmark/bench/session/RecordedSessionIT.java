@@ -40,7 +40,7 @@ class RecordedSessionIT {
     out = folder.resolve("out");
   }
 
-  /** Observes three times the same; the disk fails after so many. */
+  /** Makes three equal observations; the disk fails after a given number. */
   private record Counting(int methodVersion, String asked, long seed, int failsAfter)
       implements Experiment {
     @Override
@@ -114,7 +114,7 @@ class RecordedSessionIT {
   }
 
   @Test
-  void shouldDoOnlyTheRestWhenItGoesOn() throws Exception {
+  void shouldMeasureOnlyTheRestWhenResumed() throws Exception {
     assertThrows(IOException.class, () -> run(new Counting(1, "a", 7, 2), false));
     RunDirectory results = RunDirectory.open(out);
     assertEquals(RunStatus.FAILED, results.run().status());
@@ -131,7 +131,7 @@ class RecordedSessionIT {
   }
 
   @Test
-  void shouldNotGoOnBehindHalfALine() throws Exception {
+  void shouldDropAPartialLineWhenResumed() throws Exception {
     RunDirectory results = RunDirectory.createAt(out, Redactor.none());
     Files.writeString(out.resolve(RunDirectory.OBSERVATIONS), "{\"benchmark\":\"com");
     BlockRecord record = new BlockRecord(results.observationLog(), List.of());
@@ -141,7 +141,7 @@ class RecordedSessionIT {
   }
 
   @Test
-  void shouldNotGoOnAsAnotherRun() throws Exception {
+  void shouldNotResumeADifferentRun() throws Exception {
     assertThrows(IOException.class, () -> run(new Counting(1, "a", 7, 1), false));
     assertRefused("with method version 1, not 2", new Counting(2, "a", 7, -1));
     assertRefused("with the profile", new Counting(1, "b", 7, -1));

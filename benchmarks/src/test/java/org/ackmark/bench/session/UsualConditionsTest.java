@@ -37,7 +37,7 @@ class UsualConditionsTest {
     4074
   };
 
-  /** How the time of one write and its sync goes up and down on disks that nobody disturbs. */
+  /** Models of how the time of a write and its sync varies on undisturbed disks. */
   enum Disk {
     QUIET {
       @Override
@@ -74,7 +74,7 @@ class UsualConditionsTest {
       }
     };
 
-    /** Of the probes, two for each observation. */
+    /** The results of the probes, two for each observation. */
     abstract IntToDoubleFunction factors(SplittableRandom random);
   }
 
@@ -114,9 +114,9 @@ class UsualConditionsTest {
     assertTrue(others <= RUNS / 50, others + " others");
   }
 
-  /** Both probes find a quiet disk; only the flushes that the disk counted tell. */
+  /** Both probes find a quiet disk; only the disk's flush count shows the disturbance. */
   @Test
-  void shouldMarkWhatSomebodyElseDisturbedOnlyBetweenTheTwoProbes() {
+  void shouldMarkADisturbanceBetweenTheTwoProbes() {
     for (int seed = 0; seed < RUNS; seed++) {
       SplittableRandom random = new SplittableRandom(seed);
       int disturbed = seed % OBSERVATIONS;
@@ -131,7 +131,7 @@ class UsualConditionsTest {
   }
 
   @Test
-  void shouldNotTakeForSomebodyElseWhatAVariantFlushesItself() {
+  void shouldNotBlameOthersForAVariantsOwnFlushes() {
     assertEquals(List.of(), marked(flushing(i -> i % VARIANTS == 1 ? 3 : 1)));
     assertEquals(List.of(), marked(flushing(i -> i % 2 == 0 ? 0.3 : 1)), "shared by several syncs");
   }
@@ -158,14 +158,14 @@ class UsualConditionsTest {
   }
 
   @Test
-  void shouldNotJudgeByTheDiskWhatNeverSyncs() {
+  void shouldNotJudgeAnUnsyncedLogByTheDisk() {
     List<Observation> run = new ArrayList<>(run(_ -> QUIET_NS));
     run.add(observation(new Conditions(null, null, 0.0)));
     assertEquals(List.of(), marked(run));
   }
 
   @Test
-  void shouldMarkWhatWasRobbedOfTheProcessorAlsoWhereNothingSyncs() {
+  void shouldMarkLostProcessorTimeEvenWithoutSyncs() {
     List<Observation> run =
         IntStream.range(0, OBSERVATIONS)
             .mapToObj(i -> observation(new Conditions(null, null, i == 4 ? 30.0 : i % 3)))
@@ -194,7 +194,7 @@ class UsualConditionsTest {
   }
 
   @Test
-  void shouldLeaveOtherFatesAndReasonsAlone() {
+  void shouldKeepOtherStatusesAndReasons() {
     Observation stopped = run(_ -> QUIET_NS).getFirst().disturbed("the run was stopped");
     List<Observation> run = Stream.concat(run(_ -> 50).stream(), Stream.of(stopped)).toList();
     assertEquals("the run was stopped", UsualConditions.marked(run).getLast().reason());

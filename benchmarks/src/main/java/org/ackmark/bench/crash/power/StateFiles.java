@@ -6,8 +6,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.ackmark.bench.dump.Dump;
-import org.ackmark.bench.dump.DumpText;
-import org.ackmark.bench.dump.NotASegmentException;
 
 /** Describes the files of a crash state before its recovery, for a person who looks for a cause. */
 final class StateFiles {
@@ -38,11 +36,7 @@ final class StateFiles {
   }
 
   private static String dump(Path file) throws IOException {
-    try {
-      return DumpText.render(Dump.of(file));
-    } catch (NotASegmentException e) {
-      return "%s: %s bytes\n".formatted(file.getFileName(), Files.size(file));
-    }
+    return Dump.text(file).orElse("%s: %s bytes\n".formatted(file.getFileName(), Files.size(file)));
   }
 
   private static String unreadable(Path path, Exception cause) {

@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * What a block device holds, and what becomes of each write and flush: the place of a crash test's
- * faults.
+ * The contents of a block device. A crash test implements it to record writes and flushes, or to
+ * inject faults.
  *
  * <p>Calls come from several threads at once. Offsets and lengths are multiples of 512 and lie
  * within the device. The kernel waits for each answer: an implementation must not touch files that
@@ -14,20 +14,21 @@ import java.nio.ByteBuffer;
  * java.io.InterruptedIOException} as EINTR.
  */
 public interface BlockImage {
-  /** The device's size; it doesn't change. */
+  /** Returns the device's size, which never changes. */
   long sizeBytes();
 
   /** Fills {@code target}'s remaining bytes from {@code offset}. */
   void read(long offset, ByteBuffer target) throws IOException;
 
   /**
-   * Takes {@code source}'s remaining bytes, valid during the call only, into the device's cache.
+   * Copies {@code source}'s remaining bytes to the device's cache. The buffer is valid only during
+   * the call.
    */
   void write(long offset, ByteBuffer source) throws IOException;
 
-  /** Every write answered before this call is on the medium when it returns. */
+  /** Makes all writes durable that completed before this call. */
   void flush() throws IOException;
 
-  /** Makes the range read as zeros (a discard, or a write of zeros): cached like a write. */
+  /** Fills a range with zeros, for a discard or a write of zeros. It is cached like a write. */
   void zero(long offset, long lengthBytes) throws IOException;
 }

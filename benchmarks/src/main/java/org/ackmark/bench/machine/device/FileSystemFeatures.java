@@ -17,11 +17,13 @@ import java.util.stream.Stream;
  * @param differences features that a small image on one device can't have
  */
 record FileSystemFeatures(List<String> makeOptions, List<String> differences) {
-  /** Of ext4: of its state, of its size, or of what a log doesn't use. */
-  private static final Set<String> NOT_MADE =
+  /**
+   * Features of ext4 that are not copied: they depend on its state or size, or no log uses them.
+   */
+  private static final Set<String> NOT_COPIED =
       Set.of("needs_recovery", "orphan_present", "has_journal", "mmp", "journal_dev");
 
-  /** Of xfs, by the sections of mkfs. */
+  /** Features of xfs, grouped like the options of mkfs.xfs. */
   private static final Set<String> XFS_METADATA =
       Set.of("crc", "finobt", "rmapbt", "reflink", "bigtime", "inobtcount");
 
@@ -29,44 +31,46 @@ record FileSystemFeatures(List<String> makeOptions, List<String> differences) {
 
   private static final Pattern ASSIGNMENT = Pattern.compile("([\\w-]+)=(\\d+)");
 
-  /** From {@code dumpe2fs -h}. */
-  static FileSystemFeatures ext4(String told) {
+  /** Parses the output of {@code dumpe2fs -h}. */
+  static FileSystemFeatures ext4(String output) {
     Set<String> features =
-        Arrays.stream(field(told, "Filesystem features").orElse("").split(" +", -1))
+        Arrays.stream(field(output, "Filesystem features").orElse("").split(" +", -1))
             .collect(Collectors.toSet());
     List<String> differences = new ArrayList<>();
     if (!features.contains("has_journal")) {
       differences.add("no journal: the image has one, as a crash can end a file system without");
     }
-    if (field(told, "Journal device").isPresent()) {
+    if (field(output, "Journal device").isPresent()) {
       differences.add("a journal on a device of its own");
     }
     String made =
         Stream.concat(Stream.of("none", "has_journal"), features.stream().sorted())
-            .filter(f -> f.equals("has_journal") || !NOT_MADE.contains(f))
+            .filter(f -> f.equals("has_journal") || !NOT_COPIED.contains(f))
             .distinct()
             .collect(Collectors.joining(","));
     List<String> options = new ArrayList<>(List.of("-O", made));
-    field(told, "Block size").ifPresent(size -> options.addAll(List.of("-b", size)));
-    field(told, "Inode size").ifPresent(size -> options.addAll(List.of("-I", size)));
+    field(output, "Block size").ifPresent(size -> options.addAll(List.of("-b", size)));
+    field(output, "Inode size").ifPresent(size -> options.addAll(List.of("-I", size)));
     return new FileSystemFeatures(options, differences);
   }
 
-  /** From {@code xfs_info}. */
-  static FileSystemFeatures xfs(String told) {
+  /** Parses the output of {@code xfs_info}. */
+  static FileSystemFeatures xfs(String output) {
     List<String> options = new ArrayList<>();
-    options.addAll(List.of("-m", assignments(told, XFS_METADATA)));
-    options.addAll(List.of("-i", assignments(told, XFS_INODES)));
-    first(told, "isize=(\\d+)").ifPresent(s -> options.addAll(List.of("-i", "size=" + s)));
-    first(told, "data .*bsize=(\\d+)").ifPresent(s -> options.addAll(List.of("-b", "size=" + s)));
+    options.addAll(List.of("-m", assignments(output, XFS_METADATA)));
+    options.addAll(List.of("-i", assignments(output, XFS_INODES)));
+    first(output, "isize=(\\d+)").ifPresent(s -> options.addAll(List.of("-i", "size=" + s)));
+    first(output, "data .*bsize=(\\d+)").ifPresent(s -> options.addAll(List.of("-b", "size=" + s)));
     List<String> differences = new ArrayList<>();
-    if (first(told, "log +=(external)").isPresent()) {
+    if (first(output, "log +=(external)").isPresent()) {
       differences.add("a journal on a device of its own");
     }
     return new FileSystemFeatures(options, differences);
   }
 
-  /** From {@code btrfs inspect-internal dump-super} and {@code btrfs filesystem df}. */
+  /**
+   * Parses the output of {@code btrfs inspect-internal dump-super} and {@code btrfs filesystem df}.
+   */
   static FileSystemFeatures btrfs(String superblock, String profiles) {
     List<String> options = new ArrayList<>();
     first(superblock, "nodesize\\s+(\\d+)").ifPresent(s -> options.addAll(List.of("-n", s)));
@@ -85,21 +89,21 @@ record FileSystemFeatures(List<String> makeOptions, List<String> differences) {
     return new FileSystemFeatures(options, differences);
   }
 
-  private static String assignments(String told, Set<String> names) {
+  private static String assignments(String output, Set<String> names) {
     return ASSIGNMENT
-        .matcher(told)
+        .matcher(output)
         .results()
         .filter(m -> names.contains(m.group(1)))
         .map(MatchResult::group)
         .collect(Collectors.joining(","));
   }
 
-  private static Optional<String> field(String told, String name) {
-    return first(told, "(?m)^" + name + ":\\s+(.+)$").map(String::strip);
+  private static Optional<String> field(String output, String name) {
+    return first(output, "(?m)^" + name + ":\\s+(.+)$").map(String::strip);
   }
 
-  private static Optional<String> first(String told, String pattern) {
-    Matcher m = Pattern.compile(pattern).matcher(told);
+  private static Optional<String> first(String output, String pattern) {
+    Matcher m = Pattern.compile(pattern).matcher(output);
     return m.find() ? Optional.of(m.group(1)) : Optional.empty();
   }
 }

@@ -12,12 +12,12 @@ import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.machine.MeasuredDirectory;
 
 /**
- * How to make and mount a small file system like that of a directory, so that crashes are tried on
- * what the user has.
+ * The options that create and mount a small file system like that of a directory, so that crash
+ * tests match the user's setup.
  *
  * @param makeOptions for {@link FileSystemType#make}
  * @param mountOptions for {@link MountedFileSystem#mount}
- * @param differences what could not be copied: each a phrase for the user
+ * @param differences the properties that could not be copied, each as a phrase for the user
  */
 public record FileSystemLike(
     FileSystemType type,
@@ -43,7 +43,7 @@ public record FileSystemLike(
     return new FileSystemLike(type, makeOptions, mountOptions, differences, bytes);
   }
 
-  /** Looks at the file system under {@code directory}, by its own tools where it takes them. */
+  /** Examines the file system that holds {@code directory}, with its own tools where necessary. */
   public static FileSystemLike of(Path directory) {
     return of(MeasuredDirectory.of(directory, KernelFiles.live()));
   }
@@ -93,7 +93,7 @@ public record FileSystemLike(
     return directory.mount().orElseThrow().point().toString();
   }
 
-  /** Encryption, RAID and volumes reorder and split writes in ways of their own. */
+  /** Returns the layers that reorder and split writes: encryption, RAID and logical volumes. */
   private static List<String> stacked(BlockDevice device) {
     return device
         .chain()
@@ -103,10 +103,10 @@ public record FileSystemLike(
   }
 
   /**
-   * Mount options of one file system that another like it can have.
+   * The mount options of a file system, sorted by whether a test copies them.
    *
-   * @param copied those that matter to what a crash leaves, or to the order of writes
-   * @param unknown neither these nor known not to matter
+   * @param copied the options that affect the state after a crash, or the order of writes
+   * @param unknown the options that are neither copied nor known to be irrelevant
    */
   private record LikeOptions(String copied, List<String> unknown) {
     private static final Set<String> COMMON =
@@ -131,8 +131,8 @@ public record FileSystemLike(
             max_inline
             """);
 
-    /** Rights, quotas and the like. */
-    private static final Set<String> OF_NO_MATTER =
+    /** Options that do not affect a crash, such as permissions and quotas. */
+    private static final Set<String> IRRELEVANT =
         words(
             """
             rw nosuid nodev noexec seclabel resuid resgid user_xattr acl attr2 nouuid noquota subvol
@@ -158,7 +158,7 @@ public record FileSystemLike(
         String name = option.replaceFirst("=.*", "");
         if (Stream.of(COMMON, known).anyMatch(names -> names.contains(name))) {
           copied.add(option);
-        } else if (!OF_NO_MATTER.contains(name)) {
+        } else if (!IRRELEVANT.contains(name)) {
           unknown.add(option);
         }
       }

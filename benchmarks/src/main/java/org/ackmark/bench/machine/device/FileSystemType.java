@@ -12,20 +12,23 @@ import java.util.Optional;
 /** The journalling file systems for crash tests, and how to create them. */
 public enum FileSystemType {
   /**
-   * Blocks of 4 KiB, as on any disk of today's size. Tables are written by mkfs, not by a thread of
-   * the kernel during the test.
+   * Uses blocks of 4 KiB, as on any large disk. mkfs initializes the tables, so that no kernel
+   * thread does it during the test.
    */
   EXT4("e2fsprogs", 64, "", "-F -b 4096 -E nodiscard,lazy_itable_init=0,lazy_journal_init=0"),
 
-  /** A small log is read sooner at mount. The copy of a mounted file system has its identity. */
+  /**
+   * Uses a small journal, which mounts faster. Needs {@code nouuid}, because a copy of a mounted
+   * file system has the same UUID.
+   */
   XFS("xfsprogs", 64, "nouuid", "-f -K -l size=8m"),
 
   /** btrfs stores metadata twice, which takes much space: 128 MiB are full after 20 MiB of data. */
   BTRFS("btrfs-progs", 256, "nodiscard", "-f -K");
 
   /**
-   * mkfs.xfs refuses less than 300 MiB to users, as such a file system is slow; not to the kernel's
-   * tests, which it knows by these.
+   * mkfs.xfs refuses sizes below 300 MiB as too slow, unless these variables of the kernel's test
+   * suite are set.
    */
   private static final Map<String, String> AS_TEST =
       Map.of("TEST_DIR", "/", "TEST_DEV", "/", "QA_CHECK_FS", "1");
@@ -78,7 +81,9 @@ public enum FileSystemType {
     return tools;
   }
 
-  /** {@code options} and those without which a crash image can't be mounted, or not cheaply. */
+  /**
+   * Returns {@code options} and those that are needed to mount a crash image, or to do it quickly.
+   */
   String withNeeded(String options) {
     return options.isEmpty() || needed.isEmpty() ? options + needed : needed + "," + options;
   }

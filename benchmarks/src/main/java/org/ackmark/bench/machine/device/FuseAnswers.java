@@ -13,9 +13,12 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.ackmark.wal.io.ForeignFunctions;
 import org.ackmark.wal.io.NoSpaceException;
 
-/** What each request of the kernel is answered; safe from any thread. */
+/** Answers the kernel's FUSE requests. Thread-safe. */
 final class FuseAnswers {
-  /** Nothing but this process changes the folder, and the size of an image stays. */
+  /**
+   * How long the kernel may cache attributes. Only this process changes the folder, and an image
+   * keeps its size.
+   */
   private static final long VALID_SECONDS = 3600;
 
   private static final int ATTRIBUTES_BYTES = 88;
@@ -27,7 +30,7 @@ final class FuseAnswers {
     this.images = images;
   }
 
-  /** Writes the answer to {@code request}; false if it wants none. */
+  /** Writes the answer to {@code request}. Returns false if the request needs none. */
   boolean answer(ByteBuffer request, ByteBuffer answer) {
     int opcode = request.getInt(FuseFormat.OPCODE);
     if (opcode == FuseFormat.FORGET
@@ -42,7 +45,7 @@ final class FuseAnswers {
     return true;
   }
 
-  /** The length of the answer's body, or an error's negated number. */
+  /** Returns the length of the answer's body, or a negated error number. */
   private int result(int opcode, ByteBuffer request, ByteBuffer answer) {
     try {
       return switch (opcode) {
@@ -76,7 +79,7 @@ final class FuseAnswers {
     }
   }
 
-  /** The first failure of an image that isn't one of a disk. */
+  /** Returns the first failure of an image that was not an I/O error. */
   Optional<Throwable> unexpected() {
     return Optional.ofNullable(unexpected.get());
   }
@@ -113,7 +116,7 @@ final class FuseAnswers {
     return images.at(request.getLong(FuseFormat.NODE));
   }
 
-  /** {@code struct fuse_init_out}. */
+  /** Writes a {@code struct fuse_init_out}. */
   private static int init(ByteBuffer request, ByteBuffer answer) {
     int readAhead = request.getInt(REQUEST_BODY + 8);
     int offered = request.getInt(REQUEST_BODY + 12);
@@ -130,7 +133,7 @@ final class FuseAnswers {
     return 64;
   }
 
-  /** {@code struct fuse_entry_out}. */
+  /** Writes a {@code struct fuse_entry_out}. */
   private int lookup(ByteBuffer request, ByteBuffer answer) throws IOException {
     long node = images.named(name(request));
     if (node == 0) {
@@ -153,7 +156,7 @@ final class FuseAnswers {
     return new String(bytes, StandardCharsets.UTF_8);
   }
 
-  /** {@code struct fuse_attr_out}. */
+  /** Writes a {@code struct fuse_attr_out}. */
   private int attributes(ByteBuffer request, ByteBuffer answer) throws IOException {
     clear(answer, 16);
     answer.putLong(ANSWER_BODY, VALID_SECONDS);
@@ -161,7 +164,7 @@ final class FuseAnswers {
     return 16 + ATTRIBUTES_BYTES;
   }
 
-  /** {@code struct fuse_attr}. */
+  /** Writes a {@code struct fuse_attr}. */
   private void attributes(long node, ByteBuffer answer, int at) throws IOException {
     long size = node == ROOT ? 0 : images.at(node).sizeBytes();
     for (int i = 0; i < ATTRIBUTES_BYTES; i += 8) {
@@ -181,7 +184,9 @@ final class FuseAnswers {
     return 16;
   }
 
-  /** {@code struct fuse_statfs_out}: the block size is also the grain of discards. */
+  /**
+   * Writes a {@code struct fuse_statfs_out}. Its block size is also the granularity of discards.
+   */
   private static int statistics(ByteBuffer answer) {
     clear(answer, 80);
     answer.putInt(ANSWER_BODY + 40, 4096);

@@ -10,8 +10,8 @@ import java.nio.file.Path;
  *   file system → /dev/loopN → image file → /dev/fuse → this process → BlockImage
  * </pre>
  *
- * <p>One per process, safe from any thread. Files on its devices are for other processes: a page
- * fault of this one on them would wait for itself, as a safepoint stops the threads that answer.
+ * <p>Open one per process. Thread-safe. Only other processes may use files on its devices: a page
+ * fault on one in this JVM could deadlock, because a safepoint stops the threads that serve it.
  */
 public final class FuseBlockDevices implements AutoCloseable {
   private final String owner = MountOwner.self().text();
@@ -24,7 +24,7 @@ public final class FuseBlockDevices implements AutoCloseable {
     server = FuseServer.mount(owner, folder, images);
   }
 
-  /** A block device that this serves. For one thread at a time. */
+  /** A block device that is backed by an image. For one thread at a time. */
   public final class Device implements AutoCloseable {
     private final LoopDevice loop;
     private final String file;
@@ -50,22 +50,25 @@ public final class FuseBlockDevices implements AutoCloseable {
   }
 
   /**
-   * Mounts an empty folder of images under {@code workFolder}, after removing what killed processes
-   * left: there or elsewhere.
+   * Mounts an empty folder of images under {@code workFolder}. First removes the mounts that killed
+   * processes have left anywhere.
    *
-   * @throws IOException if a means is missing: {@link LabRequirements#missing} says which
+   * @throws IOException if a requirement is missing: {@link LabRequirements#missing} says which
    */
   public static FuseBlockDevices open(Path workFolder) throws IOException {
     removeLeftovers();
     return new FuseBlockDevices(workFolder);
   }
 
-  /** Unmounts what killed processes left mounted, which would keep its folders from deletion. */
+  /** Removes the mounts of killed processes, which would prevent the deletion of their folders. */
   public static void removeLeftovers() throws IOException {
     LeftoverMounts.remove(MountOwner::dead);
   }
 
-  /** A new block device that holds {@code image}; {@code name} is for messages, and unique. */
+  /**
+   * Returns a new block device that is backed by {@code image}. The name appears in messages, and
+   * must be unique.
+   */
   public Device attach(String name, BlockImage image) throws IOException {
     String file = owner + "." + name;
     images.add(file, image);
@@ -82,10 +85,10 @@ public final class FuseBlockDevices implements AutoCloseable {
   }
 
   /**
-   * Ends the service. Devices are closed first: a file system on one that isn't gets EIO.
+   * Stops serving. Close the devices first: a file system on an open one gets EIO.
    *
-   * @throws IllegalStateException if an image threw something else than an {@link IOException}: the
-   *     file system was told EIO
+   * @throws IllegalStateException if an image threw anything but an {@link IOException}; the file
+   *     system got EIO for it
    */
   @Override
   public void close() throws IOException {

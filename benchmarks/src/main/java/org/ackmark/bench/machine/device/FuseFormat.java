@@ -42,7 +42,7 @@ final class FuseFormat {
   static final int ERROR = 4;
   static final int ANSWER_BODY = 16;
 
-  /** Of READ, WRITE and FALLOCATE: after the file's handle, the offset. */
+  /** Position of the file offset in READ, WRITE and FALLOCATE, after the file handle. */
   static final int IO_OFFSET = REQUEST_BODY + 8;
 
   static final int IO_SIZE = REQUEST_BODY + 16;
@@ -59,14 +59,14 @@ final class FuseFormat {
   /** {@code FOPEN_DIRECT_IO | FOPEN_PARALLEL_DIRECT_WRITES}: no page cache before the image. */
   static final int DIRECT = 1 | 1 << 6;
 
-  /** The largest data of a request. */
+  /** The maximum size of a request's data. */
   static final int DATA_BYTES = 1 << 20;
 
   static final int ROOT = 1;
 
   private FuseFormat() {}
 
-  /** The largest data in pages of the kernel, as it counts them. */
+  /** Returns the maximum size of a request's data, in pages of the kernel. */
   static int dataPages(long pageBytes) {
     return (int) (DATA_BYTES / pageBytes);
   }

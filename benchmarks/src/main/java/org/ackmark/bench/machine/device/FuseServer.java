@@ -20,19 +20,19 @@ import java.util.Set;
  * <p>When this process dies, the kernel ends the connection, and each access fails.
  */
 final class FuseServer implements AutoCloseable {
-  /** More than one, that a slow request doesn't hold up those of other devices. */
+  /** Several threads, so that a slow request does not delay those of other devices. */
   private static final int THREADS = 4;
 
   private static final int PAGE_BYTES = 4096;
 
-  /** {@code MNT_FORCE | MNT_DETACH}: whoever still uses a device gets an error. */
+  /** {@code MNT_FORCE | MNT_DETACH}: remaining users of a device get an error. */
   private static final int BY_FORCE = 3;
 
-  /** Errors of one read, not of the connection: fuse(4). */
-  private static final Set<Integer> PASSING =
+  /** Transient errors of a read, which leave the connection usable: fuse(4). */
+  private static final Set<Integer> TRANSIENT =
       Set.of(SystemCalls.EINTR, SystemCalls.EAGAIN, SystemCalls.ENOENT);
 
-  private static final int STOP_MS = 2000;
+  private static final int STOP_TIMEOUT_MS = 2000;
 
   private final Path folder;
   private final int fd;
@@ -45,7 +45,9 @@ final class FuseServer implements AutoCloseable {
     this.answers = answers;
   }
 
-  /** Mounts {@code images} at the new folder {@code folder}, as of {@code source}. */
+  /**
+   * Mounts {@code images} at a new folder. The table of mounts shows {@code source} as its source.
+   */
   static FuseServer mount(String source, Path folder, Images images) throws IOException {
     int fd = SystemCalls.open("/dev/fuse", SystemCalls.O_RDWR);
     SystemCalls.checked(fd, "open /dev/fuse");
@@ -82,17 +84,17 @@ final class FuseServer implements AutoCloseable {
       ByteBuffer answer = out.asByteBuffer().order(ByteOrder.nativeOrder());
       while (true) {
         long length = SystemCalls.read(fd, in, in.byteSize());
-        if (length < 0 && !PASSING.contains((int) -length)) {
+        if (length < 0 && !TRANSIENT.contains((int) -length)) {
           return; // unmounted: ENODEV or ECONNABORTED
         }
         if (length >= 0 && answers.answer(request, answer)) {
-          SystemCalls.write(fd, out, answer.getInt(0)); // fails if nobody waits any more
+          SystemCalls.write(fd, out, answer.getInt(0)); // fails if the request was aborted
         }
       }
     }
   }
 
-  /** Fails if an image failed in a way that no disk does. */
+  /** Unmounts the folder. Throws if an image failed with anything but an I/O error. */
   @Override
   public void close() throws IOException {
     int result = SystemCalls.unmount(folder.toString(), BY_FORCE);
@@ -109,7 +111,7 @@ final class FuseServer implements AutoCloseable {
 
   private static void join(Thread thread) {
     try {
-      thread.join(STOP_MS);
+      thread.join(STOP_TIMEOUT_MS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -6,12 +6,12 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** The images of a folder by name and by the number that the kernel knows them by. */
+/** The images of a FUSE folder, by name and by node ID. */
 final class Images {
   private final Map<String, Long> nodes = new ConcurrentHashMap<>();
   private final Map<Long, BlockImage> images = new ConcurrentHashMap<>();
 
-  /** Numbers aren't used again: the kernel may remember an old one. */
+  /** Node IDs are never reused, because the kernel may have cached an old one. */
   private final AtomicLong lastNode = new AtomicLong(FuseFormat.ROOT);
 
   long add(String name, BlockImage image) {
@@ -28,7 +28,7 @@ final class Images {
     images.remove(nodes.remove(name));
   }
 
-  /** The number of the image {@code name}; 0 if there is none. */
+  /** Returns the node ID of the image {@code name}; 0 if there is none. */
   long named(String name) {
     return nodes.getOrDefault(name, 0L);
   }

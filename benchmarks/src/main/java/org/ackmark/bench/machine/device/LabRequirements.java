@@ -71,7 +71,10 @@ public final class LabRequirements {
     return mountOfNoDisk("none-such") != -SystemCalls.EPERM;
   }
 
-  /** Why it is refused: first for the caller, then for the type, at last for the device. */
+  /**
+   * Returns the error of a mount that can't succeed. The kernel checks the caller's rights first,
+   * then the type, then the device.
+   */
   private static int mountOfNoDisk(String type) {
     return SystemCalls.mount("/dev/null", "/", type, 0, "");
   }

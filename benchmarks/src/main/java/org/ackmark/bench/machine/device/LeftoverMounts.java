@@ -11,10 +11,10 @@ import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.machine.Mount;
 
 /**
- * Mounts that outlive their process, and with them its devices.
+ * Removes mounts that have outlived their process, and their devices.
  *
- * <p>Each device's backing file, and each folder of images, bears its {@link MountOwner}'s name.
- * What bears none, or that of a process that may live, is left alone.
+ * <p>The name of each device's backing file and of each folder of images contains its {@link
+ * MountOwner}. Mounts without an owner, or whose owner may be alive, are left alone.
  */
 final class LeftoverMounts {
   private static final int MNT_FORCE = 1;
@@ -27,21 +27,21 @@ final class LeftoverMounts {
   }
 
   /**
-   * Unmounts what {@code choice}'s owners mounted or had mounted, which frees their devices.
+   * Removes the mounts of the owners that {@code choice} accepts, which frees their devices.
    *
-   * <p>Folders of images go first, by force: each access to their devices fails from then on,
-   * instead of waiting for an answer from a process that ends. One that was killed while it waited
-   * for itself can end only then.
+   * <p>Folders of images are unmounted first, by force. Each access to their devices then fails,
+   * instead of waiting for a process that is ending. A process that was killed while it waited for
+   * its own answer can exit only then.
    */
   static void remove(Choice choice) throws IOException {
     List<Mount> mounts = Mount.all(KernelFiles.live());
     Set<String> devices = devices(choice);
     for (Mount mount : mounts) {
-      if (mount.type().equals("fuse") && meant(mount.source(), choice)) {
+      if (mount.type().equals("fuse") && isChosen(mount.source(), choice)) {
         unmount(mount, MNT_FORCE | MNT_DETACH);
       }
     }
-    for (Mount mount : mounts.reversed()) { // those over others first
+    for (Mount mount : mounts.reversed()) { // later mounts may cover earlier ones
       if (devices.contains(mount.source())) {
         unmount(mount, MNT_DETACH);
       }
@@ -51,7 +51,7 @@ final class LeftoverMounts {
   private static Set<String> devices(Choice choice) throws IOException {
     Set<String> devices = new HashSet<>();
     for (String name : KernelFiles.names(Path.of("/sys/block"))) {
-      if (name.startsWith("loop") && meant(LoopDevice.backing(Path.of(name)), choice)) {
+      if (name.startsWith("loop") && isChosen(LoopDevice.backing(Path.of(name)), choice)) {
         devices.add("/dev/" + name);
       }
     }
@@ -63,16 +63,16 @@ final class LeftoverMounts {
     removeFolder(mount.point());
   }
 
-  /** Removes a folder that was there to be mounted on. */
+  /** Removes a mount point, unless it contains files. */
   static void removeFolder(Path folder) throws IOException {
     try {
       Files.deleteIfExists(folder);
     } catch (DirectoryNotEmptyException e) {
-      // It had files before, which are seen again.
+      // The mount had hidden these files, which are not ours.
     }
   }
 
-  private static boolean meant(String text, Choice choice) throws IOException {
+  private static boolean isChosen(String text, Choice choice) throws IOException {
     MountOwner owner = MountOwner.in(text).orElse(null);
     return owner != null && choice.test(owner);
   }

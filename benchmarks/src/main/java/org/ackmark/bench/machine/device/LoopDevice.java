@@ -12,19 +12,19 @@ import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.machine.Mount;
 
 /**
- * A loop device (loop(4)) that is this process's alone: the kernel detaches it when this process
- * ends, unless something is mounted on it.
+ * A loop device (loop(4)) that this process owns: the kernel detaches it when this process ends,
+ * unless something is mounted on it.
  *
  * <p>This process keeps it open for that, so the kernel keeps its pages between mounts: after a
- * change beneath it, {@link #forget} is needed.
+ * change beneath it, {@link #dropCache} is needed.
  */
 record LoopDevice(Path path, int fd) implements AutoCloseable {
-  /** Its backing file sees the file system's writes as they are, not by pages. */
+  /** The flag that passes writes to the backing file unchanged, without the page cache. */
   static final int DIRECT_IO = 16;
 
   private static final int AUTOCLEAR = 4;
 
-  /** Since Linux 5.8; before, the same takes several calls. */
+  /** Available since Linux 5.8; older kernels need several calls. */
   private static final long LOOP_CONFIGURE = 0x4C0A;
 
   private static final long LOOP_SET_FD = 0x4C00;
@@ -41,20 +41,22 @@ record LoopDevice(Path path, int fd) implements AutoCloseable {
   private static final int INFO_BYTES = 232;
   private static final int INFO_FLAGS_OFFSET = 52;
 
-  /** Others look for a free device too, and may take the one that was free for this process. */
+  /** Another process may take a free device between the search and the configuration. */
   private static final int TRIES = 100;
 
   static final int O_EXCL = 0x80;
-  private static final int DETACH_MS = 10_000;
+  private static final int DETACH_TIMEOUT_MS = 10_000;
 
-  private static final int RETRY_NS = 100_000;
+  private static final int POLL_INTERVAL_NS = 100_000;
 
-  /** Puts a file beneath a free device: 0, or an error's negated number. */
+  /** Attaches a backing file to a free device. Returns 0, or a negated error number. */
   interface Configuration {
     int of(int fd, int backingFd, int flags);
   }
 
-  /** A device over the open file {@code backingFd}, which the kernel then holds open itself. */
+  /**
+   * Returns a device over the open file {@code backingFd}, which the kernel then holds open itself.
+   */
   static LoopDevice over(int backingFd, int flags) throws IOException {
     return over(backingFd, flags, orInSteps(LoopDevice::configureAtOnce));
   }
@@ -84,17 +86,17 @@ record LoopDevice(Path path, int fd) implements AutoCloseable {
   }
 
   /**
-   * Writes what the kernel holds of the contents, and drops it: before they are changed beneath it,
-   * and after, as others may look at the device in between.
+   * Flushes and drops the kernel's cached pages of the device. Call it before the backing file
+   * changes, and again afterwards, because other processes may read the device in between.
    *
    * @throws IOException if a file system is mounted on it
    */
-  void forget() throws IOException {
-    long deadline = System.nanoTime() + DETACH_MS * 1_000_000L;
-    int exclusive = openAlone();
+  void dropCache() throws IOException {
+    long deadline = System.nanoTime() + DETACH_TIMEOUT_MS * 1_000_000L;
+    int exclusive = openExclusively();
     while (exclusive == -SystemCalls.EBUSY && !isMounted() && System.nanoTime() < deadline) {
-      LockSupport.parkNanos(RETRY_NS); // another process may look at it for a moment
-      exclusive = openAlone();
+      LockSupport.parkNanos(POLL_INTERVAL_NS); // another process may look at it for a moment
+      exclusive = openExclusively();
     }
     SystemCalls.checked(exclusive, "use " + path + " while nothing is mounted on it");
     SystemCalls.close(exclusive);
@@ -106,7 +108,7 @@ record LoopDevice(Path path, int fd) implements AutoCloseable {
         .anyMatch(mount -> mount.source().equals(path.toString()));
   }
 
-  private int openAlone() {
+  private int openExclusively() {
     return SystemCalls.open(path.toString(), SystemCalls.O_RDONLY | O_EXCL);
   }
 
@@ -114,16 +116,16 @@ record LoopDevice(Path path, int fd) implements AutoCloseable {
   public void close() throws IOException {
     String backing = backing(path);
     SystemCalls.checked(SystemCalls.close(fd), "close " + path);
-    long deadline = System.nanoTime() + DETACH_MS * 1_000_000L;
+    long deadline = System.nanoTime() + DETACH_TIMEOUT_MS * 1_000_000L;
     while (!backing.isEmpty() && backing.equals(backing(path))) {
       if (System.nanoTime() > deadline) {
         throw new IOException(path + " is still in use: it detaches when that ends");
       }
-      LockSupport.parkNanos(RETRY_NS);
+      LockSupport.parkNanos(POLL_INTERVAL_NS);
     }
   }
 
-  /** The file beneath a loop device, as the kernel names it; empty if it has none. */
+  /** Returns the kernel's name for the backing file of a loop device; empty if it has none. */
   static String backing(Path device) {
     try {
       return Files.readString(
@@ -134,7 +136,7 @@ record LoopDevice(Path path, int fd) implements AutoCloseable {
     }
   }
 
-  /** Returns a configuration that takes the older calls where the kernel does not know the new. */
+  /** Returns a configuration that falls back to the older calls if the kernel lacks the new one. */
   static Configuration orInSteps(Configuration atOnce) {
     return (fd, backingFd, flags) -> {
       int result = atOnce.of(fd, backingFd, flags);
@@ -176,7 +178,10 @@ record LoopDevice(Path path, int fd) implements AutoCloseable {
     return (int) SystemCalls.checked(fd, "open " + path);
   }
 
-  /** The device's file; a container's {@code /dev} lacks those made after its start. */
+  /**
+   * Returns the device file, and creates it if necessary: a container's {@code /dev} lacks devices
+   * that were added after its start.
+   */
   private static Path node(long number) throws IOException {
     Path path = Path.of("/dev/loop" + number);
     if (!Files.exists(path)) {

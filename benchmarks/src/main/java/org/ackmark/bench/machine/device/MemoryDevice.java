@@ -10,11 +10,11 @@ import java.nio.file.StandardOpenOption;
 import java.util.BitSet;
 
 /**
- * A block device on this process's memory: for crash states that are mounted by the thousand.
+ * A block device backed by this process's memory, for mounting thousands of crash states.
  *
- * <p>The kernel serves it alone, so it is far faster than a {@link Device}, and any process may use
- * the files on it, this one too. Its writes are neither seen nor lost. For one thread at a time:
- * each lane has its own.
+ * <p>The kernel serves it without FUSE, so it is far faster than a {@link FuseBlockDevices.Device},
+ * and any process may use its files, including this one. Its writes are neither recorded nor lost.
+ * For one thread at a time.
  */
 public final class MemoryDevice implements AutoCloseable {
   private static final int PAGE_BYTES = PagedImage.PAGE_BYTES;
@@ -35,7 +35,9 @@ public final class MemoryDevice implements AutoCloseable {
     loop = LoopDevice.over(file, 0);
   }
 
-  /** A device of zeros; {@code name} is for messages. Needs loop devices, not FUSE. */
+  /**
+   * Returns a device filled with zeros; {@code name} is for messages. Needs loop devices, not FUSE.
+   */
   public static MemoryDevice open(String name, long sizeBytes) throws IOException {
     int file = SystemCalls.memoryFile(MountOwner.self().text() + "." + name);
     SystemCalls.checked(file, "make a file in memory");
@@ -59,7 +61,7 @@ public final class MemoryDevice implements AutoCloseable {
     if (image.sizeBytes() != memory.byteSize()) {
       throw new IllegalArgumentException("sizeBytes=" + image.sizeBytes());
     }
-    loop.forget();
+    loop.dropCache();
     byte[][] pages = image.pages();
     BitSet present = present();
     for (int page = 0; page < pages.length; page++) {
@@ -77,18 +79,18 @@ public final class MemoryDevice implements AutoCloseable {
       }
       page = present.nextSetBit(end == page ? page + 1 : end);
     }
-    loop.forget();
+    loop.dropCache();
   }
 
-  /** What the device holds now; not while it is mounted. */
+  /** Returns the device's contents. It must not be mounted. */
   public PagedImage contents() throws IOException {
-    loop.forget();
+    loop.dropCache();
     byte[][] pages = new byte[(int) (memory.byteSize() / PAGE_BYTES)][];
     present().stream().forEach(page -> pages[page] = slice(page).toArray(ValueLayout.JAVA_BYTE));
     return PagedImage.of(pages);
   }
 
-  /** Detaches the device; what is mounted on it must be unmounted first. */
+  /** Detaches the device; its file system must be unmounted first. */
   @Override
   public void close() throws IOException {
     try {
@@ -117,7 +119,7 @@ public final class MemoryDevice implements AutoCloseable {
         "free memory of " + path());
   }
 
-  /** The pages that take memory: to look at others would make them take some. */
+  /** Returns the allocated pages. Reading any other page would allocate it. */
   private BitSet present() throws IOException {
     BitSet pages = new BitSet();
     long end = 0;

@@ -8,12 +8,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The process that made a device or a mount, as written on it: so that another can tell what a
- * killed one left from what is in use, and from what is not Ackmark's.
+ * The process that created a device or a mount, as encoded in its name. It distinguishes the
+ * leftovers of a killed process from mounts that are in use, or are not Ackmark's.
  *
- * @param pidNamespace within which {@code pid} counts: a container's processes aren't seen from
- *     another
- * @param startTicks since the machine started: tells processes apart that had the same number
+ * @param pidNamespace the PID namespace of {@code pid}; the processes of a container are invisible
+ *     from another
+ * @param startTicks start time since boot, which distinguishes processes with the same PID
  */
 record MountOwner(long pidNamespace, long pid, long startTicks) {
   private static final Pattern TEXT = Pattern.compile("ackmark-(\\d+)-(\\d+)-(\\d+)");
@@ -23,7 +23,7 @@ record MountOwner(long pidNamespace, long pid, long startTicks) {
     return new MountOwner(namespace(), pid, startTicks(pid).orElseThrow());
   }
 
-  /** The owner named somewhere in {@code text}; empty if there is none. */
+  /** Returns the owner named somewhere in {@code text}; empty if there is none. */
   static Optional<MountOwner> in(String text) {
     Matcher m = TEXT.matcher(text);
     return m.find()
@@ -33,12 +33,12 @@ record MountOwner(long pidNamespace, long pid, long startTicks) {
         : Optional.empty();
   }
 
-  /** Letters, digits and hyphens: part of the name of what it makes. */
+  /** Returns the owner in letters, digits and hyphens, for use in names. */
   String text() {
     return "ackmark-" + pidNamespace + "-" + pid + "-" + startTicks;
   }
 
-  /** Whether it surely ended: never of a process that this one can't see. */
+  /** Returns whether the process has certainly ended; false if it is in another namespace. */
   boolean dead() throws IOException {
     return pidNamespace == namespace() && !startTicks(pid).equals(Optional.of(startTicks));
   }
@@ -48,7 +48,10 @@ record MountOwner(long pidNamespace, long pid, long startTicks) {
     return Long.parseLong(link.replaceAll("\\D", ""));
   }
 
-  /** Field 22 of {@code /proc/PID/stat} (proc(5)); empty for no process, or one that ended. */
+  /**
+   * Returns field 22 of {@code /proc/PID/stat} (proc(5)); empty if the process does not exist or
+   * has ended.
+   */
   private static Optional<Long> startTicks(long pid) {
     try {
       String stat = Files.readString(Path.of("/proc/" + pid + "/stat"));

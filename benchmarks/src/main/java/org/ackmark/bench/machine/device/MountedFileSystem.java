@@ -28,10 +28,10 @@ public final class MountedFileSystem implements AutoCloseable {
 
   private static final int NO_LOG_FLUSH = 2;
 
-  /** Others look at new mounts for a moment; who uses files longer is a mistake of the caller. */
-  private static final int BUSY_MS = 10_000;
+  /** Other processes inspect new mounts briefly. A longer use is an error of the caller. */
+  private static final int BUSY_TIMEOUT_MS = 10_000;
 
-  private static final int RETRY_NS = 100_000;
+  private static final int POLL_INTERVAL_NS = 100_000;
 
   private final Path device;
   private final Path folder;
@@ -66,7 +66,7 @@ public final class MountedFileSystem implements AutoCloseable {
   private static void mount(Path device, Path folder, String type, MountOptions options)
       throws IOException {
     // A child process holds this one's descriptors until it has started its program, also the one
-    // with which LoopDevice.forget had the device to itself.
+    // with which LoopDevice.dropCache had the device to itself.
     int result =
         whileBusy(() ->
             SystemCalls.mount(
@@ -79,10 +79,10 @@ public final class MountedFileSystem implements AutoCloseable {
 
   /** Repeats a system call that fails with EBUSY, for a limited time. Returns its last result. */
   private static int whileBusy(IntSupplier call) {
-    long deadline = System.nanoTime() + BUSY_MS * 1_000_000L;
+    long deadline = System.nanoTime() + BUSY_TIMEOUT_MS * 1_000_000L;
     int result = call.getAsInt();
     while (result == -SystemCalls.EBUSY && System.nanoTime() < deadline) {
-      LockSupport.parkNanos(RETRY_NS);
+      LockSupport.parkNanos(POLL_INTERVAL_NS);
       result = call.getAsInt();
     }
     return result;
@@ -126,13 +126,13 @@ public final class MountedFileSystem implements AutoCloseable {
   }
 
   /**
-   * Options as users write them, as mount(2) takes them.
+   * Mount options, converted from the syntax of mount(8) to the arguments of mount(2).
    *
    * @param flags of the mount, common to all file systems
    * @param data the file system's own, separated by commas
    */
   private record MountOptions(long flags, String data) {
-    /** linux/mount.h. */
+    /** The flags of linux/mount.h. */
     private static final Map<String, Long> FLAGS =
         Map.ofEntries(
             entry("rw", 0L),

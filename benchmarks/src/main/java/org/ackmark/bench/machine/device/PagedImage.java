@@ -5,11 +5,11 @@ import java.util.Arrays;
 import java.util.BitSet;
 
 /**
- * What a device holds, in pages of which those never written take no memory.
+ * The contents of a device as pages. Pages that were never written take no memory.
  *
- * <p>Copies share pages until one of them is written: a crash state costs what it differs by. Safe
- * for concurrent use. Served by a {@link FuseBlockDevices} it is a device that loses nothing; as
- * the state of a {@link MemoryDevice} it is what a crash left.
+ * <p>Copies share their pages until one is written, so a crash state takes memory only for its
+ * differences. Thread-safe. {@link FuseBlockDevices} can serve it as a device that loses nothing,
+ * and a {@link MemoryDevice} can load it as the state after a crash.
  */
 public final class PagedImage implements BlockImage {
   /** The kernel's page, and a file system's usual block. */
@@ -33,7 +33,7 @@ public final class PagedImage implements BlockImage {
     return new PagedImage(new byte[Math.toIntExact(sizeBytes / PAGE_BYTES)][]);
   }
 
-  /** An image of these pages, which nobody changes any more: null stands for zeros. */
+  /** Returns an image of these pages, which the caller must not change; null stands for zeros. */
   static PagedImage of(byte[][] pages) {
     byte[][] held = new byte[pages.length][];
     for (int page = 0; page < pages.length; page++) {
@@ -42,7 +42,7 @@ public final class PagedImage implements BlockImage {
     return new PagedImage(held);
   }
 
-  /** An image with the same contents, which costs an array of references. */
+  /** Returns a copy, which shares all pages with this image. */
   public PagedImage copy() {
     return new PagedImage(pages());
   }
@@ -75,7 +75,7 @@ public final class PagedImage implements BlockImage {
     }
   }
 
-  /** Does nothing: there is no cache before this memory. */
+  /** Does nothing, because this memory has no cache. */
   @Override
   public void flush() {}
 
@@ -95,7 +95,7 @@ public final class PagedImage implements BlockImage {
     }
   }
 
-  /** Each page's bytes, which nobody may change from now on; null stands for zeros. */
+  /** Returns the bytes of each page, which the caller must not change; null stands for zeros. */
   public synchronized byte[][] pages() {
     own.clear();
     return pages.clone();

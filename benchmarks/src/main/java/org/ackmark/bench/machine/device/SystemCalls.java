@@ -20,9 +20,9 @@ import org.ackmark.wal.io.NoSpaceException;
 /**
  * The foreign functions of the benchmarks: system calls that make devices and mounts.
  *
- * <p>Each answers as the kernel does: a result, or the negated number of an error, which {@link
- * #checked} turns into an exception. Safe from any thread; those that do I/O block for it.
- * Semantics: the man pages of section 2.
+ * <p>Each returns what the kernel returns: a result, or the negated number of an error, which
+ * {@link #checked} turns into an exception. Thread-safe; those that do I/O block for it. Semantics:
+ * the man pages of section 2.
  */
 @SuppressWarnings("restricted") // the one place of this module that links native code
 final class SystemCalls {
@@ -89,7 +89,10 @@ final class SystemCalls {
 
   private SystemCalls() {}
 
-  /** {@code result}, unless it is an error: then it tells {@code what} was tried. */
+  /**
+   * Returns {@code result}. If it is an error, throws an exception that names the operation {@code
+   * what}.
+   */
   static long checked(long result, String what) throws IOException {
     if (result >= 0) {
       return result;
@@ -98,7 +101,7 @@ final class SystemCalls {
     throw -result == ENOSPC ? new NoSpaceException(message) : new IOException(message);
   }
 
-  /** Texts are passed as C strings. */
+  /** Calls a function, and passes strings as C strings. */
   private static long call(MethodHandle function, Object... arguments) {
     MemorySegment state = CALL_STATE.get();
     try (Arena arena = Arena.ofConfined()) {
@@ -143,7 +146,7 @@ final class SystemCalls {
     return (int) call(FALLOCATE, fd, PUNCH_HOLE, offset, lengthBytes);
   }
 
-  /** An empty file in memory, gone when nobody has it open. */
+  /** Creates an empty file in memory, which exists as long as it is open. */
   static int memoryFile(String name) {
     return (int) call(MEMFD_CREATE, name, MFD_CLOEXEC);
   }
@@ -157,8 +160,8 @@ final class SystemCalls {
   }
 
   /**
-   * Marks this thread as one that writes for others: when memory is short, the kernel doesn't make
-   * it wait for the very writes that it serves. Of no consequence where it isn't known.
+   * Marks this thread as an I/O flusher: when memory is short, the kernel does not make it wait for
+   * the writes that it serves itself. Has no effect on kernels without that flag.
    */
   static int markAsFlusher() {
     return (int) call(PRCTL, PR_SET_IO_FLUSHER, 1L, 0L, 0L, 0L);
@@ -194,7 +197,7 @@ final class SystemCalls {
             Linker.Option.firstVariadicArg(fixedArguments));
   }
 
-  /** A downcall throws nothing of its own. */
+  /** Wraps an exception of a downcall, which declares Throwable but is not expected to throw. */
   private static IllegalStateException unexpected(Throwable t) {
     if (t instanceof Error e) {
       throw e;

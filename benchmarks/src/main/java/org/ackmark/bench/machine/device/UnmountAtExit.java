@@ -11,7 +11,7 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
  */
 final class UnmountAtExit {
   /** Limits how long a mount that hangs can delay the end of the process. */
-  private static final int PATIENCE_SECONDS = 5;
+  private static final int TIMEOUT_S = 5;
 
   private static final ReadWriteLock RUNNING = new ReentrantReadWriteLock();
 
@@ -44,7 +44,7 @@ final class UnmountAtExit {
   private static void leaveNothing() {
     try {
       MountOwner self = MountOwner.self();
-      boolean alone = RUNNING.writeLock().tryLock(PATIENCE_SECONDS, TimeUnit.SECONDS);
+      boolean alone = RUNNING.writeLock().tryLock(TIMEOUT_S, TimeUnit.SECONDS);
       LeftoverMounts.remove(self::equals);
       if (!alone) {
         System.err.println("a mount was still in progress; the next crash test will remove it");

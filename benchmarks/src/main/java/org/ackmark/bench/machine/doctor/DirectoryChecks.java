@@ -78,7 +78,7 @@ final class DirectoryChecks {
     return s.otherRuns().isEmpty()
         ? Symptom.fine("no other run", "no lock of another ackmark or JMH is held")
         : Symptom.warning(
-            "another run is under way",
+            "another run is in progress",
             String.join("; ", s.otherRuns()),
             "let it end first: both would be disturbed");
   }

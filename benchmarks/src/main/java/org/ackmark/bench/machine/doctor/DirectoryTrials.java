@@ -12,7 +12,7 @@ import org.ackmark.bench.machine.probe.DirectTrial;
 /**
  * The results of tests in the directory; absent if they are not possible.
  *
- * @param underLoad what the machine did under load; absent if it was not watched
+ * @param underLoad the machine's pauses under load; absent if it was not watched
  * @param directRefusal why {@code O_DIRECT} is refused; absent if it is accepted
  * @param directCached whether {@code O_DIRECT} is accepted, but writes go through the page cache
  * @param failure why a test failed; absent if none did

@@ -32,7 +32,9 @@ public final class Doctor {
               NetworkChecks.all())
           .collect(TreeMap::new, Map::putAll, Map::putAll);
 
-  /** These find out whether the directory is writable, is on a disk, and has enough space. */
+  /**
+   * These checks find out whether the directory is writable, is on a disk, and has enough space.
+   */
   private static final Set<String> DECISIVE = Set.of("D01", "D02", "D03");
 
   private Doctor() {}
@@ -55,11 +57,13 @@ public final class Doctor {
     Optional<DirectoryException> unusable = unusable(path, options.requiredBytes());
     Path there = Files.exists(path) ? path : path.toAbsolutePath().getParent();
     MeasuredDirectory directory = MeasuredDirectory.of(there, files);
-    boolean pointless =
+    boolean skipTrials =
         unusable.filter(DirectoryChecks::isDecisive).isPresent()
             || directory.mount().map(Mount::memory).orElse(false);
     DirectoryTrials trials =
-        pointless ? DirectoryTrials.NONE : DirectoryTrials.run(directory, files, options.watchNs());
+        skipTrials
+            ? DirectoryTrials.NONE
+            : DirectoryTrials.run(directory, files, options.watchNs());
     List<String> otherRuns = OtherRuns.find(path, files);
     Environment machine = Surroundings.read(files, List.of(), Instant.now());
     return diagnose(new ExaminedMachine(machine, directory, unusable, otherRuns, trials, options));
@@ -80,8 +84,8 @@ public final class Doctor {
   /** Runs the decisive checks first, and the others only if none of them refuses. */
   static Diagnosis diagnose(ExaminedMachine subject) {
     List<Finding> first = answers(subject, true);
-    boolean hopeless = first.stream().anyMatch(f -> f.severity() == Finding.Severity.REFUSAL);
-    List<Finding> rest = hopeless ? List.of() : answers(subject, false);
+    boolean refused = first.stream().anyMatch(f -> f.severity() == Finding.Severity.REFUSAL);
+    List<Finding> rest = refused ? List.of() : answers(subject, false);
     return new Diagnosis(
         Stream.concat(first.stream(), rest.stream()).toList(), subject.options().strict());
   }

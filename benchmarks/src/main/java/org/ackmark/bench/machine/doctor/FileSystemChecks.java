@@ -26,7 +26,7 @@ final class FileSystemChecks {
     return s.directory().fileSystem().equals(type);
   }
 
-  /** Judged by type, because {@code O_DIRECT} and syncs succeed on tmpfs too. */
+  /** Checks the type, because {@code O_DIRECT} and syncs succeed on tmpfs too. */
   private static Symptom memory(ExaminedMachine s) {
     String evidence = "file system type " + s.directory().fileSystem();
     return s.directory().mount().map(Mount::memory).orElse(false)

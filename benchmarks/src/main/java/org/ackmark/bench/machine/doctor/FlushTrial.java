@@ -22,7 +22,7 @@ record FlushTrial(int syncs, long medianNs, OptionalLong flushes) {
   private static final int SIZE_BYTES = 4096;
   private static final long FILE_BYTES = 1 << 20;
 
-  /** Writes and deletes a file of 1 MiB; throws an IOException if a write or a sync failed. */
+  /** Writes and deletes a file of 1 MiB. Throws an IOException if a write or a sync fails. */
   static FlushTrial run(MeasuredDirectory directory, int syncs) throws IOException {
     try (Floor floor = open(directory)) {
       LatencyHistogram times = new LatencyHistogram();

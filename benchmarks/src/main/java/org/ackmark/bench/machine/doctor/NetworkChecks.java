@@ -119,7 +119,7 @@ final class NetworkChecks {
     long loopback = s.number("loopbackMtuBytes").orElse(0L);
     if (loopback > 0 && loopback < LOOPBACK_MTU_BYTES) {
       return Symptom.note(
-          "packets between processes of this machine are small: loopback figures are too high",
+          "packets between processes of this machine are small: loopback times are too high",
           "MTU " + loopback + " of lo",
           "ip link set lo mtu 65536");
     }
@@ -128,7 +128,7 @@ final class NetworkChecks {
         : Symptom.note(
             "packets are smaller than usual: a tunnel, or an overlay network",
             names(small) + " MTU " + small.getFirst().mtuBytes(),
-            "mention it beside figures of replicas on other hosts");
+            "mention it beside results of replicas on other hosts");
   }
 
   private static Symptom tcp(ExaminedMachine s) {
@@ -143,7 +143,7 @@ final class NetworkChecks {
         ? Symptom.note(
             "the kernel polls for packets: round trips are shorter, but use a processor",
             evidence,
-            "mention it beside the figures, or set sysctl net.core.busy_poll=0")
+            "mention it beside the results, or set sysctl net.core.busy_poll=0")
         : Symptom.fine("settings of TCP", evidence);
   }
 

@@ -19,7 +19,7 @@ record Symptom(Severity severity, String title, String evidence, String fix) {
     return new Symptom(Severity.OK, title + ": unknown", "the kernel does not report it", null);
   }
 
-  /** Returns a result that is no problem, but matters to readers of the figures. */
+  /** Returns a result that is no problem, but matters to readers of the results. */
   static Symptom note(String title, String evidence, String advice) {
     return new Symptom(Severity.OK, title, evidence, advice);
   }

@@ -13,7 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.ackmark.bench.machine.DirectoryException;
 import org.ackmark.bench.machine.DirectoryException.Reason;
 import org.ackmark.bench.machine.KernelFiles;
-import org.ackmark.bench.machine.UsableDirectory;
+import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.machine.device.FuseBlockDevices;
 
 /**
@@ -53,10 +53,10 @@ public final class WorkDirectory implements AutoCloseable {
   public static void check(Path directory, long bytes) throws IOException {
     Path absolute = directory.toAbsolutePath().normalize();
     if (isToBeMade(absolute)) {
-      UsableDirectory.check(absolute.getParent(), bytes);
+      MeasuredDirectory.of(absolute.getParent()).requireWritable(bytes);
       return;
     }
-    UsableDirectory.check(directory, bytes);
+    MeasuredDirectory.of(directory).requireWritable(bytes);
     Path path = absolute.toRealPath();
     refuseForeign(path, Marker.folders(path));
     if (OtherRuns.holder(path.resolve(LOCK_NAME), KernelFiles.live()).isPresent()) {
@@ -101,10 +101,10 @@ public final class WorkDirectory implements AutoCloseable {
   private static Path prepared(Path directory) throws IOException {
     Path absolute = directory.toAbsolutePath().normalize();
     if (isToBeMade(absolute)) {
-      UsableDirectory.check(absolute.getParent(), 0);
+      MeasuredDirectory.of(absolute.getParent()).requireWritable(0);
       Files.createDirectory(absolute);
     }
-    UsableDirectory.check(directory, 0);
+    MeasuredDirectory.of(directory).requireWritable(0);
     return absolute.toRealPath();
   }
 
@@ -164,7 +164,7 @@ public final class WorkDirectory implements AutoCloseable {
   }
 
   public void requireFree(long bytes) throws DirectoryException {
-    UsableDirectory.check(path, bytes);
+    MeasuredDirectory.of(path).requireWritable(bytes);
   }
 
   /** Deletes the folders and releases the directory; the marker stays. */

@@ -6,6 +6,7 @@
  *   WorkDirectory   claims the directory, and cleans up what a killed run left there
  * </pre>
  *
- * <p>A rule is a pure function of the subject.
+ * <p>Each rule is a pure function of the examined machine. The {@link Diagnosis} holds the
+ * findings, and renders them.
  */
 package org.ackmark.bench.machine.doctor;

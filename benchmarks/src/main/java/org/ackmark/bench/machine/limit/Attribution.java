@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * Finds out what slow commits waited for. A cause applies if it covers at least half of the time
  * from intended start to acknowledgement. A pause makes a sync look long, so paused time does not
  * count for the device; a change of segment includes waits for the device. If no cause applies, the
- * record was sent late, or it waited behind other records that were under way. Immutable.
+ * record was sent late, or it waited behind other records that were in flight. Immutable.
  */
 final class Attribution {
   /** A commit that spans many more calls than this waited for the records in front of it. */

@@ -14,7 +14,7 @@ record DeviceLimit(DeviceUse device, LogUse log) {
   /** A throttle leaves part of each of its periods unused. */
   private static final double AT_CAP = 0.8;
 
-  /** What a sync may add to the log's bytes: partly filled pages and a journal, or trees. */
+  /** The bytes that a sync may add to the log's: partly filled pages, and a journal or trees. */
   private static final long EXTRA_BYTES_PER_SYNC = 32 << 10;
 
   private static final long EXTRA_BYTES_PER_COPYING_SYNC = 256 << 10;
@@ -69,7 +69,7 @@ record DeviceLimit(DeviceUse device, LogUse log) {
   /** Returns other writers, if the device did more than the log can have caused. */
   Optional<Limit> otherWriters() {
     if (device == null || log.bytesPerSecond() == 0 || log.syncsPerSecond() == 0) {
-      return Optional.empty(); // what the log causes, and when, is not known
+      return Optional.empty(); // the log's own share of the writes is not known
     }
     long extraBytes = device.copiesOnWrite() ? EXTRA_BYTES_PER_COPYING_SYNC : EXTRA_BYTES_PER_SYNC;
     double ownBytes = MAX_OWN_COPIES * log.bytesPerSecond() + extraBytes * log.syncsPerSecond();
@@ -94,7 +94,7 @@ record DeviceLimit(DeviceUse device, LogUse log) {
     return Optional.empty();
   }
 
-  /** A throttle outside this machine lets most syncs pass and holds the rest back, like a clock. */
+  /** Detects a throttle outside this machine: most syncs are fast, yet the rate is steady. */
   private Optional<Limit> hiddenCap() {
     if (device == null
         || !device.steady()

@@ -3,12 +3,12 @@ package org.ackmark.bench.machine.limit;
 import org.ackmark.bench.machine.WriteCaps;
 
 /**
- * What the kernel counted at a device, of all processes. Immutable.
+ * The kernel's counts for a device, over all processes. Immutable.
  *
  * @param writesPerSecond write requests, including those that only flush; null if not known
  * @param flushesPerSecond null if the device counts none
  * @param steady whether it completed nearly the same number of writes in each half second
- * @param caps what control groups allow this process
+ * @param caps the limits that control groups set for this process
  * @param copiesOnWrite whether its file system writes trees of metadata with each sync
  */
 record DeviceUse(

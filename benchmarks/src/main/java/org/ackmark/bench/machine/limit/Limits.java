@@ -7,7 +7,7 @@ import org.ackmark.results.Limit;
 import org.ackmark.results.Limit.Cause;
 import org.ackmark.results.Quantities;
 
-/** Names the limit of a rate, or of the slowest commits. Pure. */
+/** Finds the bottleneck that limits a rate, or that delays the slowest commits. Pure. */
 final class Limits {
   /** Pauses that take this share of the time matter to a rate. */
   private static final double LARGE_SHARE = 0.10;

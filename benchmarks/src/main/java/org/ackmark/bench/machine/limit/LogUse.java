@@ -1,7 +1,7 @@
 package org.ackmark.bench.machine.limit;
 
 /**
- * What a log asked of its device during a measurement. Immutable.
+ * The load that a log put on its device during a measurement. Immutable.
  *
  * @param bytesPerSecond bytes that it wrote, with headers and padding; 0 if not known
  * @param busyShare share of the time that it spent in writes and syncs

@@ -20,12 +20,12 @@ public final class LongestSpans {
   }
 
   /** Keeps the span if there is room, or if it is longer than the shortest kept one. */
-  public void add(long start, long end, long what) {
+  public void add(long start, long end, long spanNote) {
     if (count < startNs.length) {
-      put(count, start, end, what);
+      put(count, start, end, spanNote);
       rise(count++);
     } else if (end - start > lengthNs(0)) {
-      put(0, start, end, what);
+      put(0, start, end, spanNote);
       sink(0);
     }
   }
@@ -43,10 +43,10 @@ public final class LongestSpans {
     return spans;
   }
 
-  private void put(int at, long start, long end, long what) {
+  private void put(int at, long start, long end, long spanNote) {
     startNs[at] = start;
     endNs[at] = end;
-    note[at] = what;
+    note[at] = spanNote;
   }
 
   private long lengthNs(int at) {
@@ -63,28 +63,28 @@ public final class LongestSpans {
 
   private void sink(int from) {
     int at = from;
-    int least = least(at);
-    while (least != at) {
-      swap(at, least);
-      at = least;
-      least = least(at);
+    int shortest = shortest(at);
+    while (shortest != at) {
+      swap(at, shortest);
+      at = shortest;
+      shortest = shortest(at);
     }
   }
 
   /** Returns the index of the shortest among a span and its two children. */
-  private int least(int at) {
-    int least = at;
+  private int shortest(int at) {
+    int shortest = at;
     for (int below = 2 * at + 1; below <= 2 * at + 2 && below < count; below++) {
-      least = lengthNs(below) < lengthNs(least) ? below : least;
+      shortest = lengthNs(below) < lengthNs(shortest) ? below : shortest;
     }
-    return least;
+    return shortest;
   }
 
   private void swap(int a, int b) {
     long start = startNs[a];
     long end = endNs[a];
-    long what = note[a];
+    long spanNote = note[a];
     put(a, startNs[b], endNs[b], note[b]);
-    put(b, start, end, what);
+    put(b, start, end, spanNote);
   }
 }

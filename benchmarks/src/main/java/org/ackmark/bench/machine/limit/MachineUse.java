@@ -8,7 +8,7 @@ import org.ackmark.results.Cost;
 import org.ackmark.results.Limit;
 
 /**
- * What the machine did during a measurement. Immutable.
+ * The use of processors and device during a measurement, and the pauses in it. Immutable.
  *
  * @param pauses the pauses by kind; a kind that was not looked for is absent
  * @param throttledNs time that a CPU quota withheld, summed over the processors

@@ -27,7 +27,10 @@ public final class MachineWatch implements AutoCloseable {
   private static final int MIN_SAMPLES = 4;
   private static final int MAX_SAMPLES = 10_000;
 
-  /** Between the quartiles. A half second holds part of a throttle's period more or less. */
+  /**
+   * The largest interquartile range of a steady rate, as a share of the median. It is not 0,
+   * because a sample rarely covers a whole number of a throttle's periods.
+   */
   private static final double MAX_STEADY_SPREAD = 0.15;
 
   private final MeasuredDirectory directory;
@@ -80,7 +83,7 @@ public final class MachineWatch implements AutoCloseable {
     return watch;
   }
 
-  /** Ends the watch, and returns what it has seen. Blocks for a moment, even if interrupted. */
+  /** Ends the watch, and returns its result. Blocks for a moment, even if interrupted. */
   public Seen stop() {
     stopped = true;
     return seen.join();
@@ -107,7 +110,7 @@ public final class MachineWatch implements AutoCloseable {
     long sampledNs = first.atNs;
     Optional<Long> sampled = first.writes;
     while (!stopped) {
-      meter.look();
+      meter.poll();
       long nowNs = clock.getAsLong();
       if (nowNs - sampledNs >= SAMPLE_NS && writesPerSecond.size() < MAX_SAMPLES) {
         Optional<Long> writes = directory.writes();
@@ -120,7 +123,7 @@ public final class MachineWatch implements AutoCloseable {
     Map<Wait, List<Span>> spans = new EnumMap<>(Wait.class);
     Wait.PAUSES.forEach(kind -> spans.put(kind, meter.spans(kind)));
     Map<Wait, Pauses> totals = new EnumMap<>(meter.totals());
-    if (!clocks.seesRunQueue()) { // then either can be the other
+    if (!clocks.seesRunQueue()) { // a busy processor then looks like a paused machine
       totals.keySet().retainAll(List.of(Wait.JVM_PAUSE));
     }
     Usage used = last.usage.since(first.usage);

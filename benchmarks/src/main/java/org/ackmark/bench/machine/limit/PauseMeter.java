@@ -6,7 +6,7 @@ import java.util.Map;
 
 /**
  * Detects when this process stands still: a thread sleeps repeatedly and measures how late it wakes
- * (G. Tene, jHiccup). The JVM's and the scheduler's own accounts say why it woke late. It can miss
+ * (G. Tene, jHiccup). The counters of the JVM and the scheduler show why it woke late. It can miss
  * a pause of a single processor on which its thread does not run. For one thread.
  */
 final class PauseMeter {
@@ -55,7 +55,7 @@ final class PauseMeter {
   }
 
   /** Sleeps once, and records a pause if more time than that has passed since the last call. */
-  void look() {
+  void poll() {
     long dueNs = lastNs + SLEEP_NS;
     clocks.sleepUntil(dueNs);
     long awakeNs = clocks.nowNs();

@@ -42,7 +42,7 @@ public record SlowCommits(long fromNs, Map<Wait, Long> byWait) {
     return byWait.getOrDefault(wait, 0L);
   }
 
-  /** Returns what two thirds of them waited for; unknown if there is no such thing. */
+  /** Returns the cause of at least two thirds of the commits; unknown if there is none. */
   Wait majority() {
     return Arrays.stream(Wait.values())
         .filter(wait -> 3 * count(wait) >= 2 * count())

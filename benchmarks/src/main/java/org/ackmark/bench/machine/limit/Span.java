@@ -1,7 +1,7 @@
 package org.ackmark.bench.machine.limit;
 
 /**
- * A span of time by the ticker.
+ * An interval of time on a monotonic clock.
  *
  * @param note a number whose meaning depends on the use; 0 for none
  */

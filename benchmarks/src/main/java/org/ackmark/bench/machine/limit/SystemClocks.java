@@ -44,7 +44,7 @@ final class SystemClocks implements PauseMeter.Clocks, AutoCloseable {
     }
   }
 
-  /** Returns whether a wait for a processor can be told from a pause of the machine. */
+  /** Returns whether a wait for a processor can be distinguished from a pause of the machine. */
   boolean seesRunQueue() {
     return scheduler != null;
   }

@@ -2,7 +2,7 @@ package org.ackmark.bench.machine.limit;
 
 import java.util.List;
 
-/** What a slow commit can have waited for. */
+/** The possible causes of a slow commit. */
 enum Wait {
   /** A collection that the JVM itself reports. */
   JVM_PAUSE("slowByJvmPause", "JVM pause"),
@@ -17,7 +17,7 @@ enum Wait {
   QUEUE("slowByQueue", "queue"),
   UNKNOWN("slowByUnknown", "unknown");
 
-  /** The waits in which no thread gets on, and which {@link PauseMeter} tells apart. */
+  /** The waits in which no thread makes progress. {@link PauseMeter} distinguishes them. */
   public static final List<Wait> PAUSES = List.of(JVM_PAUSE, PAUSED_MACHINE, PROCESSOR);
 
   private final String metric;

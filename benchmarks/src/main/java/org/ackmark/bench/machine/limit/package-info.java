@@ -1,10 +1,10 @@
 /**
- * Names what held a result back, from what was measured beside it.
+ * Finds the bottleneck of a result from the measurements taken beside it.
  *
  * <pre>
  *   MachineWatch ── PauseMeter, the kernel's counters ──&gt; MachineUse ─┐
  *   the log's calls to the device ──────────────────────&gt; LogUse ─────┼─&gt; Limits ── DeviceLimit
- *   what the slowest commits waited for ────────────────&gt; SlowCommits ┘
+ *   Attribution of the slowest commits ─────────────────&gt; SlowCommits ┘
  * </pre>
  *
  * <p>A pause makes a sync look long, so the machine and the JVM are examined before the device.

@@ -8,8 +8,9 @@ import org.ackmark.wal.io.FileMethod;
 import org.ackmark.wal.io.LogFile;
 
 /**
- * Measures the device floor F(b): the mean time of one write of b bytes and its sync, in a circle
- * over a zero-filled, synced file. It measures in slices, which can alternate with those of a log.
+ * Measures the device floor F(b): the mean time of one write of b bytes and its sync, in a
+ * zero-filled, synced file that is overwritten cyclically. It measures in slices, which can
+ * alternate with those of a log.
  *
  * <p>Every write of a slice is durable when the slice ends (on a device that honours flush). Calls
  * block while they write. For one thread.
@@ -82,12 +83,12 @@ public final class Floor implements AutoCloseable {
     }
   }
 
-  /** Writes and syncs for this long, at least once; goes on where the last slice ended. */
+  /** Writes and syncs for this long, at least once. Continues where the last slice ended. */
   public Slice slice(long durationNs) throws IOException {
     return slice(durationNs, new LatencyHistogram());
   }
 
-  /** Writes and syncs likewise, and adds the time of each to {@code latencies}. */
+  /** Writes and syncs for this long, and adds the time of each to {@code latencies}. */
   public Slice slice(long durationNs, LatencyHistogram latencies) throws IOException {
     if (failure != null) {
       throw new IOException("the floor failed earlier: " + failure.getMessage(), failure);

@@ -88,13 +88,13 @@ final class PointRun {
       return ProbePoint.skipped(label, setting.sizeBytes(), setting.queueDepth(), skipped);
     }
     Slice all = slices.stream().reduce(new Slice(0, 0), Slice::plus);
-    boolean told = flushesKnown && setting.method().durable();
+    boolean counted = flushesKnown && setting.method().durable();
     return ProbePoint.measured(
         label,
         setting.sizeBytes(),
         setting.queueDepth(),
         all.opsPerSecond(),
         latencies.latency(),
-        told ? (double) flushes / all.operations() : null);
+        counted ? (double) flushes / all.operations() : null);
   }
 }

@@ -5,7 +5,6 @@ import java.io.InterruptedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import org.ackmark.bench.machine.MeasuredDirectory;
-import org.ackmark.bench.machine.UsableDirectory;
 import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.io.PosixDisk;
 
@@ -41,7 +40,7 @@ public final class Probe {
    * @throws IOException if a write or a sync failed, so the device can't be trusted
    */
   public ProbeResult run(Progress progress) throws IOException {
-    UsableDirectory.check(directory.path(), plan.occupiedBytes());
+    directory.requireWritable(plan.occupiedBytes());
     return run(new PosixDisk(directory.path()), progress);
   }
 

@@ -28,7 +28,7 @@ public enum ProbeMethod {
 
   /** The state of a file's blocks before the measured writes. */
   enum Layout {
-    /** Zero-filled and synced; overwritten in a circle. */
+    /** Zero-filled and synced; overwritten cyclically. */
     ZEROED,
     /** Not allocated: every write extends the file. */
     GROWING,

@@ -5,10 +5,10 @@ import java.util.List;
 import org.ackmark.bench.machine.probe.ProbeMethod.Layout;
 
 /**
- * What the probe measures, and for how long. Each setting gets one slice per round, and every
- * second round runs in reverse order, so that a drift of the device favours no method.
+ * The settings that a probe measures, and their duration. Each setting gets one slice per round,
+ * and every second round runs in reverse order, so that a drift of the device favours no method.
  *
- * @param fileBytes length of the zero-filled file that is overwritten in a circle
+ * @param fileBytes length of the zero-filled file that is overwritten cyclically
  * @param sliceBytes number of bytes after which a slice ends early
  */
 public record ProbePlan(

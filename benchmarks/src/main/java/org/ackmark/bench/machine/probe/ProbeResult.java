@@ -33,8 +33,8 @@ public record ProbeResult(List<ProbePoint> points, OptionalDouble driftPercent) 
             .map(PointRun::slices)
             .findFirst()
             .orElse(List.of());
-    double least = slices.stream().mapToDouble(Slice::meanNs).min().orElse(0);
-    double most = slices.stream().mapToDouble(Slice::meanNs).max().orElse(0);
-    return least > 0 ? OptionalDouble.of(100 * (most / least - 1)) : OptionalDouble.empty();
+    double min = slices.stream().mapToDouble(Slice::meanNs).min().orElse(0);
+    double max = slices.stream().mapToDouble(Slice::meanNs).max().orElse(0);
+    return min > 0 ? OptionalDouble.of(100 * (max / min - 1)) : OptionalDouble.empty();
   }
 }

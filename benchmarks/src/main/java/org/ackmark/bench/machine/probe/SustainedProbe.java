@@ -5,7 +5,6 @@ import java.io.InterruptedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import org.ackmark.bench.machine.MeasuredDirectory;
-import org.ackmark.bench.machine.UsableDirectory;
 import org.ackmark.bench.machine.probe.ProbeMethod.Layout;
 import org.ackmark.results.latency.PackedHistogram;
 import org.ackmark.wal.io.Disk;
@@ -43,7 +42,7 @@ final class SustainedProbe {
   }
 
   ProbeSeries run(Probe.Progress progress) throws IOException {
-    UsableDirectory.check(directory.path(), plan.occupiedBytes());
+    directory.requireWritable(plan.occupiedBytes());
     Disk disk = new PosixDisk(directory.path());
     startNs = System.nanoTime();
     while (!isOver()) {

@@ -70,8 +70,8 @@ final class WriteLoop {
   }
 
   /**
-   * Writes likewise with {@code depth} threads, one for each write in flight. Each takes the next
-   * block and syncs it; the kernel may serve several syncs with one flush.
+   * Writes with {@code depth} threads, one for each write in flight. Each takes the next block and
+   * syncs it; the kernel may serve several syncs with one flush.
    */
   Slice run(int depth, long durationNs, long maxOperations, LatencyHistogram latencies)
       throws IOException {

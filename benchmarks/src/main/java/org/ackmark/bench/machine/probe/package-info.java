@@ -3,9 +3,9 @@
  *
  * <pre>
  *   Probe ── ProbePlan ── Setting (ProbeMethod × size × depth)
- *      └──── PointRun ── WriteLoop ── LogFile (the log's own system calls)
+ *      ├──── PointRun ── WriteLoop ── LogFile (the log's own system calls)
+ *      └──── SustainedProbe ── ProbeSeries (the same rounds for a given time)
  *   Floor     one setting, measured in slices that can alternate with a log's slices
- *   FioCheck  the same jobs with fio, if it is installed
  * </pre>
  *
  * <p>Every return code is checked: a failed write or sync ends the probe.

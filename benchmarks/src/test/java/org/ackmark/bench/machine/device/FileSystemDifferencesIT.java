@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What one file system does and another doesn't, seen on real ones. */
+/** Tests behaviour that differs between real file systems. */
 class FileSystemDifferencesIT {
   private static final long SMALL_BYTES = 64 << 20;
 
@@ -33,7 +33,7 @@ class FileSystemDifferencesIT {
   /** Each store into a mapping needs a new block there, also where the file has all of its own. */
   @Test
   void shouldFailALogInOrderWhenAStoreFindsAFullBtrfs() throws Exception {
-    Rig.need(FileSystemType.BTRFS);
+    RealMounts.need(FileSystemType.BTRFS);
     WalOptions options = WalOptions.of(Variant.MMAP_GROUP).withSegmentBytes(1 << 20);
     try (MemoryDevice device = MemoryDevice.open("full", SMALL_BYTES)) {
       FileSystemType.BTRFS.make(device.path(), List.of("--mixed"));
@@ -53,7 +53,7 @@ class FileSystemDifferencesIT {
                     }
                   });
           Throwable cause = failed.getCause();
-          while (cause instanceof WalFailedException) { // another thread of the log met it
+          while (cause instanceof WalFailedException) { // another thread of the log hit the error
             cause = cause.getCause();
           }
           assertInstanceOf(NoSpaceException.class, cause);
@@ -93,15 +93,15 @@ class FileSystemDifferencesIT {
         channel.force(false);
       }
     } catch (IOException e) {
-      // that was the aim
+      // the disk is full now
     }
   }
 
   @ParameterizedTest
   @CsvSource({"data=ordered, false", "data=journal, true"})
-  void shouldTellDirectWritesThatGoThroughThePageCache(String options, boolean cached)
+  void shouldDetectDirectWritesThatUseThePageCache(String options, boolean cached)
       throws IOException {
-    Rig.need(FileSystemType.EXT4);
+    RealMounts.need(FileSystemType.EXT4);
     try (MemoryDevice device = MemoryDevice.open("journal", SMALL_BYTES)) {
       FileSystemType.EXT4.make(device.path(), List.of());
       try (MountedFileSystem volume =

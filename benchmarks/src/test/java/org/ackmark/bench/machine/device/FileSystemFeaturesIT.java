@@ -15,7 +15,7 @@ class FileSystemFeaturesIT {
   @TempDir private Path work;
 
   @Test
-  void shouldTellThatExt4HadNoJournal() {
+  void shouldReportThatExt4HadNoJournal() {
     FileSystemFeatures features =
         FileSystemFeatures.ext4(
             "Filesystem features:      extent needs_recovery\nInode size:    128\n");
@@ -24,7 +24,7 @@ class FileSystemFeaturesIT {
   }
 
   @Test
-  void shouldTellThatBtrfsWasRaid() {
+  void shouldReportThatBtrfsWasRaid() {
     FileSystemFeatures features =
         FileSystemFeatures.btrfs("nodesize\t\t4096\n", "Metadata, RAID1: total=8.00MiB");
     assertEquals(List.of("-n", "4096", "-O", "^no-holes", "-m", "single"), features.makeOptions());
@@ -34,7 +34,7 @@ class FileSystemFeaturesIT {
   @ParameterizedTest
   @EnumSource
   void shouldMakeFileSystemWithFeaturesOfAnother(FileSystemType type) throws IOException {
-    Rig.need(type);
+    RealMounts.need(type);
     List<String> unusual =
         switch (type) {
           case EXT4 -> List.of("-O", "^metadata_csum,^64bit", "-I", "512");

@@ -21,50 +21,51 @@ class FuseBlockDevicesIT {
 
   @ParameterizedTest
   @EnumSource
-  void shouldLoseAtPowerCutWhatWasNotSynced(FileSystemType type) throws Exception {
-    Rig.need(type);
-    VolatileImage disk = new VolatileImage(Rig.empty(type));
+  void shouldLoseUnsyncedDataInAPowerCut(FileSystemType type) throws Exception {
+    RealMounts.need(type);
+    VolatileImage disk = new VolatileImage(RealMounts.empty(type));
     PagedImage left;
-    try (FuseBlockDevices rig = FuseBlockDevices.open(work);
-        FuseBlockDevices.Device device = rig.attach("disk", disk);
+    try (FuseBlockDevices devices = FuseBlockDevices.open(work);
+        FuseBlockDevices.Device device = devices.attach("disk", disk);
         MountedFileSystem volume =
             MountedFileSystem.mount(device.path(), work.resolve("live"), type, "")) {
       String script = "echo safe >a && sync a && echo lost >b && cat b";
-      assertEquals("lost", Rig.shell(volume.folder(), 0, script).strip());
+      assertEquals("lost", RealMounts.shell(volume.folder(), 0, script).strip());
       left = disk.afterPowerCut();
     }
     Path folder = work.resolve("recovered");
-    assertEquals("safe", Rig.recovered(left, type, folder, "a"));
-    assertEquals("", Rig.recovered(left, type, folder, "b"));
-    assertEquals("lost", Rig.recovered(disk.written(), type, folder, "b"), "written by unmount");
+    assertEquals("safe", RealMounts.recovered(left, type, folder, "a"));
+    assertEquals("", RealMounts.recovered(left, type, folder, "b"));
+    assertEquals(
+        "lost", RealMounts.recovered(disk.written(), type, folder, "b"), "written by unmount");
   }
 
   @ParameterizedTest
   @EnumSource(names = "BTRFS", mode = EnumSource.Mode.EXCLUDE) // it writes elsewhere, then syncs
-  void shouldTellTheDeathOfTheKernelFromThatOfThePower(FileSystemType type) throws Exception {
-    Rig.need(type);
-    VolatileImage disk = new VolatileImage(Rig.empty(type));
+  void shouldDistinguishAKernelCrashFromAPowerCut(FileSystemType type) throws Exception {
+    RealMounts.need(type);
+    VolatileImage disk = new VolatileImage(RealMounts.empty(type));
     PagedImage afterPowerCut;
     PagedImage afterPanic;
-    try (FuseBlockDevices rig = FuseBlockDevices.open(work);
-        FuseBlockDevices.Device device = rig.attach("disk", disk);
+    try (FuseBlockDevices devices = FuseBlockDevices.open(work);
+        FuseBlockDevices.Device device = devices.attach("disk", disk);
         MountedFileSystem volume =
             MountedFileSystem.mount(device.path(), work.resolve("live"), type, "")) {
-      Rig.shell(volume.folder(), 0, WRITE_AND_SYNC);
+      RealMounts.shell(volume.folder(), 0, WRITE_AND_SYNC);
       String direct = "printf %4096s direct | dd of=file bs=4096 conv=notrunc iflag=fullblock";
-      Rig.shell(volume.folder(), 0, direct + " oflag=direct");
+      RealMounts.shell(volume.folder(), 0, direct + " oflag=direct");
       afterPowerCut = disk.afterPowerCut();
       afterPanic = disk.written();
       volume.shutDown();
     }
     Path folder = work.resolve("recovered");
-    assertEquals("direct", Rig.recovered(afterPanic, type, folder, "file"));
-    assertEquals("\0".repeat(4096), Rig.recovered(afterPowerCut, type, folder, "file"));
+    assertEquals("direct", RealMounts.recovered(afterPanic, type, folder, "file"));
+    assertEquals("\0".repeat(4096), RealMounts.recovered(afterPowerCut, type, folder, "file"));
   }
 
   @Test
-  void shouldPassTheDisksErrorsToWhoSyncs() throws Exception {
-    Rig.need(FileSystemType.EXT4);
+  void shouldPassDiskErrorsToTheCallerOfSync() throws Exception {
+    RealMounts.need(FileSystemType.EXT4);
     IOException badSector = new IOException("bad sector");
     assertEquals("", syncFailure(disk -> {}), "a disk without faults");
     assertTrue(syncFailure(disk -> disk.failWrites(badSector)).contains("Input/output error"));
@@ -74,19 +75,19 @@ class FuseBlockDevicesIT {
   }
 
   private String syncFailure(Consumer<VolatileImage> fault) throws Exception {
-    VolatileImage disk = new VolatileImage(Rig.empty(FileSystemType.EXT4));
-    try (FuseBlockDevices rig = FuseBlockDevices.open(work);
-        FuseBlockDevices.Device device = rig.attach("disk", disk);
+    VolatileImage disk = new VolatileImage(RealMounts.empty(FileSystemType.EXT4));
+    try (FuseBlockDevices devices = FuseBlockDevices.open(work);
+        FuseBlockDevices.Device device = devices.attach("disk", disk);
         MountedFileSystem volume =
             MountedFileSystem.mount(device.path(), work.resolve("live"), FileSystemType.EXT4, "")) {
       fault.accept(disk);
-      return Rig.shell(volume.folder(), 0, WRITE_AND_SYNC + " 2>&1 | grep fsync || true");
+      return RealMounts.shell(volume.folder(), 0, WRITE_AND_SYNC + " 2>&1 | grep fsync || true");
     }
   }
 
   @Test
-  void shouldReportAnImagesOwnFaultAtTheEnd() throws Exception {
-    Rig.need(FileSystemType.EXT4);
+  void shouldReportABugOfAnImageOnClose() throws Exception {
+    RealMounts.need(FileSystemType.EXT4);
     BlockImage faulty =
         new VolatileImage(PagedImage.ofSize(FileSystemType.EXT4.smallBytes())) {
           @Override
@@ -94,14 +95,14 @@ class FuseBlockDevicesIT {
             throw new IllegalArgumentException("offset=" + offset);
           }
         };
-    FuseBlockDevices rig = FuseBlockDevices.open(work);
-    try (FuseBlockDevices.Device device = rig.attach("faulty", faulty)) {
+    FuseBlockDevices devices = FuseBlockDevices.open(work);
+    try (FuseBlockDevices.Device device = devices.attach("faulty", faulty)) {
       Path folder = work.resolve("live");
       assertThrows(
           IOException.class,
           () -> MountedFileSystem.mount(device.path(), folder, FileSystemType.EXT4, "").close());
     }
-    IllegalStateException reported = assertThrows(IllegalStateException.class, rig::close);
+    IllegalStateException reported = assertThrows(IllegalStateException.class, devices::close);
     assertTrue(reported.getMessage().contains("offset="), reported.getMessage());
   }
 }

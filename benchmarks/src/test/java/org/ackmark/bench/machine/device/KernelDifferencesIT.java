@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What older kernels, larger pages and files that are far away do otherwise. */
+/** Tests behaviour that differs with older kernels, larger pages and remote files. */
 class KernelDifferencesIT {
   @TempDir private Path work;
 
@@ -27,11 +27,11 @@ class KernelDifferencesIT {
     assertEquals(pages, FuseFormat.dataPages(pageBytes));
   }
 
-  /** The calls of before Linux 5.8, which later kernels take too. */
+  /** Uses the calls for kernels before Linux 5.8, which later kernels accept too. */
   @ParameterizedTest
   @CsvSource({"0, 0", "16, 1"})
   void shouldMakeALoopDeviceInSteps(int flags, String direct) throws IOException {
-    Rig.need();
+    RealMounts.need();
     Path file = Files.writeString(work.resolve("image"), "through the device ".repeat(4096));
     int backing = SystemCalls.open(file.toString(), SystemCalls.O_RDWR);
     Path device;
@@ -39,9 +39,9 @@ class KernelDifferencesIT {
         LoopDevice.over(backing, flags, LoopDevice.orInSteps((_, _, _) -> -SystemCalls.EINVAL))) {
       device = loop.path();
       assertEquals(Files.readString(file), Files.readString(device));
-      Path told = Path.of("/sys/block", device.getFileName().toString(), "loop");
-      assertEquals("1", Files.readString(told.resolve("autoclear")).strip());
-      assertEquals(direct, Files.readString(told.resolve("dio")).strip());
+      Path attributes = Path.of("/sys/block", device.getFileName().toString(), "loop");
+      assertEquals("1", Files.readString(attributes.resolve("autoclear")).strip());
+      assertEquals(direct, Files.readString(attributes.resolve("dio")).strip());
     } finally {
       SystemCalls.close(backing);
     }
@@ -50,8 +50,8 @@ class KernelDifferencesIT {
 
   @ParameterizedTest
   @CsvSource({"FDATASYNC", "FSYNC"})
-  void shouldSyncAgainWhatASignalInterrupted(FileMethod method) throws IOException {
-    Rig.need();
+  void shouldRetryASyncThatASignalInterrupted(FileMethod method) throws IOException {
+    RealMounts.need();
     AtomicInteger flushes = new AtomicInteger();
     VolatileImage image =
         new VolatileImage(PagedImage.ofSize(1 << 20)) {

@@ -23,24 +23,24 @@ class LeftoverMountsIT {
 
   @TempDir private Path work;
 
-  /** Whether that is still there which a killed process leaves. */
+  /** Returns whether the leftovers of a killed process still exist. */
   private interface Remains {
     boolean areThere(Process killed) throws Exception;
   }
 
   @BeforeEach
   void need() {
-    Rig.need(FileSystemType.EXT4);
+    RealMounts.need(FileSystemType.EXT4);
   }
 
   @Test
-  void shouldRemoveWhatKilledProcessLeftButNothingOfLivingOnes() throws Exception {
+  void shouldRemoveOnlyTheMountsOfKilledProcesses() throws Exception {
     Path ours = work.resolve("ours");
     try (MemoryDevice device = MemoryDevice.open("ours", FileSystemType.EXT4.smallBytes())) {
       FileSystemType.EXT4.make(device.path(), List.of());
       try (MountedFileSystem volume =
           MountedFileSystem.mount(device.path(), ours, FileSystemType.EXT4, "")) {
-        Process killed = killed(KilledRig.class, "mounted", work, each -> leftMounts(each, 1));
+        Process killed = killed(KilledMounter.class, "mounted", work, each -> leftMounts(each, 1));
 
         FuseBlockDevices.open(work).close();
         assertEquals(List.of(volume.folder()), mounts());
@@ -54,7 +54,7 @@ class LeftoverMountsIT {
 
   @Test
   void shouldLeaveNothingWhenStopped() throws Exception {
-    Process stopped = start(KilledRig.class, "mounted");
+    Process stopped = start(KilledMounter.class, "mounted");
     assertEquals(3, mounts().size());
     stopped.destroy();
     stopped.waitFor();
@@ -65,7 +65,7 @@ class LeftoverMountsIT {
   @Test
   void shouldFreeProcessThatWasKilledWhileItWaitedForItself() throws Exception {
     Process stuck =
-        killed(StuckRig.class, "mounting", work, each -> !each.waitFor(1, TimeUnit.SECONDS));
+        killed(StuckMounter.class, "mounting", work, each -> !each.waitFor(1, TimeUnit.SECONDS));
     FuseBlockDevices.open(work).close();
     assertTrue(stuck.waitFor(60, TimeUnit.SECONDS), "it still waits");
     assertEquals(List.of(), mounts());
@@ -77,15 +77,15 @@ class LeftoverMountsIT {
   void shouldNotKeepTheNextRunFromTheDirectoryOfAKilledOne() throws Exception {
     Files.writeString(work.resolve(".ackmark"), "folder lab\n");
     Path lab = Files.createDirectory(work.resolve("lab"));
-    killed(KilledRig.class, "mounted", lab, each -> leftMounts(each, 0));
+    killed(KilledMounter.class, "mounted", lab, each -> leftMounts(each, 0));
     WorkDirectory.claim(work).close();
     assertEquals(List.of(), mounts());
     assertFalse(Files.exists(lab));
   }
 
   /**
-   * Kills processes until one leaves what it should: the rigs that other test JVMs open meanwhile
-   * remove it too.
+   * Kills processes until the leftovers of one are seen: other test JVMs remove them too when they
+   * open their devices.
    */
   private static Process killed(Class<?> program, String expected, Path folder, Remains remains)
       throws Exception {
@@ -136,7 +136,7 @@ class LeftoverMountsIT {
         .toList();
   }
 
-  /** The files beneath loop devices that bear {@code owner}. */
+  /** The files beneath loop devices whose names contain {@code owner}. */
   private static List<String> devices(String owner) {
     return KernelFiles.names(Path.of("/sys/block")).stream()
         .map(name -> LoopDevice.backing(Path.of(name)))

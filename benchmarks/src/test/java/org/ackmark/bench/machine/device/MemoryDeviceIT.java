@@ -21,7 +21,7 @@ class MemoryDeviceIT {
 
   @Test
   void shouldHoldEachImageThatIsLoaded() throws IOException {
-    Rig.need();
+    RealMounts.need();
     long seed = Long.getLong("seed", 20_261_123);
     SplittableRandom random = new SplittableRandom(seed);
     PagedImage image = PagedImage.ofSize(1 << 20);
@@ -41,9 +41,9 @@ class MemoryDeviceIT {
 
   @ParameterizedTest
   @EnumSource
-  void shouldUndoWhatMountWrote(FileSystemType type) throws IOException {
-    Rig.need(type);
-    PagedImage empty = Rig.empty(type);
+  void shouldUndoTheWritesOfAMount(FileSystemType type) throws IOException {
+    RealMounts.need(type);
+    PagedImage empty = RealMounts.empty(type);
     try (MemoryDevice device = MemoryDevice.open("undone", empty.sizeBytes())) {
       for (int i = 0; i < 5; i++) {
         device.load(empty);
@@ -60,24 +60,24 @@ class MemoryDeviceIT {
 
   @ParameterizedTest
   @EnumSource(names = "BTRFS", mode = EnumSource.Mode.EXCLUDE) // has no such call
-  void shouldLoseAtTheDeathOfTheKernelWhatWasNotSynced(FileSystemType type) throws IOException {
-    Rig.need(type);
+  void shouldLoseUnsyncedDataInAKernelCrash(FileSystemType type) throws IOException {
+    RealMounts.need(type);
     try (MemoryDevice device = MemoryDevice.open("dead", type.smallBytes())) {
-      device.load(Rig.empty(type));
+      device.load(RealMounts.empty(type));
       try (MountedFileSystem volume =
           MountedFileSystem.mount(device.path(), work.resolve("m"), type, "")) {
         Files.writeString(volume.folder().resolve("file"), "unsynced");
         volume.shutDown();
       }
-      assertEquals("", Rig.recovered(device.contents(), type, work.resolve("r"), "file"));
+      assertEquals("", RealMounts.recovered(device.contents(), type, work.resolve("r"), "file"));
     }
   }
 
   /** A mount that fails counts against the system that is tested. */
   @Test
   void shouldBeMountedThoughAnotherProcessHoldsItForAMoment() throws IOException {
-    Rig.need(FileSystemType.EXT4);
-    PagedImage empty = Rig.empty(FileSystemType.EXT4);
+    RealMounts.need(FileSystemType.EXT4);
+    PagedImage empty = RealMounts.empty(FileSystemType.EXT4);
     try (MemoryDevice device = MemoryDevice.open("held", empty.sizeBytes())) {
       device.load(empty);
       int held = SystemCalls.open(device.path().toString(), LoopDevice.O_EXCL);

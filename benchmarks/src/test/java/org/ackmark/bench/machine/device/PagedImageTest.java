@@ -14,7 +14,7 @@ class PagedImageTest {
   private static final int SIZE_BYTES = 16 * PagedImage.PAGE_BYTES;
 
   @Test
-  void shouldHoldWhatWasWrittenThoughCopiesAreWritten() {
+  void shouldNotChangeWhenACopyIsWritten() {
     long seed = Long.getLong("seed", 20_261_123);
     SplittableRandom random = new SplittableRandom(seed);
     List<PagedImage> images = new ArrayList<>(List.of(PagedImage.ofSize(SIZE_BYTES)));

@@ -3,7 +3,7 @@ package org.ackmark.bench.machine.device;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/** A disk with a volatile cache, which can be told to fail. */
+/** A disk with a volatile cache, whose writes can be made to fail. */
 class VolatileImage implements BlockImage {
   private final PagedImage cached;
   private PagedImage durable;
@@ -15,17 +15,17 @@ class VolatileImage implements BlockImage {
     durable = contents.copy();
   }
 
-  /** What a power cut at this moment leaves. */
+  /** Returns the contents after a power cut at this moment. */
   synchronized PagedImage afterPowerCut() {
     return durable.copy();
   }
 
-  /** What was written so far, flushed or not. */
+  /** Returns the contents with all writes so far, flushed or not. */
   PagedImage written() {
     return cached.copy();
   }
 
-  /** Each write from now on fails so; null lets them pass. */
+  /** Makes each later write throw this exception; null lets writes succeed. */
   synchronized void failWrites(IOException failure) {
     writeFailure = failure;
   }

@@ -21,7 +21,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ChecksTest {
   @TempDir Path root;
 
-  /** Without what the JVM of the tests adds: it runs with {@code -ea}, perhaps with an agent. */
+  /**
+   * Omits the findings about the test's own JVM: it runs with {@code -ea}, perhaps with an agent.
+   */
   private static String ids(Diagnosis diagnosis, Severity severity) {
     return diagnosis.of(severity).stream()
         .map(Finding::id)
@@ -46,14 +48,14 @@ class ChecksTest {
     "nvme-multipath, /no/such, ''",
     "dm-multipath, /no/such, ''",
   })
-  void shouldWarnOfWhatACannedMachineHas(String tree, String path, String warnings) {
+  void shouldWarnOfTheProblemsOfARecordedMachine(String tree, String path, String warnings) {
     Diagnosis diagnosis = Doctor.diagnose(Subjects.of(tree, path, root, Subjects.GOOD));
     assertEquals(warnings, ids(diagnosis, Severity.WARNING));
     assertEquals("", ids(diagnosis, Severity.REFUSAL));
   }
 
   @Test
-  void shouldRefuseMemoryAndAskNothingMore() {
+  void shouldRefuseMemoryAndSkipTheOtherChecks() {
     Diagnosis diagnosis =
         Doctor.diagnose(Subjects.of("overlay", "/dev/shm/data", root, DirectoryTrials.NONE));
     assertEquals("D02", ids(diagnosis, Severity.REFUSAL));
@@ -130,7 +132,7 @@ class ChecksTest {
 
   @ParameterizedTest
   @CsvSource({"3, false, OK", "12, false, WARNING", "80, false, REFUSAL", "80, true, WARNING"})
-  void shouldRefuseABusyDiskUnlessTold(double percent, boolean allow, Severity severity) {
+  void shouldRefuseABusyDiskUnlessAllowed(double percent, boolean allow, Severity severity) {
     ExaminedMachine subject =
         Subjects.of(
             CannedTree.load("ext4-virtio", root),
@@ -155,13 +157,13 @@ class ChecksTest {
   }
 
   @Test
-  void shouldSayWhereFillingWithZerosBringsNothing() {
+  void shouldNoteThatZeroFillingIsUselessWithCopyOnWrite() {
     Diagnosis btrfs = Doctor.diagnose(Subjects.of("btrfs-mapper", "/no/such", root, Subjects.GOOD));
     assertTrue(finding(btrfs, "D38").title().contains("zeros"));
   }
 
   @Test
-  void shouldReportWhatTheTrialsMet() {
+  void shouldReportTheFailuresOfTheTrials() {
     DirectoryTrials trials =
         new DirectoryTrials(
             Optional.of(new IdleWatch(Optional.empty(), 0, Optional.of(7.5), 0)),
@@ -177,7 +179,7 @@ class ChecksTest {
   }
 
   @Test
-  void shouldAnswerEveryQuestionOfAMachineThatTellsNothing() throws IOException {
+  void shouldRunEveryCheckWithoutKernelFiles() throws IOException {
     ExaminedMachine subject =
         Subjects.of(
             CannedTree.lay("proc/", root), "/no/such", DirectoryTrials.NONE, Subjects.OPTIONS);

@@ -42,7 +42,7 @@ class DoctorTest {
     assertTrue(finding.evidence().contains("does not exist"), finding.evidence());
   }
 
-  /** O_DIRECT and sync succeed on tmpfs: only its type tells. */
+  /** O_DIRECT and sync succeed on tmpfs: only its type reveals it. */
   @Test
   void shouldRefuseSharedMemory() throws IOException {
     Path shared = Path.of("/dev/shm");

@@ -26,7 +26,7 @@ class DoctorTextTest {
   }
 
   @Test
-  void shouldPutWhatMattersFirstAndWrap() {
+  void shouldPutProblemsFirstAndWrap() {
     assertEquals(
         """
         REFUSED  D02 in memory (tmpfs). Fix: choose a disk.

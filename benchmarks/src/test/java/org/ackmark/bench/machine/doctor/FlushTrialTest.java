@@ -30,7 +30,7 @@ class FlushTrialTest {
   }
 
   @Test
-  void shouldShareOutTheFlushes() {
+  void shouldDivideTheFlushesByTheSyncs() {
     assertEquals(
         Optional.of(1.36), new FlushTrial(100, 166_000, OptionalLong.of(136)).flushesPerSync());
   }

@@ -4,7 +4,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * A process that claims a directory, says so, and dies without giving it up once its input ends.
+ * A process that claims a directory, reports that, and exits without releasing it once its input
+ * ends.
  */
 final class LockHolder {
   private LockHolder() {}

@@ -59,7 +59,7 @@ class NetworkChecksTest {
     "up,   full,   100, 1500, D34, ''",
     "up,   full, 10000, 1400, '', D36",
   })
-  void shouldTellOfALinkThatIsNotAsItShouldBe(
+  void shouldReportAFaultyLink(
       String state, String duplex, int mbps, int mtuBytes, String warned, String noted)
       throws IOException {
     Diagnosis diagnosis = diagnosis(link("eth0", state, duplex, mbps, mtuBytes), 0);
@@ -73,7 +73,7 @@ class NetworkChecksTest {
   }
 
   @Test
-  void shouldNotMindASecondInterfaceWithoutACable() throws IOException {
+  void shouldIgnoreASecondInterfaceWithoutACable() throws IOException {
     String both = link("eth0", "up", "full", 10_000, 1500) + link("eth1", "down", "half", 10, 1500);
     Diagnosis diagnosis = diagnosis(both, 0);
     assertEquals(Severity.OK, finding(diagnosis, "D33").severity());
@@ -88,7 +88,7 @@ class NetworkChecksTest {
   }
 
   @Test
-  void shouldNoteAKernelThatSpinsForPackets() throws IOException {
+  void shouldNoteBusyPolling() throws IOException {
     Finding finding = finding(diagnosis("proc/sys/net/core/busy_poll\n| 50\n", 0), "D37");
     assertEquals(Severity.OK, finding.severity());
     assertTrue(finding.evidence().contains("busy_poll=50") && finding.fix() != null);

@@ -13,7 +13,7 @@ import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.machine.Surroundings;
 import org.ackmark.bench.machine.limit.Samples;
 
-/** Subjects for the doctor's rules: canned machines, and trials that went as told. */
+/** Inputs for the doctor's rules: recorded machines, and trials with given results. */
 final class Subjects {
   static final DoctorOptions OPTIONS = new DoctorOptions(false, false, 1 << 30, 0);
 

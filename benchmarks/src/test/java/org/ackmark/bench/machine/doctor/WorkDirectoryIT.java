@@ -58,7 +58,7 @@ class WorkDirectoryIT {
   }
 
   @Test
-  void shouldTakeAFreshFileSystem() throws IOException {
+  void shouldAcceptAFreshFileSystem() throws IOException {
     Files.createDirectory(temporary.resolve("lost+found"));
     WorkDirectory.claim(temporary).close();
   }
@@ -118,7 +118,7 @@ class WorkDirectoryIT {
     }
   }
 
-  /** There a file names its subvolume's device, and the table of locks the one that is mounted. */
+  /** On btrfs a file reports its subvolume's device, but the lock table shows the mounted one. */
   @Test
   void shouldFindALockOnBtrfs() throws IOException {
     Path file = Files.createFile(temporary.resolve("locked"));

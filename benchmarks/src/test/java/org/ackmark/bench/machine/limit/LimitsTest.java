@@ -83,7 +83,7 @@ class LimitsTest {
   }
 
   @Test
-  void shouldNotNameAPausedMachineThatCanNotBeToldFromABusyOne() {
+  void shouldNotNameAPausedMachineThatMayOnlyBeBusy() {
     pauses = Map.of();
     assertEquals(Cause.UNKNOWN, ofWait(Wait.PAUSED_MACHINE));
   }
@@ -124,7 +124,7 @@ class LimitsTest {
   }
 
   @Test
-  void shouldTellAHiddenCapFromSlowSyncsAndFromChanceStalls() {
+  void shouldDistinguishAHiddenCapFromSlowSyncsAndRandomStalls() {
     syncsPerSecond(500);
     assertEquals(Cause.SYNC_TIME, ofRate());
     steady = true;
@@ -134,7 +134,7 @@ class LimitsTest {
   }
 
   @Test
-  void shouldTellBandwidthFromTheLargeGroupsOfSlowSyncs() {
+  void shouldDistinguishBandwidthFromTheLargeGroupsOfSlowSyncs() {
     logBytes = 200 * MIB;
     syncsPerSecond(200);
     assertEquals(Cause.BANDWIDTH, ofRate());
@@ -143,7 +143,7 @@ class LimitsTest {
   }
 
   @Test
-  void shouldTellOtherWritersFromTheFileSystemsOwnWrites() {
+  void shouldDistinguishOtherWritersFromTheFileSystemsOwnWrites() {
     deviceBytes = 400 * MIB;
     assertEquals(Cause.OTHER_WRITERS, ofWait(Wait.DEVICE));
     mapped = true;

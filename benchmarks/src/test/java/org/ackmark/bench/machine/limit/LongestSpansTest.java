@@ -32,7 +32,7 @@ class LongestSpansTest {
   }
 
   @Test
-  void shouldKeepAllAsLongAsThereIsRoomAndForgetThemWhenTold() {
+  void shouldKeepAllWhileThereIsRoomUntilCleared() {
     LongestSpans longest = new LongestSpans(3);
     longest.add(0, 5, 1);
     longest.add(10, 12, 2);

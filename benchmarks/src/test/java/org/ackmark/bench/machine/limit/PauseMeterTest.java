@@ -63,7 +63,7 @@ class PauseMeterTest {
   private static PauseMeter after(OneDelay clocks) {
     PauseMeter meter = new PauseMeter(clocks);
     for (int i = 0; i < 100; i++) {
-      meter.look();
+      meter.poll();
     }
     return meter;
   }
@@ -95,7 +95,7 @@ class PauseMeterTest {
   }
 
   @Test
-  void shouldTakeASleeperThatWakesALittleLateForNone() {
+  void shouldNotCountASlightlyLateWakeUpAsAPause() {
     assertEquals(List.of(), after(new OneDelay(MS / 2, 0, 0, 0)).spans(Wait.PAUSED_MACHINE));
   }
 

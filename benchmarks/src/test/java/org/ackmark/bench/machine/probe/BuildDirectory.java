@@ -6,7 +6,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** An empty folder below the build's: on a disk more often than the temporary folder is. */
+/**
+ * An empty folder in the build directory, which is more likely on a disk than the temporary one.
+ */
 public final class BuildDirectory implements AutoCloseable {
   private final Path path;
 

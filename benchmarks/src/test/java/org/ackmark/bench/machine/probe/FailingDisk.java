@@ -11,7 +11,7 @@ import org.ackmark.wal.io.InvalidArgumentException;
 import org.ackmark.wal.io.LogFile;
 import org.ackmark.wal.io.PosixDisk;
 
-/** A directory in which a call fails once as many have succeeded as are allowed. */
+/** A disk whose calls fail after a given number have succeeded. */
 final class FailingDisk extends ForwardingDisk {
   private final AtomicInteger writesLeft;
   private final AtomicInteger syncsLeft;

@@ -64,7 +64,7 @@ class FloorTest {
   }
 
   @Test
-  void shouldOverwriteAllOfAZeroFilledFileInACircle() throws IOException {
+  void shouldOverwriteAZeroFilledFileCyclically() throws IOException {
     Disk disk = new PosixDisk(directory.path());
     try (Floor floor = Floor.open(disk, FileMethod.FDATASYNC, SIZE_BYTES, 2 * SIZE_BYTES);
         LogFile file = disk.open("floor-1", FileMethod.FDATASYNC)) {

@@ -9,17 +9,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** What tests on real file systems share. */
-final class Rig {
-  private Rig() {}
+/** Shared steps of the tests on real file systems. */
+final class RealMounts {
+  private RealMounts() {}
 
-  /** Skips the test, and says what it takes, where it can't run. */
+  /** Skips the test where it can't run, and names the missing requirement. */
   static void need(FileSystemType... types) {
     String missing = LabRequirements.missing(List.of(types)).orElse("");
     assumeTrue(missing.isEmpty(), "SKIPPED: " + missing);
   }
 
-  /** An empty file system of {@code type}. */
+  /** Returns an empty file system of {@code type}. */
   static PagedImage empty(FileSystemType type) throws IOException {
     try (MemoryDevice device = MemoryDevice.open("empty", type.smallBytes())) {
       type.make(device.path(), List.of());
@@ -27,7 +27,9 @@ final class Rig {
     }
   }
 
-  /** Runs a script in {@code folder}: only another process may use what this one serves. */
+  /**
+   * Runs a script in {@code folder}: only another process may use a device that this one serves.
+   */
   static String shell(Path folder, int expectedExit, String script) throws Exception {
     Process shell =
         new ProcessBuilder("sh", "-c", "cd '" + folder + "' && " + script)
@@ -38,7 +40,7 @@ final class Rig {
     return output;
   }
 
-  /** The text of a file after the file system recovered; empty if there is no such file. */
+  /** Returns the text of a file after the file system recovered; empty if there is no such file. */
   static String recovered(PagedImage image, FileSystemType type, Path folder, String file)
       throws IOException {
     try (MemoryDevice device = MemoryDevice.open("recovered", image.sizeBytes())) {

@@ -5,11 +5,11 @@ import java.nio.file.Path;
 import java.util.concurrent.locks.LockSupport;
 
 /** A process that waits in the kernel for its own answer, which it never gives. */
-final class StuckRig {
-  private StuckRig() {}
+final class StuckMounter {
+  private StuckMounter() {}
 
   /** {@code args}: the work folder. */
-  @SuppressWarnings("resource") // it doesn't get so far
+  @SuppressWarnings("resource") // never reached
   public static void main(String[] args) throws Exception {
     Path work = Path.of(args[0]);
     BlockImage silent = new Silent(FileSystemType.EXT4.smallBytes());
