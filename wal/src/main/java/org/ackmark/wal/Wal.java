@@ -3,8 +3,6 @@ package org.ackmark.wal;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import org.ackmark.wal.commit.MemoryLog;
-import org.ackmark.wal.commit.SegmentedLog;
 import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.io.PosixDisk;
 
@@ -47,15 +45,15 @@ public interface Wal extends AutoCloseable {
    */
   static Wal open(Path directory, WalOptions options) throws IOException {
     return options.variant() == Variant.MEMORY
-        ? new MemoryLog(options)
+        ? EngineLoader.engine().openInMemory(options)
         : open(new PosixDisk(directory), options);
   }
 
   /** Opens a log like {@link #open(Path, WalOptions)}, on any disk. */
   static Wal open(Disk disk, WalOptions options) throws IOException {
     return options.variant() == Variant.MEMORY
-        ? new MemoryLog(options)
-        : SegmentedLog.open(disk, options);
+        ? EngineLoader.engine().openInMemory(options)
+        : EngineLoader.engine().open(disk, options);
   }
 
   /**
@@ -110,7 +108,7 @@ public interface Wal extends AutoCloseable {
 
   /**
    * Whether the calling thread is the one that calls this log's listeners, so that it must not wait
-   * for one of them. False if the log can't tell.
+   * for one of them. False if the log doesn't know.
    */
   default boolean isCompletionThread() {
     return false;
@@ -176,7 +174,7 @@ public interface Wal extends AutoCloseable {
    * log is closed or something is thrown; records that it has not visited by then are left for a
    * replay after the next opening.
    *
-   * <p>This default looks for new records every millisecond, and does not notice a cut; Ackmark's
+   * <p>This default polls for new records every millisecond, and does not notice a cut; Ackmark's
    * logs wake the thread.
    *
    * @param fromLsn from {@code firstLsn()} to {@code appendedLsn() + 1}
