@@ -14,8 +14,8 @@ import java.util.Map;
  * thread-safe.
  */
 final class SettingsFile {
-  private static final int MOST_BYTES = 1 << 16;
-  private static final int LONGEST_SHOWN = 40;
+  private static final int MAX_BYTES = 1 << 16;
+  private static final int MAX_SHOWN = 40;
 
   private final Path file;
   private final Map<String, String> given = new LinkedHashMap<>();
@@ -36,10 +36,10 @@ final class SettingsFile {
 
   private String text() throws IOException {
     try (InputStream in = Files.newInputStream(file)) {
-      byte[] bytes = in.readNBytes(MOST_BYTES + 1);
-      if (bytes.length > MOST_BYTES) {
+      byte[] bytes = in.readNBytes(MAX_BYTES + 1);
+      if (bytes.length > MAX_BYTES) {
         throw new IllegalArgumentException(
-            file + " has more than " + MOST_BYTES + " bytes, so it is not a settings file");
+            file + " has more than " + MAX_BYTES + " bytes, so it is not a settings file");
       }
       return new String(bytes, StandardCharsets.UTF_8);
     }
@@ -51,7 +51,7 @@ final class SettingsFile {
       return;
     }
     if (colon < 1) {
-      String shown = line.substring(0, Math.min(line.length(), LONGEST_SHOWN));
+      String shown = line.substring(0, Math.min(line.length(), MAX_SHOWN));
       throw wrong(number, "'" + shown + "' is not of the form 'variant: group'", null);
     }
     String key = line.substring(0, colon).strip();

@@ -25,20 +25,20 @@ import org.ackmark.wal.format.SegmentHeader;
  *     {@link Preallocation#PREPARED} made beforehand (default: 2)
  * @param bufferBytes memory for records that are appended and not yet written; a power of two
  *     (default: 8 MiB)
- * @param groupCapBytes the most bytes that one group holds; a larger record forms its own group
- *     (default: 4 MiB)
+ * @param groupCapBytes the maximum number of bytes that one group holds; a larger record forms its
+ *     own group (default: 4 MiB)
  * @param groupDelayNs how long the group policies wait for more commits before they write a group;
  *     0, the default, for natural batching
  * @param groupSiblings the delay applies only when at least this many commits wait (default: 5)
- * @param groupsInFlight the most writes under way at the same time, for the pipelined policy, which
- *     writes one at a time while it finds that records wait less then, and always on a file system
- *     that copies on write (default: 4)
+ * @param groupsInFlight the maximum number of writes in flight at the same time, for the pipelined
+ *     policy, which writes one at a time while it finds that records wait less then, and always on
+ *     a file system that copies on write (default: 4)
  * @param intervalNs how long the interval policy delays a sync after the first unsynced record; it
  *     syncs earlier when half of {@code lagNs} or {@code lagBytes} is reached (default: 10 ms)
  * @param lagNs while the oldest acknowledged and unsynced record is older than this, no further
  *     record is acknowledged (default: 20 ms)
- * @param lagBytes the most bytes that are acknowledged and not synced; a larger record is
- *     acknowledged only when it is synced (default: 4 MiB)
+ * @param lagBytes the maximum number of bytes that are acknowledged and not synced; a larger record
+ *     is acknowledged only when it is synced (default: 4 MiB)
  * @param idleMarkNs how long the log must be idle before it writes a mark with its durable LSN
  *     (default: 100 ms)
  * @param knownDurableLsn an LSN that something outside the log proves durable, such as a snapshot
@@ -95,12 +95,12 @@ public record WalOptions(
     atLeast(0, "knownDurableLsn", knownDurableLsn);
   }
 
-  private static void atLeast(long least, String name, long value) {
-    check(value >= least, name, value, "at least " + least);
+  private static void atLeast(long min, String name, long value) {
+    check(value >= min, name, value, "at least " + min);
   }
 
-  private static void atMost(long most, String name, long value) {
-    check(value <= most, name, value, "at most " + most);
+  private static void atMost(long max, String name, long value) {
+    check(value <= max, name, value, "at most " + max);
   }
 
   private static void check(boolean valid, String name, long value, String rule) {
@@ -179,8 +179,8 @@ public record WalOptions(
   }
 
   /**
-   * Returns a copy with other limits for groups: most bytes, delay in nanoseconds, and the number
-   * of waiting commits that the delay requires.
+   * Returns a copy with other limits for groups: maximum bytes, delay in nanoseconds, and the
+   * number of waiting commits that the delay requires.
    */
   public WalOptions withGroup(int capBytes, long delayNs, int siblings) {
     return with(

@@ -83,7 +83,7 @@ class CallbackCutTest {
   }
 
   @Test
-  void shouldTellEachListenerOnceWhenACutRacesWithItsRecord() throws Exception {
+  void shouldNotifyEachListenerOnceWhenACutRacesWithItsRecord() throws Exception {
     long kept = 0;
     int registered = 0;
     for (int round = 1; round <= 10; round++) {

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Who is told, in which order, on which thread, and what a listener may do. */
+/** Who is notified, in which order, on which thread, and what a listener may do. */
 @ParameterizedClass(name = "{0}")
 @EnumSource(Variant.class)
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -68,7 +68,7 @@ class CallbackTest {
   }
 
   @Test
-  void shouldTellInLsnOrderOnOneThreadThatDoesNothingElse() throws Exception {
+  void shouldNotifyInLsnOrderOnOneThreadThatDoesNothingElse() throws Exception {
     Set<Thread> io = ConcurrentHashMap.newKeySet();
     disk.hook(_ -> io.add(Thread.currentThread()));
     for (int i = 0; i < 300; i++) {
@@ -78,15 +78,15 @@ class CallbackTest {
 
     calls.requireSuccess();
     assertEquals(range(1, 300), calls.lsns());
-    Set<Thread> told = Set.copyOf(calls.threads());
-    assertEquals(1, told.size());
-    assertFalse(told.contains(Thread.currentThread()));
-    assertTrue(io.stream().noneMatch(told::contains), "it neither writes nor syncs");
+    Set<Thread> notified = Set.copyOf(calls.threads());
+    assertEquals(1, notified.size());
+    assertFalse(notified.contains(Thread.currentThread()));
+    assertTrue(io.stream().noneMatch(notified::contains), "it neither writes nor syncs");
     assertTrue(variant == Variant.MEMORY || !io.isEmpty());
   }
 
   @Test
-  void shouldTellInLsnOrderWhateverTheOrderOfRegistration() throws Exception {
+  void shouldNotifyInLsnOrderWhateverTheOrderOfRegistration() throws Exception {
     assumeTrue(variant != Variant.MEMORY, "memory: every record is acknowledged at once");
     Hold hold = holdWrites();
     Harness.append(wal, seed, 50, 100);
@@ -103,7 +103,7 @@ class CallbackTest {
   }
 
   @Test
-  void shouldKeepTheOrderPerLevelAndNeverTellTooEarly() throws Exception {
+  void shouldKeepTheOrderPerLevelAndNeverNotifyTooEarly() throws Exception {
     Map<Level, Calls> byLevel = new EnumMap<>(Level.class);
     Queue<String> early = new ConcurrentLinkedQueue<>();
     for (Level level : Level.values()) {
@@ -113,13 +113,13 @@ class CallbackTest {
     }
     for (int i = 0; i < 100; i++) {
       long lsn = Harness.append(wal, seed, 1, 300);
-      byLevel.forEach((level, told) -> {
+      byLevel.forEach((level, notified) -> {
         try {
           wal.await(
               lsn,
               level,
               (at, failure) -> {
-                told.completed(at, failure);
+                notified.completed(at, failure);
                 if (watermark(level) < at) {
                   early.add(level + " lsn=" + at);
                 }
@@ -129,10 +129,10 @@ class CallbackTest {
         }
       });
     }
-    for (Calls told : byLevel.values()) {
-      told.await(100);
-      told.requireSuccess();
-      assertEquals(range(1, 100), told.lsns());
+    for (Calls notified : byLevel.values()) {
+      notified.await(100);
+      notified.requireSuccess();
+      assertEquals(range(1, 100), notified.lsns());
     }
     assertEquals(List.of(), List.copyOf(early));
   }
@@ -197,7 +197,7 @@ class CallbackTest {
   }
 
   @Test
-  void shouldTellOfWhatIsAcknowledgedAlready() throws Exception {
+  void shouldNotifyOfWhatIsAcknowledgedAlready() throws Exception {
     long last = Harness.append(wal, seed, 10, 100);
     wal.commit(last);
     wal.commit(last, calls);
@@ -210,7 +210,7 @@ class CallbackTest {
   }
 
   @Test
-  void shouldTellABriefListenerThoughAnotherOneTakesItsTime() throws Exception {
+  void shouldNotifyABriefListenerThoughAnotherOneTakesItsTime() throws Exception {
     assumeTrue(variant != Variant.MEMORY, "memory: nothing moves its watermark but the append");
     CompletableFuture<Void> goOn = new CompletableFuture<>();
     CountDownLatch slow = new CountDownLatch(1);
@@ -273,7 +273,7 @@ class CallbackTest {
   }
 
   @Test
-  void shouldTellEverybodyBeforeCloseReturns() throws Exception {
+  void shouldNotifyEverybodyBeforeCloseReturns() throws Exception {
     Hold hold = holdWrites();
     for (int i = 0; i < 500; i++) {
       long lsn = Harness.append(wal, seed, 1, 50);

@@ -142,7 +142,7 @@ public abstract class CallerContract extends LogFixture {
   }
 
   @Test
-  void shouldTellItsCompletionThreadFromOthers() throws Exception {
+  void shouldDistinguishItsCompletionThreadFromOthers() throws Exception {
     CompletableFuture<Boolean> inListener = new CompletableFuture<>();
     wal.commit(
         Harness.append(wal, seed, 1, BYTES),

@@ -67,7 +67,9 @@ class CallerRaceTest {
 
     Background<Void> closing = Harness.closing(wal);
     try {
-      closing.thread().join(200); // on a slow day too short for a faulty log, never for a sound one
+      closing
+          .thread()
+          .join(200); // on a slow day too short for a faulty log, never for a correct one
       assertFalse(closing.isDone(), "that write could land in the log after its next opening");
     } finally {
       slow.release();

@@ -32,8 +32,8 @@ public final class ChildJvm {
     ProcessBuilder child = new ProcessBuilder(command).redirectErrorStream(true);
     child.environment().keySet().removeAll(ANNOUNCED);
     Process process = child.start();
-    String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     int code = process.waitFor();
-    return code == 0 ? said : said + "exit code " + code;
+    return code == 0 ? output : output + "exit code " + code;
   }
 }

@@ -46,45 +46,46 @@ class DurableClaimTest {
   /** Blocked platform and virtual threads and listeners at once, with records of every size. */
   @Test
   void shouldNotAcknowledgeARecordBeforeItIsDurable() throws Exception {
-    DurabilityWitness witness = new DurabilityWitness(disk);
+    DurabilityChecker checker = new DurabilityChecker(disk);
     disk.syncDelay(Duration.ofNanos(200_000)); // in which an early acknowledgement is seen
-    try (Wal wal = Wal.open(witness, Harness.lazy(variant))) {
+    try (Wal wal = Wal.open(checker, Harness.lazy(variant))) {
       List<Background<Void>> callers = new ArrayList<>();
       for (int i = 0; i < THREADS; i++) {
         SplittableRandom random = new SplittableRandom(seed + i);
         boolean listens = i == 0;
         callers.add(
             i % 2 == 0
-                ? Background.start(() -> commitSome(wal, witness, random, listens))
-                : Background.startVirtual(() -> commitSome(wal, witness, random, listens)));
+                ? Background.start(() -> commitSome(wal, checker, random, listens))
+                : Background.startVirtual(() -> commitSome(wal, checker, random, listens)));
       }
       Background.joinAll(callers);
       assertEquals(THREADS * COMMITS, wal.durableLsn());
     }
-    witness.requireNoLie();
+    checker.requireNoLie();
   }
 
   private static Void commitSome(
-      Wal wal, DurabilityWitness witness, SplittableRandom random, boolean listens)
+      Wal wal, DurabilityChecker checker, SplittableRandom random, boolean listens)
       throws Exception {
     for (int i = 0; i < COMMITS; i++) {
       int size = SIZES[random.nextInt(SIZES.length)];
       long lsn = wal.append(Harness.record(random.nextLong(), i, size));
       if (listens) {
         CompletableFuture<Boolean> durable = new CompletableFuture<>();
-        wal.await(lsn, Level.SYNCED, (at, failure) -> durable.complete(isDurable(witness, at)));
-        assertTrue(durable.get(Harness.STUCK_SECONDS, TimeUnit.SECONDS), "told early, lsn=" + lsn);
+        wal.await(lsn, Level.SYNCED, (at, failure) -> durable.complete(isDurable(checker, at)));
+        assertTrue(
+            durable.get(Harness.STUCK_SECONDS, TimeUnit.SECONDS), "notified early, lsn=" + lsn);
       } else {
         wal.await(lsn, Level.SYNCED);
-        assertTrue(witness.isDurable(lsn), () -> "returned early, lsn=" + lsn);
+        assertTrue(checker.isDurable(lsn), () -> "returned early, lsn=" + lsn);
       }
     }
     return null;
   }
 
-  private static boolean isDurable(DurabilityWitness witness, long lsn) {
+  private static boolean isDurable(DurabilityChecker checker, long lsn) {
     try {
-      return witness.isDurable(lsn);
+      return checker.isDurable(lsn);
     } catch (IOException e) {
       throw new AssertionError(e);
     }
@@ -93,31 +94,31 @@ class DurableClaimTest {
   /** Each mark is written while records lie behind it that are written and not synced. */
   @Test
   void shouldNotMarkMoreThanIsDurable() throws Exception {
-    DurabilityWitness witness = new DurabilityWitness(disk);
+    DurabilityChecker checker = new DurabilityChecker(disk);
     WalOptions options = Harness.lazy(variant).withIdleMarkNs(1_000_000);
-    try (Wal wal = Wal.open(witness, options)) {
-      syncWhileOthersAreWritten(wal, witness);
-      Harness.await("an idle log is marked", () -> witness.claims(EntryType.MARK) > 0);
+    try (Wal wal = Wal.open(checker, options)) {
+      syncWhileOthersAreWritten(wal, checker);
+      Harness.await("an idle log is marked", () -> checker.claims(EntryType.MARK) > 0);
       wal.truncateBefore(3);
-      syncWhileOthersAreWritten(wal, witness);
+      syncWhileOthersAreWritten(wal, checker);
       wal.truncateAfter(10);
-      witness.cutAfter(10);
-      syncWhileOthersAreWritten(wal, witness);
+      checker.cutAfter(10);
+      syncWhileOthersAreWritten(wal, checker);
     }
-    assertTrue(witness.claims(EntryType.LOW_WATER) > 0);
-    assertTrue(witness.claims(EntryType.SEAL) > 0);
-    witness.requireNoLie();
+    assertTrue(checker.claims(EntryType.LOW_WATER) > 0);
+    assertTrue(checker.claims(EntryType.SEAL) > 0);
+    checker.requireNoLie();
   }
 
   /** What recovery finds in the page cache is not durable yet, and later entries rest on it. */
   @Test
   void shouldNotTakeForDurableWhatOnlyTheProcessLost() throws Exception {
-    DurabilityWitness killed;
-    DurabilityWitness witness = new DurabilityWitness(disk);
-    try (Wal wal = Wal.open(witness, Harness.lazy(variant))) {
+    DurabilityChecker killed;
+    DurabilityChecker checker = new DurabilityChecker(disk);
+    try (Wal wal = Wal.open(checker, Harness.lazy(variant))) {
       wal.await(Harness.append(wal, seed, 5, 100), Level.SYNCED);
       wal.await(Harness.append(wal, seed, 5, 100), Level.WRITTEN);
-      killed = witness.afterKill();
+      killed = checker.afterKill();
     }
     try (Wal wal = Wal.open(killed, Harness.lazy(variant))) {
       assertEquals(10, wal.durableLsn());
@@ -128,13 +129,13 @@ class DurableClaimTest {
   }
 
   /** Five records are synced; five more are written meanwhile, unless each write is a sync. */
-  private void syncWhileOthersAreWritten(Wal wal, DurabilityWitness witness) throws Exception {
+  private void syncWhileOthersAreWritten(Wal wal, DurabilityChecker checker) throws Exception {
     long last = Harness.append(wal, seed, 5, 100);
     if (variant.fileMethod().syncsOnWrite()) {
       wal.commit(last);
       return;
     }
-    witness.inNextSync(() -> wal.await(Harness.append(wal, seed, 5, 100), Level.WRITTEN));
+    checker.inNextSync(() -> wal.await(Harness.append(wal, seed, 5, 100), Level.WRITTEN));
     wal.await(last, Level.SYNCED);
     assertEquals(last, wal.durableLsn());
     assertEquals(last + 5, wal.writtenLsn());

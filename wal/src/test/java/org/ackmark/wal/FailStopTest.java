@@ -55,7 +55,7 @@ class FailStopTest {
   private final Set<Long> acknowledged = ConcurrentHashMap.newKeySet(); // at SYNCED, or its own
   private final Set<Long> written = ConcurrentHashMap.newKeySet(); // acknowledged at WRITTEN
   private final Map<Long, IOException> refused = new ConcurrentHashMap<>(); // by LSN
-  private final AtomicInteger told = new AtomicInteger(); // listeners
+  private final AtomicInteger notified = new AtomicInteger(); // listeners
   private Wal wal;
 
   /** Not only an {@link IOException}: memory for the zeros may be lacking, or a listing fail. */
@@ -67,7 +67,7 @@ class FailStopTest {
           @Override
           public LogFile create(String name, FileMethod method) throws IOException {
             if (broken.get()) {
-              throw new OutOfMemoryError("as told");
+              throw new OutOfMemoryError("injected");
             }
             return super.create(name, method);
           }
@@ -82,7 +82,7 @@ class FailStopTest {
                 log.commit(log.append(Harness.record(seed, 1, 10_000)));
               }
             });
-    assertTrue(failed.getMessage().contains("as told"), failed::getMessage);
+    assertTrue(failed.getMessage().contains("injected"), failed::getMessage);
     log.close();
   }
 
@@ -133,7 +133,7 @@ class FailStopTest {
     }
 
     /** Another group, led by a thread of the log, may have been on its way when one failed. */
-    void awaitWhatIsUnderWay() throws InterruptedException {
+    void awaitWhatIsInFlight() throws InterruptedException {
       Harness.await(
           "a thread of the log neither waits nor ends",
           () ->
@@ -173,9 +173,9 @@ class FailStopTest {
     for (Background<Void> writer : writers) {
       assertInstanceOf(WalFailedException.class, writer.failure());
     }
-    Harness.await("listeners", () -> told.get() >= THREADS);
+    Harness.await("listeners", () -> notified.get() >= THREADS);
 
-    watch.awaitWhatIsUnderWay();
+    watch.awaitWhatIsInFlight();
     requireFailed(watch);
     long durable = wal.durableLsn();
     Map<Long, byte[]> replayed = Harness.replay(wal, 1);
@@ -203,7 +203,7 @@ class FailStopTest {
       if (lsn > 0) {
         register(lsn);
       }
-      told.incrementAndGet();
+      notified.incrementAndGet();
       throw e;
     }
   }

@@ -27,7 +27,7 @@ class ForgottenListenerTest {
 
   private final SimDisk disk = new SimDisk("sim");
   private final Hold write = Hold.of(Operation.Kind.WRITE);
-  private final CompletableFuture<IOException> told = new CompletableFuture<>();
+  private final CompletableFuture<IOException> notified = new CompletableFuture<>();
   private Wal wal;
 
   @BeforeEach
@@ -50,22 +50,22 @@ class ForgottenListenerTest {
     write.release();
 
     caller.join();
-    assertNull(told.get(Harness.STUCK_SECONDS, TimeUnit.SECONDS));
+    assertNull(notified.get(Harness.STUCK_SECONDS, TimeUnit.SECONDS));
   }
 
   @Test
-  void shouldTellOfTheWriteThoughTheCallerIsInterruptedBeforeItsSync() throws Exception {
+  void shouldNotifyOfTheWriteThoughTheCallerIsInterruptedBeforeItsSync() throws Exception {
     Background<Void> caller = Background.await(wal, 1, Level.SYNCED);
     listenDuringWrite(Level.WRITTEN);
     caller.thread().interrupt();
     write.release();
 
-    assertNull(told.get(Harness.STUCK_SECONDS, TimeUnit.SECONDS));
+    assertNull(notified.get(Harness.STUCK_SECONDS, TimeUnit.SECONDS));
   }
 
   private void listenDuringWrite(Level level) throws Exception {
     write.awaitArrivals(1);
-    wal.await(1, level, (_, failure) -> told.complete(failure));
-    Thread.sleep(20); // lets the log's own thread look for work
+    wal.await(1, level, (_, failure) -> notified.complete(failure));
+    Thread.sleep(20); // lets the log's own thread poll for work
   }
 }

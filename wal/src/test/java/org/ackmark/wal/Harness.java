@@ -111,7 +111,7 @@ public final class Harness {
     return small(variant).withInterval(HOUR_NS, HOUR_NS, Long.MAX_VALUE / 2);
   }
 
-  /** A record's bytes, told by the seed and whatever identifies it. */
+  /** A record's bytes, determined by the seed and whatever identifies it. */
   static byte[] bytes(long seed, long token, int length) {
     byte[] bytes = new byte[length];
     new SplittableRandom(seed ^ token * 0x9e37_79b9_7f4a_7c15L).nextBytes(bytes);
@@ -122,7 +122,7 @@ public final class Harness {
     return ByteBuffer.wrap(bytes(seed, token, length));
   }
 
-  /** Appends records of {@code length} bytes, each told by its LSN; returns the last LSN. */
+  /** Appends records of {@code length} bytes, each determined by its LSN; returns the last LSN. */
   static long append(Wal wal, long seed, int count, int length) throws IOException {
     long lsn = wal.appendedLsn();
     for (int i = 0; i < count; i++) {
@@ -329,7 +329,7 @@ public final class Harness {
     }
   }
 
-  /** Holds the operations of a disk that it is told to, until they are released. */
+  /** Holds the operations of a disk that a test selects, until they are released. */
   static final class Hold implements OperationHook {
     private final Predicate<Operation> held;
     private final Semaphore arrivals = new Semaphore(0);

@@ -57,15 +57,15 @@ class InterruptTest {
     Background<Void> syncing = Background.commit(wal, 1);
     hold.awaitArrivals(1);
     Background<Void> interrupted = Background.commit(wal, 3);
-    Background<Void> patient = Background.commit(wal, 3);
+    Background<Void> uninterrupted = Background.commit(wal, 3);
     interrupted.awaitBlocked();
-    patient.awaitBlocked();
+    uninterrupted.awaitBlocked();
     interrupted.thread().interrupt();
     assertInstanceOf(InterruptedException.class, interrupted.failure(), "while the device is busy");
     hold.release();
 
     syncing.join();
-    patient.join();
+    uninterrupted.join();
     wal.commit(Harness.append(wal, seed, 100, 1000));
     Harness.close(wal);
     try (Wal reopened = Wal.open(sim, Harness.small(variant))) {
@@ -209,8 +209,8 @@ class InterruptTest {
   void shouldCloseOnAnInterruptedThreadAsOnAnyOther(Variant variant) throws Exception {
     Wal wal = Wal.open(sim, Harness.lazy(variant));
     Harness.append(wal, seed, 20, 1000);
-    TreeMap<Long, IOException> told = new TreeMap<>();
-    wal.await(20, Level.SYNCED, told::put);
+    TreeMap<Long, IOException> notified = new TreeMap<>();
+    wal.await(20, Level.SYNCED, notified::put);
     Background<Boolean> closer =
         Background.start(() -> {
           Thread.currentThread().interrupt();
@@ -219,8 +219,8 @@ class InterruptTest {
         });
 
     assertTrue(closer.join(), "its interrupt is kept");
-    assertTrue(told.containsKey(20L));
-    assertNull(told.get(20L));
+    assertTrue(notified.containsKey(20L));
+    assertNull(notified.get(20L));
     assertFalse(sim.list().isEmpty());
     try (Wal reopened = Wal.open(sim, Harness.small(variant))) {
       Harness.requireAppended(reopened, seed, 1, 20, 1000);

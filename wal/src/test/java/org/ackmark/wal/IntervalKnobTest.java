@@ -64,7 +64,7 @@ class IntervalKnobTest {
     disk.hook(hold);
     Background<Void> commit = Background.commit(wal, Harness.append(wal, seed, 1, 1000));
     hold.awaitArrivals(1);
-    Thread.sleep(100); // intervals pass while the write is under way
+    Thread.sleep(100); // intervals pass while the write is in flight
     hold.release();
     commit.join();
 

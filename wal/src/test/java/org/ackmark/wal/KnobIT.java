@@ -125,7 +125,7 @@ class KnobIT {
 
   @ParameterizedTest
   @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "PREPARED") // see PreparedSparesTest
-  void shouldPrepareSegmentsAsTold(Preallocation preallocation) throws Exception {
+  void shouldPrepareSegmentsAsConfigured(Preallocation preallocation) throws Exception {
     int size = 32 << 10;
     wal =
         QuietLog.open(

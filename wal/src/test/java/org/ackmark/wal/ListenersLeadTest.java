@@ -34,8 +34,8 @@ class ListenersLeadTest {
   private final long seed = Seeds.of(ListenersLeadTest.class);
   private final SimDisk disk = new SimDisk("sim");
   private final Map<Thread, AtomicInteger> syncs = new ConcurrentHashMap<>();
-  private final AtomicReference<Thread> telling = new AtomicReference<>();
-  private final AtomicInteger told = new AtomicInteger();
+  private final AtomicReference<Thread> notifier = new AtomicReference<>();
+  private final AtomicInteger notified = new AtomicInteger();
   private volatile boolean running = true;
   private volatile IOException failed;
   private Wal wal;
@@ -58,15 +58,15 @@ class ListenersLeadTest {
     assertNull(failed);
   }
 
-  /** Others may append meanwhile, so the record's LSN can't be foretold. */
+  /** Others may append meanwhile, so the record's LSN can't be predicted. */
   private long append() throws IOException {
     return wal.append(Harness.record(seed, 1, 100));
   }
 
   /** One writer's loop: each acknowledgement appends the next record. */
   private void next(long lsn, IOException failure) {
-    telling.set(Thread.currentThread());
-    told.incrementAndGet();
+    notifier.set(Thread.currentThread());
+    notified.incrementAndGet();
     if (failure == null && running) {
       try {
         wal.commit(append(), this::next);
@@ -84,9 +84,9 @@ class ListenersLeadTest {
     }
   }
 
-  private void awaitTold(int more) throws InterruptedException {
-    int goal = told.get() + more;
-    Harness.await("told=" + told + " goal=" + goal, () -> told.get() >= goal);
+  private void awaitNotified(int more) throws InterruptedException {
+    int goal = notified.get() + more;
+    Harness.await("notified=" + notified + " goal=" + goal, () -> notified.get() >= goal);
   }
 
   private int syncsOf(Thread thread) {
@@ -100,13 +100,13 @@ class ListenersLeadTest {
   @Test
   void shouldWakeNobodyBetweenTwoSyncs() throws Exception {
     startLoops();
-    awaitTold(50 * LOOPS);
+    awaitNotified(50 * LOOPS);
     int before = syncs();
-    int own = syncsOf(telling.get());
-    awaitTold(100 * LOOPS);
+    int own = syncsOf(notifier.get());
+    awaitNotified(100 * LOOPS);
 
     int all = syncs() - before;
-    assertTrue(2 * (syncsOf(telling.get()) - own) > all, "others led the groups: " + syncs);
+    assertTrue(2 * (syncsOf(notifier.get()) - own) > all, "others led the groups: " + syncs);
     assertTrue(all < 200, "the loops don't share their syncs: " + all);
   }
 
@@ -116,20 +116,20 @@ class ListenersLeadTest {
   @Test
   void shouldSyncWhatListenersAppendedThoughOneOfThemBlocks() throws Exception {
     startLoops();
-    awaitTold(50 * LOOPS);
+    awaitNotified(50 * LOOPS);
     CountDownLatch entered = new CountDownLatch(1);
     CountDownLatch released = new CountDownLatch(1);
     wal.commit(append(), (_, _) -> await(entered, released));
     entered.await();
     long appended = wal.appendedLsn();
-    int toldBefore = told.get();
+    int notifiedBefore = notified.get();
 
     Harness.await("durable=" + wal.durableLsn(), () -> wal.durableLsn() >= appended);
     Background<Void> other = Background.commit(wal, Harness.append(wal, seed, 1, 100));
     other.join();
-    assertEquals(toldBefore, told.get(), "two listeners at a time");
+    assertEquals(notifiedBefore, notified.get(), "two listeners at a time");
     released.countDown();
-    awaitTold(10 * LOOPS);
+    awaitNotified(10 * LOOPS);
   }
 
   private static void await(CountDownLatch entered, CountDownLatch released) {
@@ -145,24 +145,24 @@ class ListenersLeadTest {
   @Test
   void shouldNotLeadOnceAListenerAsksForLessThanASync() throws Exception {
     startLoops();
-    awaitTold(50 * LOOPS);
+    awaitNotified(50 * LOOPS);
     AtomicInteger early = new AtomicInteger();
     wal.await(append(), Level.RECEIVED, (_, _) -> early.incrementAndGet());
     Harness.await("early=" + early, () -> early.get() == 1);
-    awaitTold(2 * LOOPS); // a sync that the thread had begun
-    int own = syncsOf(telling.get());
-    awaitTold(50 * LOOPS);
-    assertEquals(own, syncsOf(telling.get()), () -> "syncs=" + syncs);
+    awaitNotified(2 * LOOPS); // a sync that the thread had begun
+    int own = syncsOf(notifier.get());
+    awaitNotified(50 * LOOPS);
+    assertEquals(own, syncsOf(notifier.get()), () -> "syncs=" + syncs);
   }
 
   /** Its sync takes long, and the committer, which found the lead taken, sleeps by then. */
   @Test
   void shouldSyncForAListenerWhoCameWhileTheCompletionThreadLed() throws Exception {
     startLoops();
-    awaitTold(50 * LOOPS);
+    awaitNotified(50 * LOOPS);
     CountDownLatch led = new CountDownLatch(1);
     disk.hook(op -> {
-      if (op.kind() == Operation.Kind.SYNC && Thread.currentThread() == telling.get()) {
+      if (op.kind() == Operation.Kind.SYNC && Thread.currentThread() == notifier.get()) {
         disk.syncDelay(Duration.ofMillis(100));
         running = false;
         led.countDown();

@@ -14,7 +14,7 @@ import org.ackmark.wal.sim.SimDisk;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A log that is told how many segments to make beforehand. */
+/** A log whose options say how many segments to make beforehand. */
 @Timeout(60)
 class PreparedSparesTest {
   private static final int SEGMENT_BYTES = 512 << 10; // two steps
@@ -67,7 +67,7 @@ class PreparedSparesTest {
   }
 
   @Test
-  void shouldMakeNoSparesUnlessTold() throws Exception {
+  void shouldMakeNoSparesUnlessConfigured() throws Exception {
     try (Wal _ = open(Preallocation.RECYCLED)) {
       assertEquals(List.of(), files("prepared-"));
     }

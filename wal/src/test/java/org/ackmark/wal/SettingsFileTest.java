@@ -60,7 +60,7 @@ class SettingsFileTest {
         Arrays.stream(WalOptions.class.getRecordComponents())
             .map(RecordComponent::getName)
             .collect(Collectors.toCollection(TreeSet::new));
-    fields.remove("knownDurableLsn"); // what a log is told of its data
+    fields.remove("knownDurableLsn"); // a fact about the data, not a setting
     assertEquals(fields, new TreeSet<>(OTHER.settings().keySet()));
     WalOptions defaults = WalOptions.of(Variant.MMAP_ASYNC);
     OTHER

@@ -136,7 +136,7 @@ class WalCloseTest {
       for (Background<Void> writer : writers) {
         Exception failure = writer.failure();
         if (!(failure instanceof WalClosedException)) {
-          throw new AssertionError("not told that the log is closed", failure);
+          throw new AssertionError("not notified that the log is closed", failure);
         }
       }
 
@@ -191,15 +191,15 @@ class WalCloseTest {
     Wal wal = Wal.open(disk, Harness.lazy(variant));
     wal.await(Harness.append(wal, seed, 5, 100), Level.SYNCED);
     Harness.append(wal, seed, 1, 100);
-    List<IOException> told = new ArrayList<>();
+    List<IOException> notified = new ArrayList<>();
     Harness.await("the next segment", () -> count(disk, "segment-") == 2);
     disk.faults().failFrom(Operation.Kind.WRITE, 1);
-    wal.await(6, Level.SYNCED, (_, failure) -> told.add(failure));
+    wal.await(6, Level.SYNCED, (_, failure) -> notified.add(failure));
 
     Exception failure = Harness.closing(wal).failure();
     assertTrue(failure == null || failure instanceof WalFailedException, () -> "" + failure);
-    assertEquals(1, told.size());
-    assertInstanceOf(WalFailedException.class, told.getFirst());
+    assertEquals(1, notified.size());
+    assertInstanceOf(WalFailedException.class, notified.getFirst());
     wal.close();
     assertThrows(WalClosedException.class, () -> wal.commit(5));
     disk.faults().clear();

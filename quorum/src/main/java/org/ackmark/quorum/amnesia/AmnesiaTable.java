@@ -20,13 +20,13 @@ public final class AmnesiaTable {
   /**
    * Tries all combinations. Blocks for seconds and uses only the calling thread.
    *
-   * @param mostReplicas the highest N
+   * @param maxReplicas the highest N
    * @param level the level at which the W replicas acknowledge
    * @return the cells, ordered by N, W, k and R
    */
-  public static List<AmnesiaCell> of(int mostReplicas, Level level) {
+  public static List<AmnesiaCell> of(int maxReplicas, Level level) {
     List<AmnesiaCell> cells = new ArrayList<>();
-    for (int n = 1; n <= mostReplicas; n++) {
+    for (int n = 1; n <= maxReplicas; n++) {
       for (int w = 1; w <= n; w++) {
         cells.addAll(cells(n, w, level));
       }

@@ -22,16 +22,16 @@ public final class AmnesiaText {
         %,d of them can lose a write. Ways to restart that were tried: %,d
         """,
         level,
-        LeastReads.render("k", cells.stream().map(AmnesiaText::result).toList()),
+        MinReads.render("k", cells.stream().map(AmnesiaText::result).toList()),
         cells.stream().filter(AmnesiaCell::asPredicted).count(),
         cells.size(),
         cells.stream().filter(cell -> !cell.foundSafe()).count(),
         cells.stream().mapToLong(AmnesiaCell::tried).sum());
   }
 
-  private static LeastReads.Result result(AmnesiaCell cell) {
+  private static MinReads.Result result(AmnesiaCell cell) {
     Quorum q = cell.quorum();
-    return new LeastReads.Result(
+    return new MinReads.Result(
         q.n(), q.w(), cell.forgetful(), q.r(), cell.foundSafe(), cell.asPredicted());
   }
 }

@@ -16,12 +16,12 @@ public final class BlackoutTable {
   /**
    * Tries all combinations. Blocks for seconds and uses only the calling thread.
    *
-   * @param mostReplicas the highest N
+   * @param maxReplicas the highest N
    * @return the cells, ordered by N, W, D and R
    */
-  public static List<BlackoutCell> of(int mostReplicas) {
+  public static List<BlackoutCell> of(int maxReplicas) {
     List<BlackoutCell> cells = new ArrayList<>();
-    for (int n = 1; n <= mostReplicas; n++) {
+    for (int n = 1; n <= maxReplicas; n++) {
       for (int w = 1; w <= n; w++) {
         for (int synced = 0; synced <= w; synced++) {
           cells.addAll(cells(n, w, synced));

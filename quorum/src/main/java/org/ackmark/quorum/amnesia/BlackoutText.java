@@ -21,14 +21,14 @@ public final class BlackoutText {
         %s
         The rules D >= 1 and D + R > N were right for %,d of %,d cells; %,d of them can lose
         """,
-        LeastReads.render("D", cells.stream().map(BlackoutText::result).toList()),
+        MinReads.render("D", cells.stream().map(BlackoutText::result).toList()),
         cells.stream().filter(BlackoutCell::asPredicted).count(),
         cells.size(),
         cells.stream().filter(cell -> !cell.foundSafe()).count());
   }
 
-  private static LeastReads.Result result(BlackoutCell cell) {
-    return new LeastReads.Result(
+  private static MinReads.Result result(BlackoutCell cell) {
+    return new MinReads.Result(
         cell.n(), cell.w(), cell.synced(), cell.r(), cell.foundSafe(), cell.asPredicted());
   }
 }

@@ -136,8 +136,8 @@ final class Clusters {
     private final int[] numbers;
     private final int shift;
 
-    ValueIndex(int most) {
-      int bits = Integer.SIZE - Integer.numberOfLeadingZeros(Math.max(1, most)) + 1;
+    ValueIndex(int maxValues) {
+      int bits = Integer.SIZE - Integer.numberOfLeadingZeros(Math.max(1, maxValues)) + 1;
       values = new long[1 << bits];
       numbers = new int[1 << bits];
       shift = Long.SIZE - bits;

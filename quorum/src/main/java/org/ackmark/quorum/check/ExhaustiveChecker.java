@@ -6,8 +6,8 @@ package org.ackmark.quorum.check;
  */
 public final class ExhaustiveChecker {
   /**
-   * The most operations on one key. If all of them were concurrent, the search would try 2^20
-   * states.
+   * The maximum number of operations on one key. If all of them were concurrent, the search would
+   * try 2^20 states.
    */
   public static final int MOST_OPERATIONS = 20;
 

@@ -115,8 +115,8 @@ public final class HistoryJson {
       @JsonProperty(required = true) Output output,
       @JsonProperty(value = "return", required = true) long end) {
 
-    /** The most characters of a wrong value that a message shows. */
-    private static final int MOST_SHOWN = 40;
+    /** The maximum number of characters of a wrong value that a message shows. */
+    private static final int MAX_SHOWN = 40;
 
     @JsonInclude(JsonInclude.Include.NON_NULL)
     @JsonPropertyOrder({"key", "op", "value"})
@@ -185,7 +185,7 @@ public final class HistoryJson {
           return each;
         }
       }
-      String shown = wanted.length() <= MOST_SHOWN ? wanted : wanted.substring(0, MOST_SHOWN) + "…";
+      String shown = wanted.length() <= MAX_SHOWN ? wanted : wanted.substring(0, MAX_SHOWN) + "…";
       throw new IllegalArgumentException(
           name + "=" + shown + " is none of " + Arrays.toString(known));
     }

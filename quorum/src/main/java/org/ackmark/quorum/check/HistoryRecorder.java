@@ -27,7 +27,7 @@ public final class HistoryRecorder {
   private static final VarHandle STATE = MethodHandles.arrayElementVarHandle(byte[].class);
   private static final int FIRST_CHUNK_BITS = 8;
   private static final int CHUNKS = 30 - FIRST_CHUNK_BITS;
-  private static final long MOST_OPERATIONS = (1L << 30) - (1L << FIRST_CHUNK_BITS);
+  private static final long MAX_OPERATIONS = (1L << 30) - (1L << FIRST_CHUNK_BITS);
 
   private final LongSupplier nowNs;
   private final Map<String, Integer> keyNumbers = new ConcurrentHashMap<>();
@@ -179,7 +179,7 @@ public final class HistoryRecorder {
   }
 
   private Columns chunkOf(long ticket) {
-    if (ticket < 0 || ticket >= MOST_OPERATIONS) {
+    if (ticket < 0 || ticket >= MAX_OPERATIONS) {
       throw new IllegalArgumentException("ticket=" + ticket);
     }
     int number = bitsOf(ticket) - FIRST_CHUNK_BITS;

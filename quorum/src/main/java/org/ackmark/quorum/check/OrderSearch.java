@@ -33,13 +33,16 @@ final class OrderSearch {
    * Creates a search over all these operations together.
    *
    * @param precedes whether the first operation, a successful one, must come before the second
-   * @param most the most operations to accept, below 64
+   * @param maxOperations the maximum number of operations to accept, below 64
    */
-  OrderSearch(List<Operation> all, BiPredicate<Operation, Operation> precedes, int most) {
+  OrderSearch(List<Operation> all, BiPredicate<Operation, Operation> precedes, int maxOperations) {
     operations = all.stream().filter(OrderSearch::says).toList();
-    if (operations.size() > most) {
+    if (operations.size() > maxOperations) {
       throw new IllegalArgumentException(
-          "operations=" + operations.size() + " are too many for a search; at most " + most);
+          "operations="
+              + operations.size()
+              + " are too many for a search; at most "
+              + maxOperations);
     }
     required = maskOf(o -> o.outcome() == Outcome.OK);
     before = new long[operations.size()];

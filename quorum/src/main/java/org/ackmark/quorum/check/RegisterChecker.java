@@ -165,7 +165,7 @@ public final class RegisterChecker {
     static Violation explain(History history, Clusters clusters, Pair pair) {
       Conflict conflict =
           new Conflict(
-              witnesses(history, clusters, pair.one), witnesses(history, clusters, pair.other));
+              evidence(history, clusters, pair.one), evidence(history, clusters, pair.other));
       conflict.reduce(conflict.first);
       conflict.reduce(conflict.second);
       List<Operation> operations =
@@ -178,7 +178,7 @@ public final class RegisterChecker {
     }
 
     /** Returns the write and the operations that end first and begin last, each once. */
-    private static List<Operation> witnesses(History history, Clusters clusters, int cluster) {
+    private static List<Operation> evidence(History history, Clusters clusters, int cluster) {
       List<Operation> operations = new ArrayList<>();
       Stream.of(clusters.write[cluster], clusters.endsFirst[cluster], clusters.startsLast[cluster])
           .distinct()

@@ -11,8 +11,8 @@ import java.util.function.BiPredicate;
  */
 public final class SequentialChecker {
   /**
-   * The most operations. The time of the search is exponential in the number of clients, not in the
-   * number of their operations.
+   * The maximum number of operations. The time of the search is exponential in the number of
+   * clients, not in the number of their operations.
    */
   public static final int MOST_OPERATIONS = 40;
 

@@ -110,7 +110,7 @@ final class Acknowledgements {
   }
 
   /** Finds the listeners whose time is over, and the time that the next one has left. */
-  private final class Look implements Predicate<AckListener> {
+  private final class ExpiryScan implements Predicate<AckListener> {
     private final long nowNs = timer.nowNs();
     private long leftNs = Long.MAX_VALUE;
 
@@ -134,11 +134,11 @@ final class Acknowledgements {
 
   /** Fails late listeners; runs after the listeners whose record has reached its level. */
   private void failLate() {
-    Look look = new Look();
+    ExpiryScan scan = new ExpiryScan();
     queues.forEach((level, queue) ->
-        queue.removeIf(look, (each, lsn) -> deliveries.add(() -> failLate(each, lsn, level))));
-    if (look.leftNs < Long.MAX_VALUE) {
-      timer.schedule(look.leftNs, this::expire);
+        queue.removeIf(scan, (each, lsn) -> deliveries.add(() -> failLate(each, lsn, level))));
+    if (scan.leftNs < Long.MAX_VALUE) {
+      timer.schedule(scan.leftNs, this::expire);
     } else {
       watching.set(false);
       if (queues.values().stream().anyMatch(queue -> !queue.isEmpty())) {

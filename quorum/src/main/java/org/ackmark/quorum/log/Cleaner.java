@@ -12,7 +12,7 @@ final class Cleaner {
   private final Wal log;
   private final Executor background;
   private final Consumer<Exception> failed;
-  private final AtomicBoolean underWay = new AtomicBoolean();
+  private final AtomicBoolean inFlight = new AtomicBoolean();
 
   Cleaner(Wal log, Executor background, Consumer<Exception> failed) {
     this.log = log;
@@ -20,9 +20,9 @@ final class Cleaner {
     this.failed = failed;
   }
 
-  /** Does nothing if the mark is that high already, or another call is under way. */
+  /** Does nothing if the mark is that high already, or another call is in progress. */
   void forgetBelow(long lsn) {
-    if (lsn > log.firstLsn() && underWay.compareAndSet(false, true)) {
+    if (lsn > log.firstLsn() && inFlight.compareAndSet(false, true)) {
       background.execute(() -> truncateBefore(lsn));
     }
   }
@@ -35,7 +35,7 @@ final class Cleaner {
     } catch (IOException | RuntimeException e) {
       failed.accept(e);
     } finally {
-      underWay.set(false);
+      inFlight.set(false);
     }
   }
 }

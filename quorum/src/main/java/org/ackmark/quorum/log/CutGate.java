@@ -8,9 +8,7 @@ import org.ackmark.wal.io.Uninterrupted;
  * timeout, so it begins only when no visitor can hold it up. Thread-safe.
  */
 final class CutGate {
-  /**
-   * A thread that has run out of stack can't notify, so those that wait also look by themselves.
-   */
+  /** A thread that has run out of stack can't notify, so those that wait also poll. */
   private static final long POLL_MS = 1000;
 
   private final ScopedValue<Boolean> inside = ScopedValue.newInstance();

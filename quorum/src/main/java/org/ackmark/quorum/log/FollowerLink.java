@@ -17,7 +17,7 @@ import org.ackmark.wal.Level;
  * A leader's connection to one follower. It makes the follower adopt the term and then sends it
  * records, several messages ahead of the replies. A follower that keeps up gets records from
  * memory, one that is behind gets them from the leader's log, and one that needs records which that
- * log no longer has gets a snapshot. The amount of data under way is limited. A follower that does
+ * log no longer has gets a snapshot. The amount of data in flight is limited. A follower that does
  * not reply is asked for its state from time to time, and sending continues from there.
  *
  * <p>Thread-safe; never blocks for the device.

@@ -192,24 +192,24 @@ final class Leader implements Acknowledgements.Source {
    */
   private void makeRoom(Leadership present, int bytes) throws IOException {
     Level level = own.log().level() == Level.RECEIVED ? Level.RECEIVED : Level.WRITTEN;
-    long most = cluster.options().bufferBytes();
+    long maxBytes = cluster.options().bufferBytes();
     long waiting = present.bytesBeyond(level);
-    while (waiting > 0 && waiting + bytes > most / 4) {
+    while (waiting > 0 && waiting + bytes > maxBytes / 4) {
       boolean mayBlock = cluster.workers().mayBlock();
       if (mayBlock && !othersMayFill) {
         othersMayFill = true;
       }
-      boolean full = waiting + bytes > most;
+      boolean full = waiting + bytes > maxBytes;
       long reachedLsn = present.lsnAt(level);
       long lastLsn = appendedLsn();
-      if (full || present.unwantedBytes() > most / 4) {
+      if (full || present.unwantedBytes() > maxBytes / 4) {
         want(level, lastLsn);
       }
       if (!full) {
         return;
       }
       if (!mayBlock) {
-        if (othersMayFill && waiting + bytes - most <= most) {
+        if (othersMayFill && waiting + bytes - maxBytes <= maxBytes) {
           return; // threads that may block keep the buffer full, though the replicas answer
         }
         throw tooFew("the record was not appended");

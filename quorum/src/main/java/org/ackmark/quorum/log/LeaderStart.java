@@ -21,7 +21,7 @@ import org.ackmark.wal.Level;
  */
 final class LeaderStart {
   /** The number of requests without a reply after which another replica's history is chosen. */
-  private static final int PATIENCE_QUESTIONS = 5;
+  private static final int MAX_UNANSWERED_REQUESTS = 5;
 
   private final LogCluster cluster;
   private final Replica own;
@@ -114,7 +114,7 @@ final class LeaderStart {
   private void askAgain() {
     if (leadership == null && best == null && promises.containsKey(cluster.self())) {
       askForPromises();
-    } else if (question != null && ++questions <= PATIENCE_QUESTIONS) {
+    } else if (question != null && ++questions <= MAX_UNANSWERED_REQUESTS) {
       ask(question);
     } else if (question != null) {
       attempt(term);

@@ -35,8 +35,9 @@ public record LogCluster(
   }
 
   /**
-   * The most bytes of records in one message, unless it holds a single record. Lower than the
-   * option if the network carries less: together with its length, a record of one byte takes five.
+   * The maximum number of bytes of records in one message, unless it holds a single record. Lower
+   * than the option if the network carries less: together with its length, a record of one byte
+   * takes five.
    */
   int batchBytes() {
     return Math.min(options.batchBytes(), network.mostPayloadBytes() / 8);

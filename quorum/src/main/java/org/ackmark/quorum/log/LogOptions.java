@@ -8,13 +8,13 @@ import java.time.Duration;
  * @param timeout how long a caller waits for W replicas before it gets an error
  * @param retry how long a replica may be silent before it is asked again; should be longer than a
  *     sync takes
- * @param bufferBytes the most bytes of records that W replicas have not written yet; beyond it,
- *     appending blocks
- * @param tailBytes the most bytes of records kept in memory until every replica has written them;
- *     at least {@code bufferBytes}
- * @param windowBytes the most bytes of records on their way to one replica
- * @param batchBytes the most bytes of records in one message and in one read from the log, unless a
- *     single record is larger
+ * @param bufferBytes the maximum number of bytes of records that W replicas have not written yet;
+ *     beyond it, appending blocks
+ * @param tailBytes the maximum number of bytes of records kept in memory until every replica has
+ *     written them; at least {@code bufferBytes}
+ * @param windowBytes the maximum number of bytes of records on their way to one replica
+ * @param batchBytes the maximum number of bytes of records in one message and in one read from the
+ *     log, unless a single record is larger
  */
 public record LogOptions(
     Duration timeout,

@@ -46,8 +46,8 @@ import org.ackmark.wal.store.LogOpener;
  * {@link IllegalStateException}. Thread-safe.
  */
 public final class QuorumWal implements Wal {
-  /** The most bytes of a request that brings one record, without the record. */
-  private static final int MOST_REQUEST_HEAD_BYTES = 1 << 10;
+  /** The maximum number of bytes of a request that brings one record, without the record. */
+  private static final int MAX_REQUEST_HEAD_BYTES = 1 << 10;
 
   private final LogCluster cluster;
   private final Replica own;
@@ -75,7 +75,7 @@ public final class QuorumWal implements Wal {
    *     with a {@link TooFewReplicasException} after the timeout, or with another IOException
    */
   public static CompletionStage<QuorumWal> start(LogCluster cluster, Replica own) {
-    return start(cluster, own, Rules.SOUND);
+    return start(cluster, own, Rules.CORRECT);
   }
 
   static CompletionStage<QuorumWal> start(LogCluster cluster, Replica own, Rules rules) {
@@ -125,10 +125,10 @@ public final class QuorumWal implements Wal {
 
   /** Refuses a record that followers can't receive, because it would block all later ones. */
   private void requireCarried(int recordBytes) {
-    int most = cluster.network().mostPayloadBytes() - MOST_REQUEST_HEAD_BYTES;
-    if (recordBytes > most) {
+    int maxBytes = cluster.network().mostPayloadBytes() - MAX_REQUEST_HEAD_BYTES;
+    if (recordBytes > maxBytes) {
       throw new IllegalArgumentException(
-          "recordBytes=" + recordBytes + ": the network between the replicas carries " + most);
+          "recordBytes=" + recordBytes + ": the network between the replicas carries " + maxBytes);
     }
   }
 

@@ -11,7 +11,9 @@ import org.ackmark.wal.commit.Epoch;
 
 /** Reads what W replicas have from the leader's own log. Thread-safe. */
 final class Reads {
-  /** After so many records a follower that is behind looks for an interrupt, and frees segments. */
+  /**
+   * After so many records a follower that is behind checks for an interrupt, and frees segments.
+   */
   private static final int FOLLOWED_AT_ONCE = 256;
 
   private final BooleanSupplier closing;

@@ -32,11 +32,14 @@ import org.ackmark.wal.store.LogOpener;
  * gets a failure as its reply and has no other effect.
  */
 public final class Replica implements Service, Closeable {
-  /** The most bytes in one reply, whatever was requested; a single larger record is sent whole. */
-  private static final int MOST_FETCHED_BYTES = 8 << 20;
+  /**
+   * The maximum number of bytes in one reply, whatever was requested; a single larger record is
+   * sent whole.
+   */
+  private static final int MAX_FETCHED_BYTES = 8 << 20;
 
   /** No valid term is this far above the promised one; accepting it could use up the terms. */
-  private static final long MOST_STARTS_MISSED = 1L << 32;
+  private static final long MAX_STARTS_MISSED = 1L << 32;
 
   private final TermedLog copy;
   private final Installer installer;
@@ -74,7 +77,7 @@ public final class Replica implements Service, Closeable {
    */
   public static Replica open(Disk disk, LogOpener opener, boolean snapshots, Workers workers)
       throws IOException {
-    return open(disk, opener, snapshots, workers, Rules.SOUND);
+    return open(disk, opener, snapshots, workers, Rules.CORRECT);
   }
 
   static Replica open(Disk disk, LogOpener opener, boolean snapshots, Workers workers, Rules rules)
@@ -186,7 +189,7 @@ public final class Replica implements Service, Closeable {
     if (rules.refuses(request.term(), promised())) {
       return new Refused(promised());
     }
-    if (request.term().count() - promised().count() > MOST_STARTS_MISSED) {
+    if (request.term().count() - promised().count() > MAX_STARTS_MISSED) {
       return new Failed(
           "term=%s is impossibly high: this replica has promised %s"
               .formatted(request.term(), promised()));
@@ -223,7 +226,7 @@ public final class Replica implements Service, Closeable {
   }
 
   private static int bounded(int askedBytes) {
-    return Math.clamp(askedBytes, 1, MOST_FETCHED_BYTES);
+    return Math.clamp(askedBytes, 1, MAX_FETCHED_BYTES);
   }
 
   private LogReply fetch(LogRequest.Fetch request) throws IOException {

@@ -12,7 +12,7 @@ import org.ackmark.wal.Wal;
  * Tests replace one at a time and check that records are then lost. Has no state.
  */
 class Rules {
-  static final Rules SOUND = new Rules();
+  static final Rules CORRECT = new Rules();
 
   /** Returns the next term of a leader that knows of no higher one than {@code highest}. */
   Term next(Term highest, NodeId self) {

@@ -7,7 +7,7 @@ import org.ackmark.quorum.log.LogReply.Wants;
 final class SnapshotSender {
   private final Leadership lead;
   private final FollowerLink link;
-  private boolean underWay; // a part is being read, or has no reply yet
+  private boolean inFlight; // a part is being read, or has no reply yet
   private long lsn;
   private long offset;
 
@@ -17,8 +17,8 @@ final class SnapshotSender {
   }
 
   void ship() {
-    if (!underWay) {
-      underWay = true;
+    if (!inFlight) {
+      inFlight = true;
       long partLsn = lsn;
       long partOffset = offset;
       lead.background(() -> readAndSend(partLsn, partOffset));
@@ -40,7 +40,7 @@ final class SnapshotSender {
   }
 
   void wanted(Wants wants) {
-    underWay = false;
+    inFlight = false;
     lsn = wants.lsn();
     offset = wants.offset();
   }
@@ -54,12 +54,12 @@ final class SnapshotSender {
 
   /** Sends the part without a reply once more. */
   void again() {
-    underWay = false;
+    inFlight = false;
   }
 
   /** Begins with the newest snapshot the next time. */
   void startOver() {
-    underWay = false;
+    inFlight = false;
     lsn = 0;
     offset = 0;
   }

@@ -52,8 +52,8 @@ record TermFile(Disk disk) {
     try (Arena arena = Arena.ofConfined();
         LogFile file = disk.open(NAME, FileMethod.FDATASYNC)) {
       long bytes = file.sizeBytes();
-      long most = FIXED_BYTES + (long) RUN_BYTES * MAX_RUNS + CRC_BYTES;
-      check(bytes >= FIXED_BYTES + CRC_BYTES && bytes <= most, 0, "bytes=" + bytes);
+      long maxBytes = FIXED_BYTES + (long) RUN_BYTES * MAX_RUNS + CRC_BYTES;
+      check(bytes >= FIXED_BYTES + CRC_BYTES && bytes <= maxBytes, 0, "bytes=" + bytes);
       MemorySegment content = arena.allocate(bytes);
       check(file.read(content, 0, bytes, 0) == bytes, 0, "it can't be read whole");
       return Optional.of(decode(littleEndian(content)));

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
  * a node that has not joined, or whose inbox is full, is lost. Thread-safe.
  */
 public final class LocalNetwork implements Network, AutoCloseable {
-  /** The most messages that wait for one node; further messages are lost. */
+  /** The maximum number of messages that wait for one node; further messages are lost. */
   public static final int INBOX_MESSAGES = 1 << 16;
 
   private final Map<NodeId, Inbox> inboxes = new ConcurrentHashMap<>();

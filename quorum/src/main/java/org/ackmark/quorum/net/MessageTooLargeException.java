@@ -5,7 +5,7 @@ public final class MessageTooLargeException extends IllegalArgumentException {
   private static final long serialVersionUID = 1L;
 
   /** Creates an exception with the size of the message and the limit, both in bytes. */
-  public MessageTooLargeException(int payloadBytes, int mostPayloadBytes) {
-    super("payloadBytes=%s exceeds the limit of %s".formatted(payloadBytes, mostPayloadBytes));
+  public MessageTooLargeException(int payloadBytes, int maxPayloadBytes) {
+    super("payloadBytes=%s exceeds the limit of %s".formatted(payloadBytes, maxPayloadBytes));
   }
 }

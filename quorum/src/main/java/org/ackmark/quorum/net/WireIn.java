@@ -35,11 +35,11 @@ public final class WireIn {
   }
 
   /**
-   * Reads the number of elements that follow, each of which has at least {@code leastBytes} bytes.
+   * Reads the number of elements that follow, each of which has at least {@code minBytes} bytes.
    */
-  public int count(int leastBytes) throws BadMessageException {
+  public int count(int minBytes) throws BadMessageException {
     int count = i32();
-    if (count < 0 || count > buffer.remaining() / leastBytes) {
+    if (count < 0 || count > buffer.remaining() / minBytes) {
       throw new BadMessageException("count=" + count + " remaining=" + buffer.remaining());
     }
     return count;

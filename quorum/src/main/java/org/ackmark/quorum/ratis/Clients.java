@@ -42,7 +42,7 @@ final class Clients implements Route {
   private final AtomicReference<RaftClient> current;
 
   /** One less than Ratis' own limit, at which Ratis blocks without a time limit. */
-  private final Semaphore inFlight = new Semaphore(Settings.MOST_IN_FLIGHT - 1);
+  private final Semaphore inFlight = new Semaphore(Settings.MAX_IN_FLIGHT - 1);
 
   private final Executor soon;
 
@@ -89,7 +89,7 @@ final class Clients implements Route {
     try {
       if (!inFlight.tryAcquire(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
         return CompletableFuture.failedFuture(
-            new IOException("more than " + (Settings.MOST_IN_FLIGHT - 1) + " requests in flight"));
+            new IOException("more than " + (Settings.MAX_IN_FLIGHT - 1) + " requests in flight"));
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

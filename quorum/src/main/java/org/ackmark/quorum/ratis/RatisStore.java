@@ -38,7 +38,9 @@ public final class RatisStore implements KeyValue {
   /** The largest batch: 4 MiB as a record, because an entry must fit into Ratis' write buffer. */
   public static final int MAX_RECORD_BYTES = 4 << 20;
 
-  /** The most bytes that one scan returns: 32 MiB, because the result is one message. */
+  /**
+   * The maximum number of bytes that one scan returns: 32 MiB, because the result is one message.
+   */
   public static final int MAX_SCAN_BYTES = 32 << 20;
 
   /** The longest timeout. Replicas remember for one minute which writes they have seen. */

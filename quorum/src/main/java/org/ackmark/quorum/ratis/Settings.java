@@ -20,8 +20,8 @@ import org.apache.ratis.util.TimeDuration;
  * Converts the options to Ratis' properties. Properties that are not set here keep Ratis' defaults.
  */
 final class Settings {
-  /** The most requests that one client may have in flight. */
-  static final int MOST_IN_FLIGHT = 4096;
+  /** The maximum number of requests that one client may have in flight. */
+  static final int MAX_IN_FLIGHT = 4096;
 
   /** More than Ratis adds to a record in a log entry. */
   private static final int ENTRY_BYTES = 4096;
@@ -29,9 +29,9 @@ final class Settings {
   private static final long PREALLOCATED_BYTES = 4 << 20;
 
   /**
-   * The most messages with entries on their way to one follower. A follower syncs them one after
-   * another and never two together (RATIS-2235), so messages sent ahead only cause more syncs. With
-   * Ratis' default of eight, 64 concurrent writes are sent in groups of two or three.
+   * The maximum number of messages with entries on their way to one follower. A follower syncs them
+   * one after another and never two together (RATIS-2235), so messages sent ahead only cause more
+   * syncs. With Ratis' default of eight, 64 concurrent writes are sent in groups of two or three.
    */
   private static final int APPENDS_IN_FLIGHT = 1;
 
@@ -39,7 +39,7 @@ final class Settings {
    * By default Ratis closes a server after a pause of 60 s, such as a suspended machine. That is
    * not necessary: a new leader has a higher term, and the replica catches up after any pause.
    */
-  private static final TimeDuration LONGEST_PAUSE = TimeDuration.valueOf(36_500, TimeUnit.DAYS);
+  private static final TimeDuration MAX_PAUSE = TimeDuration.valueOf(36_500, TimeUnit.DAYS);
 
   /** Kept in a field, because a logger without a strong reference loses its level. */
   private static final Logger CHATTER = Logger.getLogger("org.apache.ratis.thirdparty");
@@ -75,7 +75,7 @@ final class Settings {
     TimeDuration election = time(options.election());
     RaftServerConfigKeys.Rpc.setTimeoutMin(properties, election);
     RaftServerConfigKeys.Rpc.setTimeoutMax(properties, election.multiply(2));
-    RaftServerConfigKeys.setCloseThreshold(properties, LONGEST_PAUSE);
+    RaftServerConfigKeys.setCloseThreshold(properties, MAX_PAUSE);
     // Each read says whether it must be linearizable.
     RaftServerConfigKeys.Read.setOption(properties, RaftServerConfigKeys.Read.Option.LINEARIZABLE);
     log(properties, options);
@@ -120,7 +120,7 @@ final class Settings {
   static RaftProperties client(Duration attempt) {
     RaftProperties properties = new RaftProperties();
     RaftClientConfigKeys.Rpc.setRequestTimeout(properties, time(attempt));
-    RaftClientConfigKeys.Async.setOutstandingRequestsMax(properties, MOST_IN_FLIGHT);
+    RaftClientConfigKeys.Async.setOutstandingRequestsMax(properties, MAX_IN_FLIGHT);
     return properties;
   }
 

@@ -30,10 +30,10 @@ import org.ackmark.wal.store.KeyValue;
  * #MAX_HINTS} hints and refuses more.
  */
 public final class HintStore implements Service, Closeable {
-  /** The most hints that are kept; their keys are in memory. */
+  /** The maximum number of hints that are kept; their keys are in memory. */
   public static final int MAX_HINTS = 100_000;
 
-  /** The most hints that are sent to one replica at a time. */
+  /** The maximum number of hints that are sent to one replica at a time. */
   private static final int AT_ONCE = 64;
 
   private final NodeId self;

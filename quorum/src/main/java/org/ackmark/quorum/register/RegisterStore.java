@@ -67,8 +67,8 @@ public final class RegisterStore implements KeyValue {
    */
   public RegisterStore(
       NodeId self, int incarnation, RegisterOptions options, Network network, Timer timer) {
-    int least = options.protocol() == Protocol.ABD ? 1 : 0;
-    if (incarnation < least || incarnation > Tag.MAX_INCARNATION) {
+    int min = options.protocol() == Protocol.ABD ? 1 : 0;
+    if (incarnation < min || incarnation > Tag.MAX_INCARNATION) {
       throw new IllegalArgumentException("incarnation=" + incarnation);
     }
     CoordinatorContext means = new CoordinatorContext(self, options, network, timer);

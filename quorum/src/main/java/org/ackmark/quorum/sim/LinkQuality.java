@@ -35,8 +35,8 @@ public record LinkQuality(
   }
 
   /** Returns links on which each message takes a time between the limits, and arrives. */
-  public static LinkQuality between(Duration least, Duration most) {
-    return new LinkQuality(least.toNanos(), most.toNanos(), 0, 0);
+  public static LinkQuality between(Duration min, Duration max) {
+    return new LinkQuality(min.toNanos(), max.toNanos(), 0, 0);
   }
 
   /** Returns a copy with another percentage of lost messages. */

@@ -123,17 +123,19 @@ public final class SimNetwork implements Network {
   public void send(NodeId from, NodeId to, Message request, ReplyListener listener) {
     SimNode asking = node(from);
     SimNode asked = node(to);
-    SimTimer life = asking.life;
+    SimTimer incarnation = asking.incarnation;
     post(
         new Envelope(from, to, request, false),
-        () -> asked.receive(from, request, reply -> reply(asked, asking, life, reply, listener)));
+        () ->
+            asked.receive(
+                from, request, reply -> reply(asked, asking, incarnation, reply, listener)));
   }
 
   private void reply(
-      SimNode asked, SimNode asking, SimTimer life, Message reply, ReplyListener listener) {
+      SimNode asked, SimNode asking, SimTimer incarnation, Message reply, ReplyListener listener) {
     post(
         new Envelope(asked.id(), asking.id(), reply, true),
-        life.untilOver(() -> listener.replied(asked.id(), reply)));
+        incarnation.untilOver(() -> listener.replied(asked.id(), reply)));
   }
 
   SimNode node(NodeId id) {

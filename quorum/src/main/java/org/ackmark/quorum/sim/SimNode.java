@@ -24,7 +24,7 @@ public final class SimNode {
   private final FaultCounts faults;
   private final Map<String, SimDisk> disks = new TreeMap<>();
   DiskSpeed speed = DiskSpeed.USUAL;
-  SimTimer life; // replaced at each start
+  SimTimer incarnation; // replaced at each start
   private Boot.Running running; // null when down
 
   SimNode(NodeId id, Boot boot, EventLoop loop, Network network, FaultCounts faults) {
@@ -73,9 +73,9 @@ public final class SimNode {
     if (isUp()) {
       return;
     }
-    life = new SimTimer(loop, wall);
+    incarnation = new SimTimer(loop, wall);
     try {
-      running = boot.start(new SimHost(this, life));
+      running = boot.start(new SimHost(this, incarnation));
     } catch (IOException e) {
       throw new UncheckedIOException("node=" + id + " does not start", e);
     } catch (InterruptedException e) {
@@ -102,7 +102,7 @@ public final class SimNode {
     if (!isUp()) {
       return;
     }
-    life.end();
+    incarnation.end();
     disks.values().forEach(SimDisk::kill);
     try {
       running.resources().close();
@@ -115,7 +115,7 @@ public final class SimNode {
   /** Handles a request, unless the machine is down. */
   void receive(NodeId from, Message request, Service.Replier replier) {
     if (isUp()) {
-      SimTimer present = life;
+      SimTimer present = incarnation;
       Service.Replier alive = reply -> present.untilOver(() -> replier.reply(reply)).run();
       running.service().handle(from, request, alive);
     }

@@ -47,7 +47,7 @@ final class SimWal implements Wal {
     requireReachable(lsn, level);
     Waiter waiter = new Waiter(lsn, level, listener);
     waiters.add(waiter);
-    timer.schedule(delayNs(level), () -> tell(waiter));
+    timer.schedule(delayNs(level), () -> notifyWaiter(waiter));
   }
 
   private void requireReachable(long lsn, Level level) {
@@ -65,7 +65,7 @@ final class SimWal implements Wal {
     return dueNs - nowNs;
   }
 
-  private void tell(Waiter waiter) {
+  private void notifyWaiter(Waiter waiter) {
     if (waiters.remove(waiter)) { // otherwise a close or a cut has called the listener
       waiter.listener.completed(waiter.lsn, outcome(waiter));
     }
@@ -96,11 +96,11 @@ final class SimWal implements Wal {
       failure = e;
       throw e;
     } finally {
-      tellAll(failure);
+      notifyWaiters(failure);
     }
   }
 
-  private void tellAll(IOException failure) {
+  private void notifyWaiters(IOException failure) {
     while (!waiters.isEmpty() && !timer.isOver()) {
       Waiter waiter = waiters.remove();
       waiter.listener.completed(waiter.lsn, failure);
@@ -112,10 +112,10 @@ final class SimWal implements Wal {
   public void truncateAfter(long lsn) throws IOException {
     log.truncateAfter(lsn);
     List<Waiter> cut = waiters.stream().filter(waiter -> waiter.lsn > lsn).toList();
-    tellDropped(cut, new IOException("cut off after lsn=" + lsn));
+    notifyDropped(cut, new IOException("cut off after lsn=" + lsn));
   }
 
-  private void tellDropped(List<Waiter> dropped, IOException failure) {
+  private void notifyDropped(List<Waiter> dropped, IOException failure) {
     waiters.removeAll(dropped);
     dropped.forEach(
         waiter -> timer.schedule(0, () -> waiter.listener.completed(waiter.lsn, failure)));
@@ -186,7 +186,8 @@ final class SimWal implements Wal {
   @Override
   public void skipTo(long lsn) throws IOException {
     log.skipTo(lsn);
-    tellDropped(List.copyOf(waiters), new IOException("dropped, the log continues at lsn=" + lsn));
+    notifyDropped(
+        List.copyOf(waiters), new IOException("dropped, the log continues at lsn=" + lsn));
   }
 
   @Override

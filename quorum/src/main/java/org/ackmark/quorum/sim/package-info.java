@@ -11,7 +11,7 @@
  *       |________________________|_________________________|
  *                                |
  *             SimNode: what a Boot makes of its disks, again
- *             and again; a crash ends a life of it
+ *             and again; a crash ends an incarnation of it
  * </pre>
  *
  * <table>

@@ -17,14 +17,14 @@ record Codecs(List<Codec> all) {
   }
 
   /**
-   * Refuses a message whose payload is longer than {@code mostPayloadBytes}, because its receiver
+   * Refuses a message whose payload is longer than {@code maxPayloadBytes}, because its receiver
    * would end the connection.
    */
-  void requireWithin(int mostPayloadBytes, Message message) {
+  void requireWithin(int maxPayloadBytes, Message message) {
     WireOut counted = WireOut.counting();
     codecOf(message).write(message, counted);
-    if (counted.bytes() > mostPayloadBytes) {
-      throw new MessageTooLargeException(counted.bytes(), mostPayloadBytes);
+    if (counted.bytes() > maxPayloadBytes) {
+      throw new MessageTooLargeException(counted.bytes(), maxPayloadBytes);
     }
   }
 

@@ -14,19 +14,19 @@ import java.util.concurrent.ConcurrentLinkedQueue;
  * network's thread, except for the counts.
  */
 final class ConnectedPeers {
-  /** The most connections in the handshake at a time. */
-  static final int MOST_STRANGERS = 256;
+  /** The maximum number of connections in the handshake at a time. */
+  static final int MAX_STRANGERS = 256;
 
   private static final String TOO_MANY = "there are too many connections";
 
-  private final int most;
+  private final int maxPeers;
   private final Incidents incidents;
   final Map<Channel, Heartbeats> known = new ConcurrentHashMap<>();
   final Queue<Channel> strangers = new ConcurrentLinkedQueue<>();
 
   /** Accepts at most this many connections that have finished the handshake. */
-  ConnectedPeers(int most, Incidents incidents) {
-    this.most = most;
+  ConnectedPeers(int maxPeers, Incidents incidents) {
+    this.maxPeers = maxPeers;
     this.incidents = incidents;
   }
 
@@ -39,7 +39,7 @@ final class ConnectedPeers {
           strangers.remove(channel);
           known.remove(channel);
         });
-    if (strangers.size() > MOST_STRANGERS) {
+    if (strangers.size() > MAX_STRANGERS) {
       Channel oldest = strangers.remove();
       incidents.ended(oldest.remoteAddress(), TOO_MANY);
       var _ = oldest.close();
@@ -54,7 +54,7 @@ final class ConnectedPeers {
    */
   void proved(Channel channel, Heartbeats pulse) {
     strangers.remove(channel);
-    if (known.size() >= most && !endOneThatIsSilent()) {
+    if (known.size() >= maxPeers && !endOneThatIsSilent()) {
       throw new IllegalArgumentException(TOO_MANY);
     }
     known.put(channel, pulse);

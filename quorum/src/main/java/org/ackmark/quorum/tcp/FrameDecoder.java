@@ -15,13 +15,13 @@ import org.ackmark.quorum.net.BadMessageException;
  */
 final class FrameDecoder extends ByteToMessageDecoder {
   /** Longer than any message of the handshake. */
-  static final int MOST_HANDSHAKE_BYTES = 1024;
+  static final int MAX_HANDSHAKE_BYTES = 1024;
 
   private static final int TLS_ALERT = 0x15; // RFC 8446 §5.1
   private static final int TLS_HANDSHAKE = 0x16;
 
   // Used on the connection's thread.
-  int mostPayloadBytes = MOST_HANDSHAKE_BYTES; // the longest payload allowed from now on
+  int maxPayloadBytes = MAX_HANDSHAKE_BYTES; // the longest payload allowed from now on
   boolean heartbeats; // whether heartbeats are accepted; they are dropped after the check
   boolean heard; // whether any bytes came since this was last set to false
   private boolean refused;
@@ -56,9 +56,8 @@ final class FrameDecoder extends ByteToMessageDecoder {
     int start = in.readerIndex();
     requireMagic(in);
     int payloadBytes = in.getInt(start + Frame.LENGTH_AT);
-    if (payloadBytes < 0 || payloadBytes > mostPayloadBytes) {
-      throw new BadMessageException(
-          "payloadBytes=" + payloadBytes + " exceeds " + mostPayloadBytes);
+    if (payloadBytes < 0 || payloadBytes > maxPayloadBytes) {
+      throw new BadMessageException("payloadBytes=" + payloadBytes + " exceeds " + maxPayloadBytes);
     }
     int bytes = Frame.HEADER_BYTES + payloadBytes;
     if (in.readableBytes() >= bytes) {

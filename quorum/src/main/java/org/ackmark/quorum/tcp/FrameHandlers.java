@@ -9,8 +9,8 @@ import io.netty.handler.flush.FlushConsolidationHandler;
 
 /** The first handlers of every pipeline, which turn bytes into frames. The same on both sides. */
 final class FrameHandlers {
-  /** The most frames that wait to be sent together. */
-  private static final int MOST_UNFLUSHED = 64;
+  /** The maximum number of frames that wait to be sent together. */
+  private static final int MAX_UNFLUSHED = 64;
 
   private static final int LARGE_BYTES = 16 << 10;
 
@@ -30,7 +30,7 @@ final class FrameHandlers {
     channel
         .pipeline()
         .addLast(new LargeAtOnce())
-        .addLast(new FlushConsolidationHandler(MOST_UNFLUSHED, true))
+        .addLast(new FlushConsolidationHandler(MAX_UNFLUSHED, true))
         .addLast(new FrameDecoder());
   }
 

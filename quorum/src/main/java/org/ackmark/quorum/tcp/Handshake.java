@@ -28,7 +28,7 @@ import org.ackmark.quorum.net.WireOut;
  * </pre>
  *
  * <p>With TLS, each side's certificate must contain the node's name in the cluster. The id of each
- * frame tells the other side how long the sender waits for a heartbeat, see {@link Heartbeats}.
+ * frame announces how long the sender waits for a heartbeat, see {@link Heartbeats}.
  */
 final class Handshake extends SimpleChannelInboundHandler<Frame> {
   private static final SecureRandom RANDOM = new SecureRandom();
@@ -105,7 +105,7 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
     if (awaited == null) {
       deadline.cancel(false);
       FrameDecoder frames = context.pipeline().get(FrameDecoder.class);
-      frames.mostPayloadBytes = options.bounds().payloadBytes();
+      frames.maxPayloadBytes = options.bounds().payloadBytes();
       admit(context.channel());
       if (!connects) { // after admission: a refused node must not send requests
         send(context, FrameKind.WELCOME, out -> out.sized(proof(LISTENS)));

@@ -9,8 +9,8 @@ import org.ackmark.quorum.tcp.TcpOptions.Times;
 
 /**
  * Heartbeats on a connection. Without them a host that is switched off, or a broken link, is never
- * noticed. In the handshake each side tells how long it waits for a heartbeat, and the other side
- * sends several within that time. The first released nodes tell nothing, and get none.
+ * noticed. In the handshake each side announces how long it waits for a heartbeat, and the other
+ * side sends several within that time. The first released nodes announce nothing, and get none.
  *
  * <p>A silent peer may only be slow, for example when its disk blocks its only thread. So a silent
  * connection is replaced when the peer answers on a new one, and ends by itself only when no reply
@@ -20,7 +20,7 @@ final class Heartbeats {
   /** Heartbeats within the shorter of the two times. */
   private static final int BEATS = 8;
 
-  private static final long SHORTEST_BEAT_NS = TimeUnit.MILLISECONDS.toNanos(5);
+  private static final long MIN_BEAT_NS = TimeUnit.MILLISECONDS.toNanos(5);
 
   private final Channel channel;
   private final FrameDecoder frames;
@@ -38,7 +38,7 @@ final class Heartbeats {
     this.times = times;
     long othersSilenceNs = TimeUnit.MILLISECONDS.toNanos(othersSilenceMs);
     long hastierNs = Math.min(times.silence().toNanos(), othersSilenceNs);
-    this.beatNs = Math.max(SHORTEST_BEAT_NS, hastierNs / BEATS);
+    this.beatNs = Math.max(MIN_BEAT_NS, hastierNs / BEATS);
     if (othersSilenceMs > 0) {
       frames.heartbeats = true;
       // With a fixed delay: after a pause of this process, waiting bytes are read before the next.

@@ -10,12 +10,12 @@ import org.ackmark.quorum.net.Service;
 
 /**
  * An incoming connection after its handshake. If the other node does not read its replies, this
- * node stops reading its requests. At most {@link #MOST_QUEUED_BYTES}, one more reply and the
+ * node stops reading its requests. At most {@link #MAX_QUEUED_BYTES}, one more reply and the
  * requests of one read wait for such a connection.
  */
 final class IncomingConnection extends SimpleChannelInboundHandler<Frame> {
   /** Enough to keep a fast connection busy, and little enough for a slow one. */
-  static final int MOST_QUEUED_BYTES = 1 << 20;
+  static final int MAX_QUEUED_BYTES = 1 << 20;
 
   private final NodeId from;
   private final Service service;

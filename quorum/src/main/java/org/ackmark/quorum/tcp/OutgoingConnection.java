@@ -14,7 +14,7 @@ import org.ackmark.quorum.net.NodeId;
 /** An outgoing connection after its handshake, and the listeners that wait for replies on it. */
 final class OutgoingConnection extends SimpleChannelInboundHandler<Frame> {
   /** Limits the listeners that are kept for replies that never arrive. */
-  private static final int MOST_WAITING = 1 << 16;
+  private static final int MAX_WAITING = 1 << 16;
 
   final Channel channel;
   final Heartbeats pulse;
@@ -38,7 +38,7 @@ final class OutgoingConnection extends SimpleChannelInboundHandler<Frame> {
    * time {@code untilNs} no reply is expected.
    */
   boolean send(Message request, ReplyListener listener, long untilNs) {
-    if (!channel.isActive() || !channel.isWritable() || waiting.size() >= MOST_WAITING) {
+    if (!channel.isActive() || !channel.isWritable() || waiting.size() >= MAX_WAITING) {
       return false;
     }
     long id = lastId.incrementAndGet();

@@ -137,7 +137,7 @@ final class Peer {
   }
 
   /** Forgets requests that are too old, and connects again when the peer is silent. */
-  void look(long nowNs) {
+  void sweep(long nowNs) {
     OutgoingConnection connection = asking;
     if (connection != null) {
       connection.forget(nowNs);
@@ -161,7 +161,7 @@ final class Peer {
       if (inUse) {
         asking = null;
       }
-      if (inUse != connecting) { // otherwise an attempt is under way, or none is needed
+      if (inUse != connecting) { // otherwise an attempt is in flight, or none is needed
         retry();
       }
       context.fireChannelInactive();

@@ -26,7 +26,7 @@ import javax.naming.ldap.Rdn;
 
 /** Reads keys and certificates from PEM files, and names from certificates. Has no state. */
 final class Pem {
-  private static final long MOST_BYTES = 1 << 20;
+  private static final long MAX_BYTES = 1 << 20;
   private static final int DNS_NAME = 2; // RFC 5280 §4.2.1.6, as X509Certificate numbers it
   private static final Pattern PKCS8 =
       Pattern.compile("-----BEGIN PRIVATE KEY-----([A-Za-z0-9+/=\\s]+)-----END PRIVATE KEY-----");
@@ -93,7 +93,7 @@ final class Pem {
 
   private static byte[] bytes(Path file) throws IOException {
     try {
-      if (Files.size(file) > MOST_BYTES) {
+      if (Files.size(file) > MAX_BYTES) {
         throw new IllegalArgumentException("file=" + file + " is too long for keys");
       }
       return Files.readAllBytes(file);

@@ -17,7 +17,7 @@ public final class Secret {
   /** The shortest secret in bytes. A shorter one could be guessed from a recorded handshake. */
   public static final int LEAST_BYTES = 16;
 
-  private static final int MOST_BYTES = 4096;
+  private static final int MAX_BYTES = 4096;
   private static final String ALGORITHM = "HmacSHA256";
 
   private final byte[] key;
@@ -47,9 +47,9 @@ public final class Secret {
    * @throws IllegalArgumentException when its text is too short or too long for a secret
    */
   public static Secret in(Path file) throws IOException {
-    if (Files.size(file) > MOST_BYTES) {
+    if (Files.size(file) > MAX_BYTES) {
       throw new IllegalArgumentException(
-          "secretBytes=" + Files.size(file) + ", must be at most " + MOST_BYTES);
+          "secretBytes=" + Files.size(file) + ", must be at most " + MAX_BYTES);
     }
     return of(Files.readString(file));
   }

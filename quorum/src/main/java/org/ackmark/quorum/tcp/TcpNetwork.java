@@ -34,14 +34,14 @@ import org.ackmark.quorum.net.Service;
  * org.ackmark.quorum.net.LocalNetwork}. Thread-safe.
  */
 public final class TcpNetwork implements Network, AutoCloseable {
-  private static final int LEAST_READ_BYTES = 64;
+  private static final int MIN_READ_BYTES = 64;
   private static final int USUAL_READ_BYTES = 2048;
 
   /**
    * More than a group of 64 KiB with its header, so that one system call reads it and it is not
    * copied again.
    */
-  private static final int MOST_READ_BYTES = 1 << 18;
+  private static final int MAX_READ_BYTES = 1 << 18;
 
   private static final long SWEEP_MS = 1_000;
   private static final long QUIET_MS = 0;
@@ -87,7 +87,7 @@ public final class TcpNetwork implements Network, AutoCloseable {
         new MultiThreadIoEventLoopGroup(
             1, new DefaultThreadFactory("ackmark-node-" + self, true), Sockets.io());
     this.loop = group.next();
-    Runnable sweep = () -> peers.values().forEach(peer -> peer.look(System.nanoTime()));
+    Runnable sweep = () -> peers.values().forEach(peer -> peer.sweep(System.nanoTime()));
     var _ = loop.scheduleAtFixedRate(sweep, SWEEP_MS, SWEEP_MS, TimeUnit.MILLISECONDS);
   }
 
@@ -124,7 +124,7 @@ public final class TcpNetwork implements Network, AutoCloseable {
             .childOption(ChannelOption.RECVBUF_ALLOCATOR, reading())
             .childOption(
                 ChannelOption.WRITE_BUFFER_WATER_MARK,
-                waterMark(IncomingConnection.MOST_QUEUED_BYTES))
+                waterMark(IncomingConnection.MAX_QUEUED_BYTES))
             .childHandler(callerPipeline())
             .bind(address)
             .await();
@@ -136,7 +136,7 @@ public final class TcpNetwork implements Network, AutoCloseable {
   }
 
   private static RecvByteBufAllocator reading() {
-    return new AdaptiveRecvByteBufAllocator(LEAST_READ_BYTES, USUAL_READ_BYTES, MOST_READ_BYTES);
+    return new AdaptiveRecvByteBufAllocator(MIN_READ_BYTES, USUAL_READ_BYTES, MAX_READ_BYTES);
   }
 
   private static WriteBufferWaterMark waterMark(int bytes) {

@@ -28,8 +28,9 @@ public record TcpOptions(String cluster, String session, Trust trust, Bounds bou
    * Limits on the memory that other nodes can use.
    *
    * @param payloadBytes the longest message; must be enough for the largest record
-   * @param queuedBytes the most bytes that wait for one slow peer; further messages are dropped
-   * @param callers the most incoming connections at a time
+   * @param queuedBytes the maximum number of bytes that wait for one slow peer; further messages
+   *     are dropped
+   * @param callers the maximum number of incoming connections at a time
    */
   public record Bounds(int payloadBytes, int queuedBytes, int callers) {
     /** Limits that allow a record of 64 MiB. */
@@ -45,7 +46,7 @@ public record TcpOptions(String cluster, String session, Trust trust, Bounds bou
    * @param forget time after which no reply to a request is expected; a connection that is silent
    *     for as long ends
    * @param silence time without a heartbeat after which a peer counts as unreachable and is
-   *     connected to again; peers are told, and send several heartbeats within it
+   *     connected to again; it is announced to peers, which send several heartbeats within it
    */
   public record Times(
       Duration handshake,

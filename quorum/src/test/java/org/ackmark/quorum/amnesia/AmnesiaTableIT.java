@@ -12,12 +12,12 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** A rule that calls a combination safe which loses, or lossy which never does. */
 class AmnesiaTableIT {
-  private static final int MOST = Integer.getInteger("quorum.replicas", 5);
+  private static final int MAX_REPLICAS = Integer.getInteger("quorum.replicas", 5);
 
   /** For each N: R, W and k from 0 to N. */
-  private static int cells(int most) {
+  private static int cells(int maxReplicas) {
     int cells = 0;
-    for (int n = 1; n <= most; n++) {
+    for (int n = 1; n <= maxReplicas; n++) {
       cells += n * n * (n + 1);
     }
     return cells;
@@ -27,8 +27,8 @@ class AmnesiaTableIT {
   @ParameterizedTest
   @EnumSource(Level.class)
   void shouldLoseWhereTheRuleSaysSoAndNowhereElse(Level level) {
-    List<AmnesiaCell> cells = AmnesiaTable.of(MOST, level);
-    assertEquals(cells(MOST), cells.size());
+    List<AmnesiaCell> cells = AmnesiaTable.of(MAX_REPLICAS, level);
+    assertEquals(cells(MAX_REPLICAS), cells.size());
     for (AmnesiaCell cell : cells) {
       assertTrue(cell.tried() > 0, cell::toString);
       assertEquals(cell.predictedSafe(), cell.foundSafe(), cell::toString);
@@ -67,7 +67,7 @@ class AmnesiaTableIT {
   /** X3: one synced copy keeps a write from being lost in a blackout, not from being missed. */
   @Test
   void shouldSurviveABlackoutOnlyWithASyncedCopyAndBeMetOnlyWithEnoughOfThem() {
-    List<BlackoutCell> cells = BlackoutTable.of(MOST);
+    List<BlackoutCell> cells = BlackoutTable.of(MAX_REPLICAS);
     for (BlackoutCell cell : cells) {
       assertEquals(cell.predictedRecoverable(), cell.foundRecoverable(), cell::toString);
       assertEquals(cell.predictedSafe(), cell.foundSafe(), cell::toString);

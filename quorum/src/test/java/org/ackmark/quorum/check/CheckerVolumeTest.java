@@ -77,7 +77,7 @@ class CheckerVolumeTest {
   }
 
   /**
-   * An operation under way.
+   * An operation in flight.
    *
    * @param value that it writes, or has read if it took effect at once
    */

@@ -86,7 +86,7 @@ class RegisterCheckerTest {
             write(ALICE, "x", 2, 20, 30),
             read(BOB, "x", 1, 40, 50)),
         new Case(
-            "new, then old, while the write is under way",
+            "new, then old, while the write is in flight",
             Rule.BACKWARD_ZONE_INSIDE,
             write(ALICE, "x", 1, 0, 10),
             write(ALICE, "x", 2, 20, 100),

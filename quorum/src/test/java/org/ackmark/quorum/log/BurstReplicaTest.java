@@ -89,7 +89,7 @@ class BurstReplicaTest {
   }
 
   @Test
-  void shouldTellEachThatItsDeviceHasFailedAndAcknowledgeNothingMore() {
+  void shouldNotifyEachThatItsDeviceHasFailedAndAcknowledgeNothingMore() {
     append(1, 1, Level.SYNCED);
     append(2, 2, Level.SYNCED);
     disk.faults().failFrom(Operation.Kind.SYNC, 1);

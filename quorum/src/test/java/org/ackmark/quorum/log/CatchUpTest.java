@@ -138,7 +138,7 @@ class CatchUpTest {
       log.truncateBefore(11);
       logs.cluster.runFor(Duration.ofSeconds(1));
       assertEquals(11, logs.replica(BYZANTIUM).log().firstLsn());
-      assertEquals(1, logs.replica(CYRENE).log().firstLsn(), "its sync is under way");
+      assertEquals(1, logs.replica(CYRENE).log().firstLsn(), "its sync is in flight");
       logs.cluster.runFor(Duration.ofSeconds(10));
       assertEquals(11, logs.replica(CYRENE).log().firstLsn());
     }
@@ -223,7 +223,7 @@ class CatchUpTest {
     }
   }
 
-  // Its answer was a failure, so the part that it was sent must not count as under way for ever.
+  // Its answer was a failure, so the part that it was sent must not count as in flight for ever.
   @Test
   void shouldSendTheSnapshotAgainToAFollowerWhoseDiskFailedBetweenItsParts() throws Exception {
     SimLogs.Setup setup = SimLogs.Setup.of(Quorum.majority(3)).withSnapshots();

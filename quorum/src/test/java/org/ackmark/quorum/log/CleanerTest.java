@@ -10,12 +10,12 @@ import org.ackmark.wal.sim.SimDisk;
 import org.junit.jupiter.api.Test;
 
 class CleanerTest {
-  /** Otherwise the log is never cleaned again, and nobody is told. */
+  /** Otherwise the log is never cleaned again, and nobody is notified. */
   @Test
   void shouldTryAgainAfterAnError() throws Exception {
     Consumer<Exception> breaking =
         _ -> {
-          throw new OutOfMemoryError("as told");
+          throw new OutOfMemoryError("injected");
         };
     try (Wal log = Wal.open(new SimDisk("athens"), WalOptions.of(Variant.MEMORY))) {
       Cleaner cleaner = new Cleaner(log, Runnable::run, breaking);

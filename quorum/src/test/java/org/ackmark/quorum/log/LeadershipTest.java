@@ -30,7 +30,8 @@ class LeadershipTest {
             how -> {
               throw new AssertionError(how);
             });
-    return new Leadership(logs.cluster(ATHENS), own, own.promised(), history, Rules.SOUND, events);
+    return new Leadership(
+        logs.cluster(ATHENS), own, own.promised(), history, Rules.CORRECT, events);
   }
 
   /** Commits records of one byte while all three replicas, or only two, keep up. */

@@ -20,7 +20,7 @@ import org.ackmark.wal.store.LogOpener;
 
 /** A replicated log within this process, with real threads: one that leads, and its followers. */
 final class LocalLogs implements Closeable {
-  /** The leader of so many replicas tells listeners on a thread that must never wait. */
+  /** The leader of so many replicas notifies listeners on a thread that must never wait. */
   static final int MANY = 5;
 
   private final WorkerThread leaders = new WorkerThread("leaders");

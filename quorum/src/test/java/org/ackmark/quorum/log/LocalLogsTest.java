@@ -154,10 +154,10 @@ class LocalLogsTest {
   }
 
   @Test
-  void shouldTellListenersInOrderAndOnOneThread() throws Exception {
+  void shouldNotifyListenersInOrderAndOnOneThread() throws Exception {
     try (LocalLogs logs = open(disks(), Variant.GROUP, Quorum.majority(3))) {
       int count = 1000;
-      List<Long> told = new ArrayList<>(); // by one thread, read after the latch
+      List<Long> notified = new ArrayList<>(); // by one thread, read after the latch
       List<Thread> threads = new ArrayList<>();
       AtomicInteger failures = new AtomicInteger();
       CountDownLatch all = new CountDownLatch(count);
@@ -167,14 +167,14 @@ class LocalLogsTest {
             .commit(
                 lsn,
                 (at, failure) -> {
-                  told.add(at);
+                  notified.add(at);
                   threads.add(Thread.currentThread());
                   failures.addAndGet(failure == null ? 0 : 1);
                   all.countDown();
                 });
       }
       all.await();
-      assertEquals(told.stream().sorted().toList(), told);
+      assertEquals(notified.stream().sorted().toList(), notified);
       assertEquals(1, threads.stream().distinct().count());
       assertEquals(0, failures.get());
     }
@@ -256,7 +256,7 @@ class LocalLogsTest {
   void shouldFailWaitersAndGoOnWhenTheMajorityWasAway() throws Exception {
     Map<NodeId, Disk> disks = disks();
     WalOptions options = options(Variant.GROUP);
-    try (LocalLogs logs = openImpatient(disks, Quorum.majority(3))) {
+    try (LocalLogs logs = openWithShortTimeout(disks, Quorum.majority(3))) {
       QuorumWal log = logs.log();
       commitInTime(log, log.append(ByteBuffer.wrap(payload(0, 0))));
       logs.stop(BYZANTIUM);
@@ -271,11 +271,12 @@ class LocalLogsTest {
   }
 
   /** Its callers wait for one second; on a busy machine the replicas can take longer. */
-  private static LocalLogs openImpatient(Map<NodeId, Disk> disks, Quorum quorum) throws Exception {
-    LogOptions impatient = OPTIONS.withTimes(Duration.ofSeconds(1), Duration.ofMillis(50));
+  private static LocalLogs openWithShortTimeout(Map<NodeId, Disk> disks, Quorum quorum)
+      throws Exception {
+    LogOptions shortTimeout = OPTIONS.withTimes(Duration.ofSeconds(1), Duration.ofMillis(50));
     while (true) {
       try {
-        return LocalLogs.open(disks, LogOpener.of(options(Variant.GROUP)), quorum, impatient, 0);
+        return LocalLogs.open(disks, LogOpener.of(options(Variant.GROUP)), quorum, shortTimeout, 0);
       } catch (TooFewReplicasException e) {
         // again: the time limit of the test ends this
       }
@@ -298,7 +299,7 @@ class LocalLogsTest {
     Map<NodeId, Disk> disks = disks();
     AtomicBoolean full = new AtomicBoolean();
     disks.put(CYRENE, soonFull(disks.get(CYRENE), full));
-    LocalLogs logs = openImpatient(disks, new Quorum(3, 1, 3, Level.SYNCED));
+    LocalLogs logs = openWithShortTimeout(disks, new Quorum(3, 1, 3, Level.SYNCED));
     try {
       QuorumWal log = logs.log();
       commitInTime(log, log.append(ByteBuffer.wrap(payload(0, 0))));
@@ -336,20 +337,20 @@ class LocalLogsTest {
   void shouldCarryAStoreAndItsSnapshotsThroughItsLeadersRestart() throws Exception {
     Map<NodeId, Disk> disks = disks();
     LogOpener copies = LogOpener.of(options(Variant.GROUP));
-    for (int life = 1; life <= 3; life++) {
+    for (int incarnation = 1; incarnation <= 3; incarnation++) {
       LocalLogs logs = LocalLogs.ofStore();
       LogOpener leader = logs.opener(disks, copies, Quorum.majority(3), OPTIONS);
       try (Closeable _ = logs;
           LogStore store = LogStore.open(disks.get(ATHENS), leader, StoreOptions.DEFAULTS)) {
-        assertEquals((life - 1) * 300, store.scan(Bytes.EMPTY, Bytes.EMPTY, 10_000).size());
+        assertEquals((incarnation - 1) * 300, store.scan(Bytes.EMPTY, Bytes.EMPTY, 10_000).size());
         for (int i = 0; i < 300; i++) {
-          store.put(Bytes.utf8(life + ":" + i), Bytes.utf8("v".repeat(100)));
+          store.put(Bytes.utf8(incarnation + ":" + i), Bytes.utf8("v".repeat(100)));
         }
-        assertEquals(300L * life, store.snapshot());
-        while (logs.follower(CYRENE).log().firstLsn() <= 300L * life) {
+        assertEquals(300L * incarnation, store.snapshot());
+        while (logs.follower(CYRENE).log().firstLsn() <= 300L * incarnation) {
           Thread.sleep(1); // it forgets when it has the snapshot; the time limit ends this
         }
-        assertEquals(300L * life, new SnapshotCopies(disks.get(CYRENE)).newestLsn());
+        assertEquals(300L * incarnation, new SnapshotCopies(disks.get(CYRENE)).newestLsn());
       }
     }
   }

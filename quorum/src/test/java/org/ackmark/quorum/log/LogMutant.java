@@ -12,7 +12,7 @@ import org.ackmark.wal.io.ForwardingDisk;
 
 /** The replicated log with one of its rules broken. */
 enum LogMutant {
-  SOUND,
+  CORRECT,
   /** A leader that restarts believes its own log. */
   RESTARTS_WITHOUT_ASKING,
   /** The log that was opened most often wins, instead of the later term. */

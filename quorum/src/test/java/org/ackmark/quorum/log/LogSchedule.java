@@ -22,16 +22,16 @@ import org.ackmark.quorum.sim.LinkQuality;
 import org.ackmark.wal.Level;
 
 /**
- * A life of a replicated log that a seed decides: records go to whoever leads or believes so, nodes
+ * A run of a replicated log that a seed decides: records go to whoever leads or believes so, nodes
  * crash and lose what they had not synced, links fail, leaders start beside each other, and the
  * low-water mark rises. Whatever happens: each leader that serves holds every record acknowledged
  * before, and in the end all replicas hold the same.
  */
 final class LogSchedule {
-  private static final Duration LIFE = Duration.ofMillis(1500);
+  private static final Duration DURATION = Duration.ofMillis(1500);
   private static final FaultPace PACE = FaultPace.of(Duration.ofMillis(40), Duration.ofMillis(150));
   private static final Set<FaultKind> FAULTS =
-      EnumSet.complementOf(EnumSet.of(FaultKind.CLOCK_JUMP)); // nobody looks at that clock
+      EnumSet.complementOf(EnumSet.of(FaultKind.CLOCK_JUMP)); // nobody reads that clock
 
   /** The sizes that are drawn from; those with N − W + 1 and W far apart too. */
   private static final int[][] SIZES = {{3, 2}, {3, 2}, {3, 2}, {3, 3}, {4, 2}, {5, 3}, {5, 4}};
@@ -98,14 +98,16 @@ final class LogSchedule {
     this.plan = new FaultPlan(logs.cluster, faults, PACE, random.nextLong());
   }
 
-  /** Lives a life in which nothing that was acknowledged may be lost. */
+  /** Runs a schedule in which nothing that was acknowledged may be lost. */
   static Outcome run(long seed, LogMutant mutant) {
     return run(new LogSchedule(seed, mutant, true));
   }
 
-  /** Lives a life with losses of power, on which only what is synced is safe, and this is not. */
+  /**
+   * Runs a schedule with losses of power, on which only what is synced is safe, and this is not.
+   */
   static Outcome runBeyondTheBound(long seed) {
-    return run(new LogSchedule(seed, LogMutant.SOUND, false));
+    return run(new LogSchedule(seed, LogMutant.CORRECT, false));
   }
 
   private static Outcome run(LogSchedule schedule) {
@@ -134,7 +136,7 @@ final class LogSchedule {
     later(1_000_000, this::write);
     later(40_000_000, this::govern);
     try {
-      logs.cluster.runFor(LIFE);
+      logs.cluster.runFor(DURATION);
       over = true;
       plan.stop();
       if (violation.isEmpty()) {
@@ -290,7 +292,7 @@ final class LogSchedule {
 
   /** All is mended: one leads, and all become the same. */
   private void end() {
-    logs.cluster.runFor(SimLogs.TIMEOUT); // what was under way is over
+    logs.cluster.runFor(SimLogs.TIMEOUT); // what was in flight is over
     QuorumWal log;
     try {
       NodeId node = logs.members.get(random.nextInt(logs.members.size()));

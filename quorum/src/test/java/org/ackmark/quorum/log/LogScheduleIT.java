@@ -13,14 +13,14 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.EnumSource.Mode;
 
 /**
- * Many lives of a replicated log, {@code -Dquorum.schedules=} of them, beginning with {@code
+ * Many schedules of a replicated log, {@code -Dquorum.schedules=} of them, beginning with {@code
  * -Dseed=}: nothing acknowledged is lost, and every broken rule is noticed on the same seeds.
  */
 class LogScheduleIT {
   private static final int SCHEDULES = Integer.getInteger("quorum.schedules", 60);
 
   /** More than it takes; a mutant that survives them all is a hole in the checks. */
-  private static final int PATIENCE = Math.max(SCHEDULES, 600);
+  private static final int MAX_SCHEDULES = Math.max(SCHEDULES, 600);
 
   private static final long SEED = Long.getLong("seed", 20_261_123);
 
@@ -32,7 +32,7 @@ class LogScheduleIT {
     Map<FaultKind, Integer> fired = new EnumMap<>(FaultKind.class);
     for (int i = 0; i < SCHEDULES; i++) {
       long seed = Seeds.nth(SEED, i);
-      LogSchedule.Outcome outcome = LogSchedule.run(seed, LogMutant.SOUND);
+      LogSchedule.Outcome outcome = LogSchedule.run(seed, LogMutant.CORRECT);
       assertEquals("", outcome.violation(), "schedule=" + i + " seed=" + seed + " " + outcome);
       acknowledged += outcome.acknowledged();
       served += outcome.served();
@@ -56,7 +56,7 @@ class LogScheduleIT {
   @Test
   void shouldLoseRecordsBeyondTheBoundThatItStates() {
     int lost = 0;
-    for (int i = 0; i < PATIENCE && lost == 0; i++) {
+    for (int i = 0; i < MAX_SCHEDULES && lost == 0; i++) {
       LogSchedule.Outcome outcome = LogSchedule.runBeyondTheBound(Seeds.nth(SEED, i));
       lost += outcome.violation().contains("without the acknowledged") ? 1 : 0;
     }
@@ -64,26 +64,26 @@ class LogScheduleIT {
   }
 
   @ParameterizedTest
-  @EnumSource(mode = Mode.EXCLUDE, names = "SOUND")
+  @EnumSource(mode = Mode.EXCLUDE, names = "CORRECT")
   void shouldNoticeABrokenRuleOnTheSameSeeds(LogMutant mutant) {
-    for (int i = 0; i < PATIENCE; i++) {
+    for (int i = 0; i < MAX_SCHEDULES; i++) {
       LogSchedule.Outcome outcome = LogSchedule.run(Seeds.nth(SEED, i), mutant);
       if (outcome.wrong()) { // that a node breaks would not show that the checks see a loss
         System.out.println(mutant + ": schedule=" + i + " " + outcome.violation());
         return;
       }
     }
-    throw new AssertionError(mutant + " survives schedules=" + PATIENCE + " seed=" + SEED);
+    throw new AssertionError(mutant + " survives schedules=" + MAX_SCHEDULES + " seed=" + SEED);
   }
 
-  /** Q21: the same seed gives the same life of a replicated log. */
+  /** Q21: the same seed gives the same run of a replicated log. */
   @Test
   void shouldGiveTheSameHistoryForTheSameSeed() {
     for (int i = 0; i < 5; i++) {
       long seed = Seeds.nth(SEED, i);
       assertEquals(
-          LogSchedule.run(seed, LogMutant.SOUND).toString(),
-          LogSchedule.run(seed, LogMutant.SOUND).toString());
+          LogSchedule.run(seed, LogMutant.CORRECT).toString(),
+          LogSchedule.run(seed, LogMutant.CORRECT).toString());
     }
   }
 }

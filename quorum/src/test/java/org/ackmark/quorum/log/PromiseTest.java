@@ -29,7 +29,7 @@ class PromiseTest {
   /** Q19: of requests that overlap only ascending terms are promised, and each is on disk first. */
   @Test
   void shouldPromiseOnlyAscendingTermsAndStoreEachBeforeItAnswers() {
-    askForOverlappingPromises(LogMutant.SOUND);
+    askForOverlappingPromises(LogMutant.CORRECT);
   }
 
   /** The negative control. */

@@ -11,7 +11,7 @@ import org.ackmark.quorum.net.NodeId;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.errors.FailingAllocations;
 import org.ackmark.wal.errors.Heap;
-import org.ackmark.wal.errors.LogLife;
+import org.ackmark.wal.errors.LogLifecycle;
 import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.sim.SimDisk;
 import org.ackmark.wal.store.LogOpener;
@@ -19,14 +19,14 @@ import org.junit.jupiter.api.Test;
 
 /** Each allocation of a replicated log fails once, at its leader or at a follower. */
 class QuorumAllocationIT {
-  /** A life of three replicas. */
-  public static final class Life extends LogLife {
+  /** A lifecycle of three replicas. */
+  public static final class Lifecycle extends LogLifecycle {
     private static final LogOptions OPTIONS =
         LogOptions.DEFAULTS.withTimes(Duration.ofSeconds(10), Duration.ofMillis(20));
 
     private final Map<NodeId, Disk> disks = new TreeMap<>();
 
-    public Life(String variant) {
+    public Lifecycle(String variant) {
       super(variant);
     }
 
@@ -44,7 +44,7 @@ class QuorumAllocationIT {
   @Test
   void shouldWorkOrFailForGoodAndKeepWhatItAcknowledged() throws Exception {
     FailingAllocations loader = new FailingAllocations("org.ackmark.quorum.log.");
-    int lives = Heap.failEachAllocation(loader.life(Life.class, "group"), 1);
-    assertTrue(lives > 50, "vacuous: lives=" + lives);
+    int runs = Heap.failEachAllocation(loader.lifecycle(Lifecycle.class, "group"), 1);
+    assertTrue(runs > 50, "vacuous: runs=" + runs);
   }
 }

@@ -168,7 +168,7 @@ class QuorumCallersTest {
     Term old = ((LogReply.Promise) own.promiseAbove(Term.NONE, ATHENS)).term();
     own.handle(ATHENS, new LogRequest.Adopt(old, new History(List.of(), 0)), _ -> {});
     own.log().commit(own.append(old, ByteBuffer.allocate(8)));
-    Term next = Rules.SOUND.next(old, BYZANTIUM);
+    Term next = Rules.CORRECT.next(old, BYZANTIUM);
     LogRequest cut = new LogRequest.Adopt(next, new History(List.of(), 0));
     Thread handling = Thread.ofPlatform().unstarted(() -> own.handle(BYZANTIUM, cut, _ -> {}));
 

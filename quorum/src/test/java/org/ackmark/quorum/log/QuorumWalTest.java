@@ -97,7 +97,7 @@ class QuorumWalTest {
    * message with the first of them would part them into two that wait for each other's sync.
    */
   @Test
-  void shouldSendInOneMessageWhatListenersCommitWhenTheyAreToldTogether() throws IOException {
+  void shouldSendInOneMessageWhatListenersCommitWhenTheyAreNotifiedTogether() throws IOException {
     try (SimLogs logs = SimLogs.of(3)) {
       QuorumWal log = logs.lead(ATHENS);
       logs.settle();
@@ -226,20 +226,20 @@ class QuorumWalTest {
   }
 
   @Test
-  void shouldTellEveryListenerOnceWhenItIsClosed() throws Exception {
+  void shouldNotifyEveryListenerOnceWhenItIsClosed() throws Exception {
     try (SimLogs logs = SimLogs.of(3)) {
       QuorumWal log = logs.lead(ATHENS);
       logs.putAll(log, "a");
       logs.separate(ATHENS, BYZANTIUM, CYRENE);
-      List<String> told = new ArrayList<>();
+      List<String> notified = new ArrayList<>();
       long lsn = log.append(record("b"));
-      log.commit(lsn, (at, failure) -> told.add(at + " " + (failure == null)));
-      log.commit(1, (at, failure) -> told.add(at + " " + (failure == null)));
+      log.commit(lsn, (at, failure) -> notified.add(at + " " + (failure == null)));
+      log.commit(1, (at, failure) -> notified.add(at + " " + (failure == null)));
       log.close();
-      assertEquals(List.of("1 true", "2 false"), told);
+      assertEquals(List.of("1 true", "2 false"), notified);
       logs.settle();
-      assertEquals(2, told.size());
-      assertFalse(told.isEmpty());
+      assertEquals(2, notified.size());
+      assertFalse(notified.isEmpty());
     }
   }
 
@@ -275,7 +275,7 @@ class QuorumWalTest {
 
   // Nobody is left to take the steps of a cut whose log, and then its timer, were closed.
   @Test
-  void shouldEndACutThatIsUnderWayWhenItIsClosed() throws Exception {
+  void shouldEndACutThatIsInFlightWhenItIsClosed() throws Exception {
     try (SimLogs logs = SimLogs.of(3)) {
       QuorumWal log = logs.lead(ATHENS);
       logs.putAll(log, "a", "b");
@@ -288,7 +288,7 @@ class QuorumWalTest {
 
   // Its start in place goes above every term that refuses it: so one led between, and acknowledged.
   @Test
-  void shouldNotCutWhatAnotherLeaderHasAcknowledgedWhileTheCutWasUnderWay() {
+  void shouldNotCutWhatAnotherLeaderHasAcknowledgedWhileTheCutWasInFlight() {
     try (SimLogs logs = SimLogs.of(3)) {
       QuorumWal athens = logs.lead(ATHENS);
       logs.putAll(athens, "a");

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 /** A record that followers can't be sent would hold up all that come after it. */
 class RecordSizeTest {
   private static final NodeId ATHENS = new NodeId(0, "athens");
-  private static final LogOptions PATIENT =
+  private static final LogOptions LONG_TIMEOUT =
       LogOptions.DEFAULTS.withTimes(Duration.ofSeconds(30), LogOptions.DEFAULTS.retry());
 
   /** Carries 8 KiB; there is nobody to send anything to. */
@@ -77,7 +77,7 @@ class RecordSizeTest {
               narrow(network),
               timer,
               workers,
-              PATIENT);
+              LONG_TIMEOUT);
       Replica own = Replica.open(new SimDisk("athens"), copies, false, workers);
       network.join(ATHENS, own);
       try (QuorumWal log = QuorumWal.open(cluster, own)) {
@@ -100,7 +100,7 @@ class RecordSizeTest {
     try (LocalTimer timer = new LocalTimer()) {
       Quorum alone = new Quorum(1, 1, 1, Level.SYNCED);
       LogCluster cluster =
-          new LogCluster(ATHENS, List.of(ATHENS), alone, NARROW, timer, workers, PATIENT);
+          new LogCluster(ATHENS, List.of(ATHENS), alone, NARROW, timer, workers, LONG_TIMEOUT);
       LogOpener copies = LogOpener.of(WalOptions.of(Variant.GROUP).withSegmentBytes(64 << 10));
       Replica replica = Replica.open(new SimDisk("athens"), copies, false, workers);
       try (QuorumWal log = QuorumWal.open(cluster, replica)) {

@@ -159,7 +159,7 @@ class ReplicaCrashTest {
     System.out.println("crash states of a take-over=" + crashed.size());
   }
 
-  /** Runs and records tell the same, and what was acknowledged is there. */
+  /** Runs and records agree, and what was acknowledged is there. */
   private static void requireTrue(Replica replica, Promise found, SimDisk disk) {
     TreeMap<Long, String> contents = SimLogs.contents(replica.log());
     contents.forEach((lsn, text) ->

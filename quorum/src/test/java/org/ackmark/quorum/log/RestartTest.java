@@ -50,7 +50,7 @@ class RestartTest {
 
   /** Q20: what two followers acknowledged is safe, though the leader loses its own copy. */
   @Test
-  void shouldFindWhatItWasToldIsSafeWhenTheLeaderLosesItsUnsyncedTail() {
+  void shouldFindWhatWasReportedSafeWhenTheLeaderLosesItsUnsyncedTail() {
     try (SimLogs logs = SimLogs.of(3)) {
       logs.slowDisk(ATHENS, Duration.ofSeconds(10));
       QuorumWal log = logs.lead(ATHENS);

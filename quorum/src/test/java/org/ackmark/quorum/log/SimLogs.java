@@ -52,7 +52,7 @@ final class SimLogs implements AutoCloseable {
   private final boolean snapshots;
   private final UnaryOperator<Disk> disks;
   private final LogOptions options;
-  private final Map<NodeId, SimHost> hosts = new HashMap<>(); // of the present life
+  private final Map<NodeId, SimHost> hosts = new HashMap<>(); // of the present incarnation
   private final Map<NodeId, Replica> replicas = new HashMap<>();
 
   /**
@@ -78,7 +78,7 @@ final class SimLogs implements AutoCloseable {
           quorum.level() == Level.SYNCED ? Variant.SYNC : Variant.BUFFERED,
           LinkQuality.steady(HOP),
           0,
-          Rules.SOUND,
+          Rules.CORRECT,
           false,
           UnaryOperator.identity(),
           OPTIONS);
@@ -207,7 +207,7 @@ final class SimLogs implements AutoCloseable {
     return outcome;
   }
 
-  /** Tells {@code outcome} when the record has come to that level. */
+  /** Completes {@code outcome} when the record has come to that level. */
   static void await(Wal log, long lsn, Level level, CompletableFuture<Long> outcome)
       throws IOException {
     log.await(
@@ -267,7 +267,7 @@ final class SimLogs implements AutoCloseable {
     return text(replicas.get(id).log());
   }
 
-  /** Lets time pass until what is under way has come through, or was given up. */
+  /** Lets time pass until what is in flight has come through, or was given up. */
   void settle() {
     cluster.runFor(TIMEOUT.multipliedBy(2));
   }

@@ -22,7 +22,7 @@ class StepsTest {
 
   // As when a replica is closed that waits for its log, whose thread is about to take a step.
   @Test
-  void shouldTellOfTheOutcomeWhenOthersCanTakeSteps() {
+  void shouldReportTheOutcomeWhenOthersCanTakeSteps() {
     List<Boolean> couldTakeOne = new ArrayList<>();
     CompletionStage<String> outcome = steps.outcome();
     outcome.thenAccept(value -> couldTakeOne.add(anotherThreadTakesAStep()));

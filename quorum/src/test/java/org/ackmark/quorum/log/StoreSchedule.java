@@ -24,16 +24,16 @@ import org.ackmark.wal.store.LogStore;
 import org.ackmark.wal.store.StoreOptions;
 
 /**
- * A life of a store over a replicated log, that a seed decides: its leaders take snapshots and
+ * A run of a store over a replicated log, that a seed decides: its leaders take snapshots and
  * forget records all the time, so that replicas that were away get snapshots, from leaders that
  * crash or are deposed meanwhile. Whatever happens: the store of each leader that serves holds
  * every write acknowledged before, and in the end the stores of all nodes are the same.
  */
 final class StoreSchedule {
-  private static final Duration LIFE = Duration.ofMillis(1200);
+  private static final Duration DURATION = Duration.ofMillis(1200);
   private static final FaultPace PACE = FaultPace.of(Duration.ofMillis(40), Duration.ofMillis(150));
   private static final Set<FaultKind> FAULTS =
-      EnumSet.complementOf(EnumSet.of(FaultKind.CLOCK_JUMP)); // nobody looks at that clock
+      EnumSet.complementOf(EnumSet.of(FaultKind.CLOCK_JUMP)); // nobody reads that clock
 
   private final SplittableRandom random;
   private final SimLogs logs;
@@ -97,7 +97,7 @@ final class StoreSchedule {
     later(1_000_000, this::write);
     later(40_000_000, this::govern);
     try {
-      logs.cluster.runFor(LIFE);
+      logs.cluster.runFor(DURATION);
       over = true;
       plan.stop();
       if (violation.isEmpty()) {
@@ -214,7 +214,7 @@ final class StoreSchedule {
 
   /** All is mended: each node leads in its turn, and finds the same. */
   private void end() throws IOException {
-    logs.cluster.runFor(SimLogs.TIMEOUT); // what was under way is over
+    logs.cluster.runFor(SimLogs.TIMEOUT); // what was in flight is over
     List<Entry> first = null;
     for (NodeId node : logs.members) {
       Lead lead = lead(node);

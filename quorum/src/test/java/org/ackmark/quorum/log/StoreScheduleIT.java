@@ -7,13 +7,13 @@ import org.ackmark.wal.Seeds;
 import org.junit.jupiter.api.Test;
 
 /**
- * Many lives of a store over a replicated log, a third as many as {@code -Dquorum.schedules=},
+ * Many schedules of a store over a replicated log, a third as many as {@code -Dquorum.schedules=},
  * beginning with {@code -Dseed=}: nothing acknowledged is lost with the records that snapshots
  * stand for.
  */
 class StoreScheduleIT {
   private static final int SCHEDULES = Math.max(1, Integer.getInteger("quorum.schedules", 150) / 3);
-  private static final int PATIENCE = 300;
+  private static final int MAX_SCHEDULES = 300;
   private static final long SEED = Long.getLong("seed", 20_261_124);
 
   @Test
@@ -23,7 +23,7 @@ class StoreScheduleIT {
     int installing = 0;
     for (int i = 0; i < SCHEDULES; i++) {
       long seed = Seeds.nth(SEED, i);
-      StoreSchedule.Outcome outcome = StoreSchedule.run(seed, LogMutant.SOUND);
+      StoreSchedule.Outcome outcome = StoreSchedule.run(seed, LogMutant.CORRECT);
       assertEquals("", outcome.violation(), "schedule=" + i + " seed=" + seed + " " + outcome);
       acknowledged += outcome.acknowledged();
       snapshots += outcome.snapshots();
@@ -40,7 +40,7 @@ class StoreScheduleIT {
   // The negative control.
   @Test
   void shouldNoticeThatOneFewerThanWWasEnough() {
-    for (int i = 0; i < PATIENCE; i++) {
+    for (int i = 0; i < MAX_SCHEDULES; i++) {
       StoreSchedule.Outcome outcome = StoreSchedule.run(Seeds.nth(SEED, i), LogMutant.W_OFF_BY_ONE);
       if (outcome.violation().contains("without the acknowledged")) {
         System.out.println("schedule=" + i + " " + outcome.violation());

@@ -44,12 +44,12 @@ class TermFileTest {
     for (int i = 1; i <= 100_000; i++) {
       runs.add(new TermRun(new Term(i, 0), i));
     }
-    TermState most = OLD.withRuns(runs);
-    file.store(most);
+    TermState largest = OLD.withRuns(runs);
+    file.store(largest);
     runs.add(new TermRun(new Term(100_001, 0), 100_001));
     IOException e = assertThrows(IOException.class, () -> file.store(OLD.withRuns(runs)));
     assertTrue(e.getMessage().contains("runs=100001"), e.getMessage());
-    assertEquals(Optional.of(most), file.load());
+    assertEquals(Optional.of(largest), file.load());
   }
 
   /** A crash while a promise is stored leaves the old one or the new one, never less. */

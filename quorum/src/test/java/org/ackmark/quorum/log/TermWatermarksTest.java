@@ -44,7 +44,7 @@ class TermWatermarksTest {
       tail.add(ByteBuffer.wrap(new byte[] {1}), 0, 0);
     }
     own.log().await(RECORDS, Level.SYNCED);
-    marks = new TermWatermarks(TERM, own, tail, Quorum.majority(3), Rules.SOUND);
+    marks = new TermWatermarks(TERM, own, tail, Quorum.majority(3), Rules.CORRECT);
   }
 
   @AfterEach
@@ -83,7 +83,7 @@ class TermWatermarksTest {
 
   @Test
   void shouldCountEachReplicaOnceHoweverOftenItIsHeard() {
-    marks = new TermWatermarks(TERM, own, tail, Quorum.majority(5), Rules.SOUND);
+    marks = new TermWatermarks(TERM, own, tail, Quorum.majority(5), Rules.CORRECT);
     marks.heard(BYZANTIUM, standing(TERM, 1, RECORDS));
     marks.heard(BYZANTIUM, standing(TERM, 1, RECORDS));
     assertFalse(marks.update(), "the leader and one more are two of the three that it takes");

@@ -16,29 +16,29 @@ class WorkerThreadsTest {
 
   // An executor's own close drops what waits when its caller is interrupted.
   @Test
-  void shouldTellAllWhoWaitThoughWhoeverClosesItIsInterrupted() throws Exception {
+  void shouldNotifyAllWaitersThoughWhoeverClosesItIsInterrupted() throws Exception {
     Workers workers = Workers.threads("test");
-    List<String> told = new CopyOnWriteArrayList<>();
-    CountDownLatch telling = new CountDownLatch(1);
+    List<String> notified = new CopyOnWriteArrayList<>();
+    CountDownLatch notifying = new CountDownLatch(1);
     CountDownLatch goOn = new CountDownLatch(1);
-    workers.completions().execute(() -> told.add(slowly(telling, goOn)));
-    workers.completions().execute(() -> told.add("second"));
-    telling.await();
+    workers.completions().execute(() -> notified.add(slowly(notifying, goOn)));
+    workers.completions().execute(() -> notified.add("second"));
+    notifying.await();
     Thread closer =
         Thread.ofPlatform()
             .start(() -> {
               Thread.currentThread().interrupt();
               workers.close();
-              told.add("closed, interrupted=" + Thread.currentThread().isInterrupted());
+              notified.add("closed, interrupted=" + Thread.currentThread().isInterrupted());
             });
     closer.join(100); // it has gone too far by then, if it does
     goOn.countDown();
     closer.join();
-    assertEquals(List.of("first", "second", "closed, interrupted=true"), told);
+    assertEquals(List.of("first", "second", "closed, interrupted=true"), notified);
   }
 
-  private static String slowly(CountDownLatch telling, CountDownLatch goOn) {
-    telling.countDown();
+  private static String slowly(CountDownLatch notifying, CountDownLatch goOn) {
+    notifying.countDown();
     try {
       goOn.await();
       return "first";
@@ -67,33 +67,33 @@ class WorkerThreadsTest {
   void shouldLetNobodyWaitOnTheThreadThatWouldWakeHim() throws Exception {
     try (WorkerThread network = new WorkerThread("network");
         Workers workers = Workers.onNetwork("test", network)) {
-      CountDownLatch told = new CountDownLatch(1);
+      CountDownLatch notified = new CountDownLatch(1);
       boolean[] mayBlock = {true};
       workers
           .completions()
           .execute(() -> {
             mayBlock[0] = workers.mayBlock();
-            told.countDown();
+            notified.countDown();
           });
-      told.await();
+      notified.await();
       assertFalse(mayBlock[0], "a listener may not");
       assertTrue(workers.mayBlock(), "others may");
     }
   }
 
   @Test
-  void shouldTellAllWhoWaitOnTheNetworksThreadBeforeItEnds() {
-    List<Integer> told = new CopyOnWriteArrayList<>();
+  void shouldNotifyAllWaitersOnTheNetworksThreadBeforeItEnds() {
+    List<Integer> notified = new CopyOnWriteArrayList<>();
     try (WorkerThread network = new WorkerThread("network")) {
       Workers workers = Workers.onNetwork("test", network);
       for (int i = 0; i < 100; i++) {
         int each = i;
-        workers.completions().execute(() -> told.add(each));
+        workers.completions().execute(() -> notified.add(each));
       }
       workers.close();
-      assertEquals(100, told.size());
-      workers.completions().execute(() -> told.add(100));
+      assertEquals(100, notified.size());
+      workers.completions().execute(() -> notified.add(100));
     }
-    assertEquals(100, told.size(), "what comes after the end is dropped");
+    assertEquals(100, notified.size(), "what comes after the end is dropped");
   }
 }

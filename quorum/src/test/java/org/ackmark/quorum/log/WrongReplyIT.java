@@ -41,9 +41,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 class WrongReplyIT {
   private static final LogOpener COPIES =
       LogOpener.of(WalOptions.of(Variant.GROUP).withSegmentBytes(64 << 10));
-  private static final LogOptions PATIENT =
+  private static final LogOptions LONG_TIMEOUT =
       LogOptions.DEFAULTS.withTimes(Duration.ofSeconds(20), Duration.ofMillis(20));
-  private static final LogOptions IMPATIENT =
+  private static final LogOptions SHORT_TIMEOUT =
       LogOptions.DEFAULTS.withTimes(Duration.ofMillis(500), Duration.ofMillis(20));
 
   private final Deque<AutoCloseable> opened = new ArrayDeque<>(); // the last first
@@ -104,7 +104,7 @@ class WrongReplyIT {
     network.reach(BYZANTIUM, listening(network(BYZANTIUM), other));
     network.reach(CYRENE, listening(network(CYRENE), mistaken));
     while (!network.reachable(CYRENE)) {
-      Thread.sleep(1); // else the impatient may end before anything was answered
+      Thread.sleep(1); // else a short timeout may pass before anything was answered
     }
     LocalTimer timer = new LocalTimer();
     opened.addFirst(timer);
@@ -125,7 +125,7 @@ class WrongReplyIT {
   @ParameterizedTest
   @MethodSource("wrong")
   void shouldServeWithTheOthersWhileOneAnswersWrongly(Message wrong) throws Exception {
-    QuorumWal log = open(follower(), wrong, PATIENT);
+    QuorumWal log = open(follower(), wrong, LONG_TIMEOUT);
     opened.addFirst(log);
     int heard = replies.get();
     for (int i = 0; i < 50 || replies.get() < heard + 5; i++) {
@@ -139,7 +139,8 @@ class WrongReplyIT {
   @MethodSource("wrong")
   void shouldNotServeWhileNobodyAnswersRightly(Message wrong) {
     do { // its time may be over before anything was answered
-      assertThrows(TooFewReplicasException.class, () -> open((_, _, _) -> {}, wrong, IMPATIENT));
+      assertThrows(
+          TooFewReplicasException.class, () -> open((_, _, _) -> {}, wrong, SHORT_TIMEOUT));
     } while (replies.get() == 0);
     assertEquals(List.of(), List.copyOf(uncaught));
   }

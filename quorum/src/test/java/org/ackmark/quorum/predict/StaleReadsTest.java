@@ -40,17 +40,17 @@ class StaleReadsTest {
     assertTrue(of(3, 2, 1, varying()).share(0, DRAWS, 1) < atOnce);
   }
 
-  /** One replica is told at once and two never in time: two reads of three miss it. */
+  /** One replica is updated at once and two never in time: two reads of three miss it. */
   @Test
-  void shouldBeTheShareOfReplicasThatWereNotTold() {
+  void shouldBeTheShareOfReplicasThatWereNotUpdated() {
     Times soon = Times.of(1);
     Times late = Times.of(1_000_000);
     Times asked =
         Times.of(LongStream.rangeClosed(10, 5_000).toArray()); // hardly ever the same twice
-    StaleReads.Link told = new StaleReads.Link(soon, soon, asked, soon);
-    StaleReads.Link untold = new StaleReads.Link(late, soon, asked, soon);
+    StaleReads.Link updated = new StaleReads.Link(soon, soon, asked, soon);
+    StaleReads.Link stale = new StaleReads.Link(late, soon, asked, soon);
     StaleReads model =
-        new StaleReads(new Quorum(3, 1, 1, Level.WRITTEN), List.of(told, untold, untold));
+        new StaleReads(new Quorum(3, 1, 1, Level.WRITTEN), List.of(updated, stale, stale));
     double share = model.share(0, 200_000, 7);
     assertEquals(2.0 / 3, share, 0.01);
   }
@@ -93,12 +93,12 @@ class StaleReadsTest {
   @Test
   void shouldMissAWriteThatOneReplicaGetsLate() {
     Quorum quorum = new Quorum(2, 1, 1, Level.WRITTEN);
-    StaleReads.Way told = new StaleReads.Way(10, 1, 5, 5);
+    StaleReads.Way updated = new StaleReads.Way(10, 1, 5, 5);
     StaleReads.Way late = new StaleReads.Way(1_000, 1, 3, 3);
-    StaleRounds rounds = new StaleRounds(quorum, List.of(List.of(told, late)));
+    StaleRounds rounds = new StaleRounds(quorum, List.of(List.of(updated, late)));
     assertEquals(1, rounds.share(Times.of(0, 900), DRAWS, 1));
     assertEquals(0, rounds.share(Times.of(1_000), DRAWS, 1));
     assertThrows(
-        IllegalArgumentException.class, () -> new StaleRounds(quorum, List.of(List.of(told))));
+        IllegalArgumentException.class, () -> new StaleRounds(quorum, List.of(List.of(updated))));
   }
 }

@@ -15,14 +15,14 @@ class ClientsTest {
   @Test
   void shouldEndARequestThatRatisRefusesAtOnce() throws Exception {
     RatisGroup group = RatisGroup.onThisMachine("refusing", 1);
-    StateMachineException refusal = new StateMachineException("as told", null, false);
+    StateMachineException refusal = new StateMachineException("injected", null, false);
     Clients.Call refusing =
         (_, message) -> {
           message.getContent(); // as if it had been sent, so that it is not repeated
           throw new CompletionException(refusal);
         };
     try (Clients clients = new Clients(group, Duration.ofMillis(100))) {
-      for (int i = 0; i < Settings.MOST_IN_FLIGHT; i++) {
+      for (int i = 0; i < Settings.MAX_IN_FLIGHT; i++) {
         var outcome = clients.send(refusing, Message.EMPTY);
         assertEquals(refusal, assertThrows(ExecutionException.class, outcome::get).getCause());
       }

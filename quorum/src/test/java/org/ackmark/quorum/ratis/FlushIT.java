@@ -41,8 +41,8 @@ class FlushIT {
     replicas = Replicas.start(directory, 1, Replicas.SMALL.withSync(sync).withoutNotes());
     store = replicas.store(RatisReads.DEFAULT, timeout);
     replicas.leader();
-    try (RatisStore patient = replicas.store()) { // a process's first request takes long
-      patient.put(Bytes.utf8("first"), Bytes.EMPTY);
+    try (RatisStore longTimeout = replicas.store()) { // a process's first request takes long
+      longTimeout.put(Bytes.utf8("first"), Bytes.EMPTY);
     }
     held = HeldForces.in(replicas.get(0));
   }

@@ -118,9 +118,9 @@ class ReplicaIT {
         RatisStore stale = replicas.store(RatisReads.DEFAULT, timeout)) {
       int leader = replicas.leader();
       replicas.stop((leader + 1) % 3);
-      try (RatisStore patient = replicas.store()) {
-        patient.put(A, Bytes.utf8("1"));
-        assertEquals(Optional.of(Bytes.utf8("1")), patient.get(A));
+      try (RatisStore longTimeout = replicas.store()) {
+        longTimeout.put(A, Bytes.utf8("1"));
+        assertEquals(Optional.of(Bytes.utf8("1")), longTimeout.get(A));
       }
       replicas.stop((leader + 2) % 3);
       assertAllFailInTime(
@@ -130,8 +130,8 @@ class ReplicaIT {
       replicas.open((leader + 1) % 3);
       replicas.leader();
       Replicas.await("the store to serve again", () -> succeeds(store));
-      try (RatisStore patient = replicas.store()) {
-        Bytes found = patient.get(A).orElseThrow();
+      try (RatisStore longTimeout = replicas.store()) {
+        Bytes found = longTimeout.get(A).orElseThrow();
         assertTrue(List.of(Bytes.utf8("1"), Bytes.utf8("2")).contains(found), "indeterminate");
       }
     }
@@ -166,7 +166,7 @@ class ReplicaIT {
 
   /** As it does when its state machine throws, and after a pause that it takes for too long. */
   @Test
-  void shouldTellThatRatisHasClosedIt() throws Exception {
+  void shouldReportThatRatisHasClosedIt() throws Exception {
     try (Replicas replicas = Replicas.start(directory, 1, Replicas.SMALL)) {
       RatisReplica replica = replicas.get(0);
       replicas.leader();

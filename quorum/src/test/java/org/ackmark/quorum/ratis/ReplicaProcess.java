@@ -65,7 +65,7 @@ final class ReplicaProcess implements AutoCloseable {
   void kill() throws InterruptedException {
     process.destroyForcibly();
     if (!process.waitFor(30, TimeUnit.SECONDS)) {
-      throw new IllegalStateException("pid=" + process.pid() + " lives on");
+      throw new IllegalStateException("pid=" + process.pid() + " is still running");
     }
   }
 

@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 
 /** N replicas in this process, each on a port of the loopback and in a directory of its own. */
 final class Replicas implements AutoCloseable {
-  /** Small, and patient enough for a machine that does other things too. */
+  /** Small, with timeouts long enough for a machine that does other things too. */
   static final RatisOptions SMALL =
       RatisOptions.DEFAULTS
           .withLog(RatisStore.MAX_RECORD_BYTES, 1_000_000)
@@ -61,7 +61,7 @@ final class Replicas implements AutoCloseable {
     replicas[index] = RatisReplica.open(group, index, directory(index), options);
   }
 
-  /** Ends one without telling the others. */
+  /** Ends one without notifying the others. */
   void stop(int index) throws IOException {
     replicas[index].close();
     replicas[index] = null;
@@ -77,7 +77,7 @@ final class Replicas implements AutoCloseable {
 
   /** Waits for one that leads. */
   int leader() {
-    AtomicInteger found = new AtomicInteger(); // a second look may fall into the next election
+    AtomicInteger found = new AtomicInteger(); // a second check may fall into the next election
     await(
         "a leader",
         () -> {

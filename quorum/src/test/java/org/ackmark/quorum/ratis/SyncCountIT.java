@@ -200,7 +200,7 @@ class SyncCountIT {
         .orElseThrow();
   }
 
-  /** An election that is under way has raised the term, but has not started its segments yet. */
+  /** An election that is in progress has raised the term, but has not started its segments yet. */
   private static long loggedTerm(Replicas replicas) {
     return replicas.up().stream()
         .mapToLong(replica -> replica.division().getRaftLog().getLastEntryTermIndex().getTerm())

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 class AvailabilityScenarioTest {
   private static final Quorum MAJORITY = Quorum.majority(3);
   private static final Duration TIMEOUT = Duration.ofMillis(100);
-  private static final Duration PATIENT = Duration.ofSeconds(1);
+  private static final Duration LONG_TIMEOUT = Duration.ofSeconds(1);
 
   private final Cities cities = Cities.three();
 
@@ -136,8 +136,8 @@ class AvailabilityScenarioTest {
   /** A connection that breaks loses what was on its way; the next one does not know of it. */
   @Test
   void shouldAskOnceMoreWhatTheNetworkLostWhereItIsKnownToLose() {
-    RegisterOptions once = RegisterOptions.abd(THREE, Quorum.majority(3)).withTimeout(PATIENT);
-    assertEquals(PATIENT.toNanos(), outageNs(ALICE, once));
+    RegisterOptions once = RegisterOptions.abd(THREE, Quorum.majority(3)).withTimeout(LONG_TIMEOUT);
+    assertEquals(LONG_TIMEOUT.toNanos(), outageNs(ALICE, once));
     Duration retry = Duration.ofMillis(100);
     assertTrue(outageNs(BOB, once.withRetry(retry)) <= 2 * retry.toNanos());
   }
@@ -150,7 +150,7 @@ class AvailabilityScenarioTest {
     CompletionStage<Boolean> write = store.putAsync(Bytes.utf8("title"), Bytes.utf8("v"));
     cities.cluster.loop().runFor(Duration.ofMillis(50));
     cities.heal();
-    cities.cluster.loop().runUntil(write.toCompletableFuture()::isDone, PATIENT);
+    cities.cluster.loop().runUntil(write.toCompletableFuture()::isDone, LONG_TIMEOUT);
     return cities.cluster.loop().nowNs() - startedNs;
   }
 
@@ -217,7 +217,7 @@ class AvailabilityScenarioTest {
     cities.settle();
     assertEquals("new", cities.copy(BYZANTIUM, "title"));
     assertEquals("old", cities.copy(BYZANTIUM, "author"));
-    // three were asked, and the two not yet known to hold it were told
+    // three were asked, and the two not yet known to hold it were updated
     assertEquals(10, cities.cluster.network().sent() - before);
     before = cities.cluster.network().sent();
     assertEquals("new", cities.get(alice, "title"));

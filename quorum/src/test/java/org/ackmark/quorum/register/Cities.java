@@ -43,7 +43,7 @@ final class Cities implements AutoCloseable {
   private static final long REPLAY_EVERY_NS = 20_000_000;
 
   final SimCluster cluster;
-  private final Map<NodeId, LogStore> copies = new HashMap<>(); // of the present life
+  private final Map<NodeId, LogStore> copies = new HashMap<>(); // of the present incarnation
   private final Map<NodeId, HintStore> hints = new HashMap<>();
   private final Map<NodeId, RegisterStore> coordinators = new HashMap<>();
 
@@ -115,7 +115,7 @@ final class Cities implements AutoCloseable {
         });
   }
 
-  /** Makes the coordinator of one life. */
+  /** Makes the coordinator of one incarnation. */
   @FunctionalInterface
   interface Starting {
     Started on(SimHost host) throws IOException, InterruptedException;
@@ -134,7 +134,7 @@ final class Cities implements AutoCloseable {
     return coordinator(id);
   }
 
-  /** The coordinator of the present life. */
+  /** The coordinator of the present incarnation. */
   RegisterStore coordinator(NodeId id) {
     return coordinators.get(id);
   }

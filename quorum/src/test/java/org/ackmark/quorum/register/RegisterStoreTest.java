@@ -118,10 +118,10 @@ class RegisterStoreTest {
 
   @Test
   void shouldGoOnWithoutAMinorityAndFailWithoutAMajority() throws Exception {
-    RegisterStore patient = client(Cities.BOB);
+    RegisterStore longTimeout = client(Cities.BOB);
     network.leave(Cities.ATHENS);
-    patient.put(A, ONE);
-    assertEquals(Optional.of(ONE), patient.get(A));
+    longTimeout.put(A, ONE);
+    assertEquals(Optional.of(ONE), longTimeout.get(A));
     network.leave(Cities.BYZANTIUM);
     RegisterStore store = client(Cities.ALICE, Duration.ofMillis(500));
     QuorumNotReachedException failure;

@@ -25,14 +25,14 @@ import org.ackmark.wal.Level;
 import org.ackmark.wal.Variant;
 
 /**
- * Three clients, each with two operations under way at a time, on one to three keys, while things
+ * Three clients, each with two operations in flight at a time, on one to three keys, while things
  * break: one run of it, as a seed decides. In the end all is mended, and each client reads each
  * key. Each run has another selection of the kinds of faults, at another pace: what hides behind
  * many faults shows with few (swarm testing: Groce and others, ISSTA 2012).
  */
 final class Schedule {
   static final int OPERATIONS = 200;
-  static final int MOST_KEYS = 3;
+  static final int MAX_KEYS = 3;
 
   private static final List<NodeId> CLIENTS = List.of(Cities.ALICE, Cities.BOB, Cities.CAROL);
   private static final int LANES = 2;
@@ -60,7 +60,7 @@ final class Schedule {
     this.cities = new Cities(cluster);
     this.recorder = HistoryRecorder.ordered(cluster.loop()::nowNs);
     this.plan = new FaultPlan(cluster, some(setup.faults()), pace(), random.nextLong());
-    this.keys = 1 + random.nextInt(MOST_KEYS);
+    this.keys = 1 + random.nextInt(MAX_KEYS);
   }
 
   /** About half of them, at least one. */
@@ -161,7 +161,7 @@ final class Schedule {
     cluster.runFor(Setup.TIMEOUT.multipliedBy(2));
     plan.stop();
     lanes.forEach(Lane::readAll);
-    cluster.runFor(Setup.TIMEOUT.multipliedBy(2 * MOST_KEYS));
+    cluster.runFor(Setup.TIMEOUT.multipliedBy(2 * MAX_KEYS));
   }
 
   private void runUntil(BooleanSupplier condition) {

@@ -53,8 +53,8 @@ class ScheduleIT {
     private final Map<Outcome, Long> outcomes = new EnumMap<>(Outcome.class);
     private long failedWrites;
     private int schedules;
-    private int leastOverlappingPercent = 100;
-    private int leastOperations = Integer.MAX_VALUE;
+    private int minOverlappingPercent = 100;
+    private int minOperations = Integer.MAX_VALUE;
 
     void add(Schedule.Result result) {
       schedules++;
@@ -68,8 +68,8 @@ class ScheduleIT {
               .operations()
               .filter(o -> o.isWrite() && o.outcome() == Outcome.FAIL)
               .count();
-      leastOverlappingPercent = Math.min(leastOverlappingPercent, result.overlappingPercent());
-      leastOperations = Math.min(leastOperations, result.history().size());
+      minOverlappingPercent = Math.min(minOverlappingPercent, result.overlappingPercent());
+      minOperations = Math.min(minOperations, result.history().size());
     }
 
     @Override
@@ -80,8 +80,8 @@ class ScheduleIT {
               schedulesWith,
               outcomes,
               failedWrites,
-              leastOverlappingPercent,
-              leastOperations);
+              minOverlappingPercent,
+              minOperations);
     }
   }
 
@@ -102,8 +102,8 @@ class ScheduleIT {
   }
 
   private static void assertDidWork(Tally tally) {
-    assertTrue(tally.leastOperations >= Schedule.OPERATIONS, tally::toString);
-    assertTrue(tally.leastOverlappingPercent >= 30, tally::toString);
+    assertTrue(tally.minOperations >= Schedule.OPERATIONS, tally::toString);
+    assertTrue(tally.minOverlappingPercent >= 30, tally::toString);
     for (FaultKind kind : FaultKind.values()) {
       int with = tally.schedulesWith.getOrDefault(kind, 0);
       assertTrue(with * 10 >= tally.schedules, () -> kind + " fired too seldom: " + tally);

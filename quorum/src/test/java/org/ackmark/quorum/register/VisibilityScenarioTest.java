@@ -26,7 +26,7 @@ import org.ackmark.wal.store.Bytes;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What readers see of writes that are under way, or failed on the way, and what is legal of it. */
+/** What readers see of writes that are in flight, or failed on the way, and what is legal of it. */
 class VisibilityScenarioTest {
   private static final Quorum MAJORITY = Quorum.majority(3);
   private static final Duration TIMEOUT = Duration.ofMillis(100);
@@ -72,7 +72,7 @@ class VisibilityScenarioTest {
 
   /** Q8: asynchronous repair does not keep a later read of somebody else from an older value. */
   @Test
-  void shouldLetALaterReadBeOlderWhileAnAsynchronousRepairIsUnderWay() {
+  void shouldLetALaterReadBeOlderWhileAnAsynchronousRepairIsInFlight() {
     RegisterStore atAlice = lww(ALICE, ReadRepair.ASYNC);
     RegisterStore atBob = lww(BOB, ReadRepair.ASYNC);
     incomplete(atAlice);

@@ -48,7 +48,7 @@ final class ReplicaSample {
     void accept(Wal log) throws Exception;
   }
 
-  private static final LogOptions PATIENT =
+  private static final LogOptions LONG_TIMEOUT =
       LogOptions.DEFAULTS.withTimes(Duration.ofMinutes(1), LogOptions.DEFAULTS.retry());
 
   private ReplicaSample() {}
@@ -103,7 +103,7 @@ final class ReplicaSample {
               network,
               timer,
               Workers.threads(leader.name()),
-              PATIENT);
+              LONG_TIMEOUT);
       LogOpener opener = QuorumWal.opener(cluster, copies, false, own -> network.join(leader, own));
       try (Wal log = opener.open(disks.get(leader), 0)) {
         use.accept(log);

@@ -36,7 +36,7 @@ class SimClusterTest {
 
   private final SimCluster cluster = new SimCluster(1, LinkQuality.steady(HOP));
   private final List<String> heard = new ArrayList<>();
-  private LogStore store; // of the node's present life
+  private LogStore store; // of the node's present incarnation
   private SimHost host;
 
   @AfterEach
@@ -130,7 +130,7 @@ class SimClusterTest {
   }
 
   @Test
-  void shouldAnswerNobodyWhileDownAndForgetTimersAndRepliesOfAnEarlierLife() {
+  void shouldAnswerNobodyWhileDownAndForgetTimersAndRepliesOfAnEarlierIncarnation() {
     SimNode alice = client();
     SimNode athens = echo(ATHENS);
     host.timer().schedule(HOP.toNanos(), () -> heard.add("timer"));

@@ -42,14 +42,14 @@ final class FuzzedNode implements Closeable {
   static final NodeId BYZANTIUM = new NodeId(1, "byzantium");
   static final NodeId ALICE = new NodeId(10, "alice");
   static final NodeId STRANGER = new NodeId(11, "stranger");
-  static final int MOST_PAYLOAD_BYTES = 1 << 16;
+  static final int MAX_PAYLOAD_BYTES = 1 << 16;
   static final TcpOptions OPTIONS =
       TcpOptions.of("hellas")
           .withSecret(Secret.of("correct horse battery staple"))
-          .withBounds(new TcpOptions.Bounds(MOST_PAYLOAD_BYTES, 1 << 20, 64));
+          .withBounds(new TcpOptions.Bounds(MAX_PAYLOAD_BYTES, 1 << 20, 64));
 
   /** Longer than a busy machine keeps threads waiting; a request that is lost is noticed. */
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private static final LogOpener LOGS =
       LogOpener.of(WalOptions.of(Variant.GROUP).withSegmentBytes(1 << 20));
@@ -106,7 +106,7 @@ final class FuzzedNode implements Closeable {
   /** Alice's, all on athens. */
   RegisterStore registers() {
     RegisterOptions options =
-        RegisterOptions.abd(List.of(ATHENS), Quorum.majority(1)).withTimeout(PATIENCE);
+        RegisterOptions.abd(List.of(ATHENS), Quorum.majority(1)).withTimeout(TIMEOUT);
     return new RegisterStore(ALICE, 1, options, alices, timer);
   }
 
@@ -120,7 +120,7 @@ final class FuzzedNode implements Closeable {
             byzantiums,
             timer,
             Workers.threads("byzantium"),
-            LogOptions.DEFAULTS.withTimes(PATIENCE, LogOptions.DEFAULTS.retry()));
+            LogOptions.DEFAULTS.withTimes(TIMEOUT, LogOptions.DEFAULTS.retry()));
     LogOpener opener = QuorumWal.opener(cluster, LOGS, false, _ -> {});
     return (QuorumWal) opener.open(new SimDisk("byzantium"), 0);
   }

@@ -24,7 +24,7 @@ import org.ackmark.wal.store.KeyValue;
 
 /**
  * Sends a node requests, some of them damaged, and sees that it does with each connection what was
- * foretold: ends it, or goes on serving it. For one thread.
+ * predicted: ends it, or goes on serving it. For one thread.
  */
 final class Fuzzer {
   static final Codecs CODECS = new Codecs(List.of(new LogCodec(), new RegisterCodec()));
@@ -32,7 +32,7 @@ final class Fuzzer {
   /** Nobody else's keys begin like this one. */
   static final Bytes PROBED = Bytes.utf8("g");
 
-  private static final int MOST_FRAMES = 48;
+  private static final int MAX_FRAMES = 48;
   private static final int DAMAGED_ONE_IN = 8;
   private static final int REPEATED_IDS = 8;
 
@@ -79,7 +79,7 @@ final class Fuzzer {
   }
 
   /** What one session lets through. */
-  record Session(String name, Predicate<Message> sound, Predicate<Message> harmless) {}
+  record Session(String name, Predicate<Message> valid, Predicate<Message> harmless) {}
 
   /** A replica that nobody relies on, and the registers, whose other keys are somebody's. */
   static final Session GARBAGE =
@@ -137,15 +137,15 @@ final class Fuzzer {
     byte[] damaged = all[random.nextInt(all.length)].of(right, random);
     Predicate<Message> harmful = message -> !session.harmless.test(message);
     boolean harms =
-        Foretold.of(damaged, options.bounds().payloadBytes(), CODECS, harmful).fate()
-            == Foretold.Fate.LIVES;
+        Prediction.of(damaged, options.bounds().payloadBytes(), CODECS, harmful).fate()
+            == Prediction.Fate.STAYS_OPEN;
     return harms ? right : damaged;
   }
 
   /** Frames of one connection: some of them twice, some in another order. */
   private byte[] burst(Session session) {
     List<byte[]> frames = new ArrayList<>();
-    int count = 1 + random.nextInt(MOST_FRAMES);
+    int count = 1 + random.nextInt(MAX_FRAMES);
     for (int i = 0; i < count; i++) {
       frames.add(frame(session));
     }
@@ -158,15 +158,16 @@ final class Fuzzer {
     return bytes.toByteArray();
   }
 
-  /** One connection of a member; returns how many frames the node has looked at. */
+  /** One connection of a member; returns how many frames the node has read. */
   int asMember(Session session) throws IOException {
     byte[] bytes = burst(session);
-    Foretold foretold = Foretold.of(bytes, options.bounds().payloadBytes(), CODECS, session.sound);
+    Prediction prediction =
+        Prediction.of(bytes, options.bounds().payloadBytes(), CODECS, session.valid);
     TcpOptions here = options.withSession(session.name);
-    try (RawPeer peer = RawPeer.member(address, here, self, node).patient(timeoutMs)) {
+    try (RawPeer peer = RawPeer.member(address, here, self, node).withTimeout(timeoutMs)) {
       peer.send(bytes);
-      switch (foretold.fate()) {
-        case LIVES -> requireAnswer(peer, session);
+      switch (prediction.fate()) {
+        case STAYS_OPEN -> requireAnswer(peer, session);
         case WAITS -> {
           peer.end();
           requireEnd(peer);
@@ -177,9 +178,9 @@ final class Fuzzer {
         }
       }
     } catch (SocketTimeoutException e) {
-      throw new AssertionError("the node does nothing about " + foretold, e);
+      throw new AssertionError("the node does nothing about " + prediction, e);
     }
-    return foretold.frames();
+    return prediction.frames();
   }
 
   private void requireAnswer(RawPeer peer, Session session) throws IOException {
@@ -211,7 +212,7 @@ final class Fuzzer {
     byte[] hello = RawPeer.hello(options.withSession(GARBAGE.name), self, node);
     byte[] said = random.nextBoolean() ? hello : mutated(hello);
     int frames = 1;
-    try (RawPeer peer = RawPeer.stranger(address).patient(timeoutMs)) {
+    try (RawPeer peer = RawPeer.stranger(address).withTimeout(timeoutMs)) {
       peer.send(said);
       if (random.nextBoolean()) {
         peer.send(frame(GARBAGE));
@@ -235,10 +236,10 @@ final class Fuzzer {
     return all[random.nextInt(all.length)].of(frame, random);
   }
 
-  /** Whether the replica that nobody relies on still promises, whatever it was told. */
+  /** Whether the replica that nobody relies on still promises, whatever it was sent. */
   boolean promisesStill() throws IOException {
     TcpOptions here = options.withSession(GARBAGE.name);
-    try (RawPeer peer = RawPeer.member(address, here, self, node).patient(timeoutMs)) {
+    try (RawPeer peer = RawPeer.member(address, here, self, node).withTimeout(timeoutMs)) {
       Message reply = null;
       for (int i = 0; i < 2 && !LogMessages.isPromise(reply); i++) {
         peer.send(RawPeer.request(CODECS, ++lastProbe, log.prepare()));

@@ -35,8 +35,8 @@ enum Mutation {
     @Override
     byte[] of(byte[] frame, SplittableRandom random) {
       byte[] bytes = frame.clone();
-      long[] telling = {0, -1, 1, Integer.MAX_VALUE, Long.MAX_VALUE, Long.MIN_VALUE, 1L << 62};
-      long number = telling[random.nextInt(telling.length)];
+      long[] edgeCases = {0, -1, 1, Integer.MAX_VALUE, Long.MAX_VALUE, Long.MIN_VALUE, 1L << 62};
+      long number = edgeCases[random.nextInt(edgeCases.length)];
       boolean large = random.nextBoolean();
       int at = Frame.HEADER_BYTES + random.nextInt(Math.max(1, bytes.length - 32));
       if (at + (large ? 8 : 4) > bytes.length) {

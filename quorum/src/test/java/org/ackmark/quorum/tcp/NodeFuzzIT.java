@@ -43,7 +43,7 @@ class NodeFuzzIT {
   private static final long SEED = Long.getLong("seed", 20_261_123);
   private static final int STRANGERS_PERCENT = 10;
   private static final int FOLLOWED_PERCENT = 10;
-  private static final long MOST_HEAP_BYTES = 192 << 20;
+  private static final long MAX_HEAP_BYTES = 192 << 20;
 
   private final Queue<String> leaks = new ConcurrentLinkedQueue<>();
   private ResourceLeakDetector.Level level;
@@ -122,7 +122,7 @@ class NodeFuzzIT {
     provokeLeakReports();
     assertEquals(List.of(), List.copyOf(leaks), "seed=" + SEED);
     assertEquals(List.of(), List.copyOf(node.failures), "seed=" + SEED);
-    assertTrue(heapBytes.getLast() - heapBytes.getFirst() < MOST_HEAP_BYTES, heapBytes::toString);
+    assertTrue(heapBytes.getLast() - heapBytes.getFirst() < MAX_HEAP_BYTES, heapBytes::toString);
   }
 
   private static int burst(Fuzzer fuzzer, int percent) throws IOException {
@@ -177,7 +177,7 @@ class NodeFuzzIT {
   }
 
   /**
-   * What was dropped without being released is told of at the next allocation after a collection.
+   * What was dropped without being released is reported at the next allocation after a collection.
    */
   private static void provokeLeakReports() throws InterruptedException {
     UnpooledByteBufAllocator allocator = new UnpooledByteBufAllocator(true, false);
@@ -214,12 +214,12 @@ class NodeFuzzIT {
   @Test
   void shouldNoticeAServiceThatThrows() throws Exception {
     UnaryOperator<Service> spoiled =
-        sound ->
+        correct ->
             (from, request, replier) -> {
               if (request instanceof RegisterMessage.StoreHint) {
                 throw new IllegalStateException("spoiled");
               }
-              sound.handle(from, request, replier);
+              correct.handle(from, request, replier);
             };
     try (FuzzedNode node = new FuzzedNode(FuzzedNode.OPTIONS, spoiled)) {
       Fuzzer fuzzer = fuzzer(node, RawPeer.TIMEOUT_MS);

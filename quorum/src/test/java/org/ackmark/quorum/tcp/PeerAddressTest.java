@@ -12,7 +12,7 @@ class PeerAddressTest {
   /** Otherwise the node would never try to connect again. */
   @Test
   void shouldEndALookUpWhateverTheNameServiceThrows() {
-    IllegalStateException broken = new IllegalStateException("as told");
+    IllegalStateException broken = new IllegalStateException("injected");
     PeerAddress place =
         new PeerAddress(
             InetSocketAddress.createUnresolved("athens.invalid", 1),

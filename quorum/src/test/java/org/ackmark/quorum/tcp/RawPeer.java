@@ -117,7 +117,7 @@ final class RawPeer implements Closeable {
   }
 
   /** Waits less for what may never come. */
-  RawPeer patient(int timeoutMs) throws IOException {
+  RawPeer withTimeout(int timeoutMs) throws IOException {
     socket.setSoTimeout(timeoutMs);
     return this;
   }

@@ -150,7 +150,7 @@ class TcpNetworkIT {
   }
 
   @Test
-  void shouldTellOfARefusedFrameOnce() throws Exception {
+  void shouldReportARefusedFrameOnce() throws Exception {
     TcpOptions little = OPTIONS.withBounds(new Bounds(1 << 20, 1 << 20, 8));
     AtomicInteger connections = new AtomicInteger();
     Admission counting =
@@ -182,7 +182,7 @@ class TcpNetworkIT {
   @Test
   void shouldSayWhenAllThatCameTogetherIsHandled() throws Exception {
     Queue<Service.Replier> held = new ConcurrentLinkedQueue<>();
-    Service patient =
+    Service batching =
         new Service() {
           @Override
           public void handle(NodeId from, Message request, Replier replier) {
@@ -195,7 +195,7 @@ class TcpNetworkIT {
             held.clear();
           }
         };
-    InetSocketAddress address = network(ATHENS, OPTIONS).listen(ANY_PORT, (_, _) -> patient);
+    InetSocketAddress address = network(ATHENS, OPTIONS).listen(ANY_PORT, (_, _) -> batching);
     TcpNetwork client = network(BYZANTIUM, OPTIONS);
     client.reach(ATHENS, address);
     awaitReachable(client, ATHENS);
@@ -213,7 +213,7 @@ class TcpNetworkIT {
   }
 
   @Test
-  void shouldTellWhoAsksAndInWhichSession() throws Exception {
+  void shouldReportWhoAsksAndInWhichSession() throws Exception {
     CompletableFuture<String> asker = new CompletableFuture<>();
     InetSocketAddress address =
         network(ATHENS, OPTIONS)
@@ -227,7 +227,7 @@ class TcpNetworkIT {
   }
 
   @Test
-  void shouldReachANodeAgainThatComesBackWithoutBeingToldSo() throws Exception {
+  void shouldReachANodeAgainThatComesBackUnannounced() throws Exception {
     try (HeldPort port = new HeldPort()) {
       InetSocketAddress address = port.at("127.0.0.1");
       TcpNetwork first = network(ATHENS, OPTIONS);

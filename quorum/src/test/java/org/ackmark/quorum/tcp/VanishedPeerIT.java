@@ -33,10 +33,10 @@ class VanishedPeerIT {
   private static final NodeId CYRENE = new NodeId(2, "cyrene");
   private static final InetSocketAddress ANY_PORT =
       new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-  private static final TcpOptions PATIENT =
+  private static final TcpOptions LONG_TIMEOUT =
       TcpOptions.of("hellas").withSecret(Secret.of("correct horse battery staple"));
   private static final TcpOptions OPTIONS =
-      PATIENT.withTimes(PATIENT.times().withSilence(Duration.ofMillis(200)));
+      LONG_TIMEOUT.withTimes(LONG_TIMEOUT.times().withSilence(Duration.ofMillis(200)));
   private static final Service ECHO = (_, request, replier) -> replier.reply(request);
 
   private final List<AutoCloseable> opened = new ArrayList<>();
@@ -101,9 +101,9 @@ class VanishedPeerIT {
   /** What they are for shows {@link HeartbeatsTest}, with a clock of its own. */
   @Test
   void shouldSendHeartbeatsToANodeThatWaitsForThem() throws Exception {
-    InetSocketAddress address = network(ATHENS, PATIENT).listen(ANY_PORT, (_, _) -> ECHO);
+    InetSocketAddress address = network(ATHENS, LONG_TIMEOUT).listen(ANY_PORT, (_, _) -> ECHO);
     Duration silence = Duration.ofMillis(80);
-    try (RawPeer idle = RawPeer.member(address, PATIENT, silence, BYZANTIUM, ATHENS)) {
+    try (RawPeer idle = RawPeer.member(address, LONG_TIMEOUT, silence, BYZANTIUM, ATHENS)) {
       for (int i = 0; i < 3; i++) {
         assertEquals(FrameKind.HEARTBEAT, idle.read().kind());
       }
@@ -192,10 +192,10 @@ class VanishedPeerIT {
   @Test
   void shouldAskForANameUntilItIsKnown() throws Exception {
     InetSocketAddress address = network(ATHENS, OPTIONS).listen(ANY_PORT, (_, _) -> ECHO);
-    BlockingQueue<String> told = new LinkedBlockingQueue<>();
+    BlockingQueue<String> reported = new LinkedBlockingQueue<>();
     TcpNetwork client =
         new TcpNetwork(
-            BYZANTIUM, OPTIONS, List.of(new TextCodec()), (_, reason) -> told.add(reason));
+            BYZANTIUM, OPTIONS, List.of(new TextCodec()), (_, reason) -> reported.add(reason));
     opened.add(client);
     AtomicInteger questions = new AtomicInteger();
     client.reach(
@@ -209,17 +209,18 @@ class VanishedPeerIT {
         });
     await(true, client);
     assertEquals(3, questions.get());
-    assertEquals("no host is known by the name 'athens.invalid'", told.take());
+    assertEquals("no host is known by the name 'athens.invalid'", reported.take());
   }
 
   @Test
-  void shouldTellOnceOfABrokenConnectionHoweverMuchWaitedForIt() throws Exception {
-    TcpOptions trusting = PATIENT.withTimes(PATIENT.times().withSilence(Duration.ofHours(1)));
+  void shouldReportABrokenConnectionOnceHoweverMuchWaitedForIt() throws Exception {
+    TcpOptions trusting =
+        LONG_TIMEOUT.withTimes(LONG_TIMEOUT.times().withSilence(Duration.ofHours(1)));
     Relay cable = relay(network(ATHENS, trusting).listen(ANY_PORT, (_, _) -> ECHO));
-    BlockingQueue<String> told = new LinkedBlockingQueue<>();
+    BlockingQueue<String> reported = new LinkedBlockingQueue<>();
     TcpNetwork client =
         new TcpNetwork(
-            BYZANTIUM, trusting, List.of(new TextCodec()), (_, reason) -> told.add(reason));
+            BYZANTIUM, trusting, List.of(new TextCodec()), (_, reason) -> reported.add(reason));
     opened.add(client);
     client.reach(ATHENS, cable.address());
     await(true, client);
@@ -230,9 +231,9 @@ class VanishedPeerIT {
     }
     CompletableFuture.runAsync(() -> {}, client.thread()).join(); // all that was sent waits there
     cable.reset();
-    String first = told.take();
+    String first = reported.take();
     assertTrue(first.matches("broken: .*; frames not sent: [1-9][0-9]+"), first);
     await(false, client);
-    assertEquals(List.of(), List.copyOf(told));
+    assertEquals(List.of(), List.copyOf(reported));
   }
 }

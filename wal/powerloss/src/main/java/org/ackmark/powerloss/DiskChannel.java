@@ -353,7 +353,8 @@ final class DiskChannel extends FileChannel {
 
   @Override
   public FileLock lock(long from, long size, boolean shared) throws IOException {
-    return tryLock(from, size, shared); // whoever could hold it is in this process, and so is told
+    return tryLock(
+        from, size, shared); // whoever could hold it is in this process, and so gets an exception
   }
 
   @Override

@@ -96,7 +96,7 @@ public final class PowerLossFileSystem extends FileSystem {
     void run() throws Exception;
   }
 
-  /** Tells whether what a loss of power has left is right. */
+  /** Checks whether what a loss of power has left is right. */
   @FunctionalInterface
   public interface Check {
     /**
@@ -176,7 +176,7 @@ public final class PowerLossFileSystem extends FileSystem {
   /**
    * The disk below. It can be cut off at an operation ({@link SimDisk#crashAt}), so that the code
    * under test gets an exception there; it can fail, lie or be full ({@link SimDisk#faults}); and
-   * it tells what is not synced ({@link SimDisk#unsynced}).
+   * it reports what is not synced ({@link SimDisk#unsynced}).
    */
   public SimDisk disk() {
     return disk;

@@ -30,7 +30,7 @@ import org.ackmark.wal.sim.Strictness;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a loss of power leaves of a program's files, and what a test is told of it. */
+/** What a loss of power leaves of a program's files, and what is reported to a test. */
 class PowerLossFileSystemTest {
   private final PowerLossFileSystem disk = new PowerLossFileSystem();
   private final Path top = disk.getPath("/");

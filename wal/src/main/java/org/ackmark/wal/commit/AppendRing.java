@@ -33,7 +33,7 @@ final class AppendRing {
   /** Short compared with the time a group spends on the device, long compared with a claim. */
   private static final int SPINS_BEFORE_YIELD = 100;
 
-  /** The most memory that oversized records may use at a time: enough for two of the largest. */
+  /** The maximum memory that oversized records may use at a time: enough for two of the largest. */
   private static final long MAX_OVERSIZED_BYTES = 2L * EntryHeader.MAX_PAYLOAD_BYTES + PAGE_BYTES;
 
   /** Set in a slot whose record has memory of its own; positions are multiples of 8. */

@@ -15,11 +15,11 @@ public interface CommitPolicy {
   /** Called by an appending thread that found the ring full; writes records to free space. */
   void makeRoom() throws IOException;
 
-  /** Writes every record up to {@code lsn}, in order, and returns when no write is under way. */
+  /** Writes every record up to {@code lsn}, in order, and returns when no write is in flight. */
   void writeTo(long lsn) throws IOException;
 
   /**
-   * Stops all writing until {@link #resume}; returns when no write is under way, or the log has
+   * Stops all writing until {@link #resume}; returns when no write is in flight, or the log has
    * ended.
    */
   default void pause() {}

@@ -15,7 +15,7 @@ final class Committer {
   private final BooleanSupplier hasWork;
   private final Step round;
   private final long spinNs;
-  private final LongSupplier patienceNs;
+  private final LongSupplier pollIntervalNs;
   private final Parking parking = new Parking();
   private final BooleanSupplier ready = this::isReady;
   private volatile Thread thread;
@@ -31,20 +31,22 @@ final class Committer {
     this(progress, name, hasWork, round, spinNs, () -> 0);
   }
 
-  /** Creates a thread that also looks for work each {@code patienceNs}; 0: only when signalled. */
+  /**
+   * Creates a thread that also polls for work every {@code pollIntervalNs}; 0: only when signalled.
+   */
   Committer(
       Progress progress,
       String name,
       BooleanSupplier hasWork,
       Step round,
       long spinNs,
-      LongSupplier patienceNs) {
+      LongSupplier pollIntervalNs) {
     this.progress = progress;
     this.name = name;
     this.hasWork = hasWork;
     this.round = round;
     this.spinNs = spinNs;
-    this.patienceNs = patienceNs;
+    this.pollIntervalNs = pollIntervalNs;
   }
 
   private boolean isReady() {
@@ -72,7 +74,7 @@ final class Committer {
   private void work() {
     while (!closed) {
       try {
-        parking.await(ready, spinNs, patienceNs);
+        parking.await(ready, spinNs, pollIntervalNs);
         if (!closed) {
           round.run();
         }

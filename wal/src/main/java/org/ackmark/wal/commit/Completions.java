@@ -133,7 +133,7 @@ final class Completions {
       return false;
     }
     try {
-      brief.tell(ended);
+      brief.notifyListeners(ended);
     } finally {
       briefCaller = null;
     }
@@ -144,16 +144,16 @@ final class Completions {
     return closed || !cutListeners.isEmpty() || listeners.isReached() || brief.isReached();
   }
 
-  /** Outlives every error, because only this thread can tell the listeners of it. */
+  /** Outlives every error, because only this thread can notify the listeners of it. */
   private void work() {
     while (true) {
       try {
         if (closed) {
-          tellLast();
+          notifyLast();
           return;
         }
         parking.await(ready, listeners.awaits(Level.WRITTEN) ? SPIN_NS : 0);
-        tell(progress.ended());
+        notifyListeners(progress.ended());
         Thread.interrupted(); // a listener's interrupt is not for later ones
         whenDone.run();
       } catch (Throwable e) {
@@ -162,23 +162,23 @@ final class Completions {
     }
   }
 
-  private void tellLast() {
+  private void notifyLast() {
     listeners.close();
     brief.close();
     IOException ended = progress.ended();
-    tell(
+    notifyListeners(
         ended != null
             ? ended
             : new WalClosedException("the log was closed before this level was reached"));
   }
 
-  private void tell(IOException ended) {
+  private void notifyListeners(IOException ended) {
     if (brief.isReached() || ended != null) {
       while (!callBrief(ended)) {
         Parking.rest(); // brief listeners return soon
       }
     }
-    listeners.tell(ended);
+    listeners.notifyListeners(ended);
     for (Runnable cutListener = cutListeners.poll();
         cutListener != null;
         cutListener = cutListeners.poll()) {

@@ -50,7 +50,7 @@ final class GroupCommit implements CommitPolicy {
             this::hasWork,
             this::leadNext,
             SPIN_NS,
-            reunion::patienceNs);
+            reunion::pollIntervalNs);
     progress.completions().afterListeners(this::leadAfterListeners);
   }
 

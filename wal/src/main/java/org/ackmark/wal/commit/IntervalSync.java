@@ -15,14 +15,14 @@ import org.ackmark.wal.io.Joining;
  * the device works on one half while writers fill the other.
  */
 final class IntervalSync extends NeverSync {
-  private static final long LOOK_MS = 1000;
+  private static final long POLL_INTERVAL_MS = 1000;
   private static final long NONE = Long.MAX_VALUE;
 
   /** A write is at most this fraction of the byte limit, so writers hardly notice the parts. */
   private static final int WRITES_IN_LAG = 8;
 
   /** The fraction of the lag that is left for callers to learn of an acknowledgement. */
-  private static final int TELLING_IN_LAG = 10;
+  private static final int NOTIFICATIONS_IN_LAG = 10;
 
   private final Progress progress;
   private final long pauseNs;
@@ -45,7 +45,7 @@ final class IntervalSync extends NeverSync {
     super(core);
     WalOptions options = core.options();
     this.progress = core.progress();
-    this.lagNs = options.lagNs() - options.lagNs() / TELLING_IN_LAG;
+    this.lagNs = options.lagNs() - options.lagNs() / NOTIFICATIONS_IN_LAG;
     this.pauseNs = Math.min(options.intervalNs(), Math.max(1, options.lagNs() / 2));
     this.lagBytes = options.lagBytes();
     this.writeCapBytes = Math.clamp(lagBytes / WRITES_IN_LAG, 1, options.groupCapBytes());
@@ -119,7 +119,7 @@ final class IntervalSync extends NeverSync {
   private synchronized void awaitSync() throws IOException, InterruptedException {
     progress.requireWorking();
     hurry();
-    wait(closed ? 1 : LOOK_MS); // after closing, the closing thread syncs
+    wait(closed ? 1 : POLL_INTERVAL_MS); // after closing, the closing thread syncs
   }
 
   private void hurry() {
@@ -146,13 +146,13 @@ final class IntervalSync extends NeverSync {
   private synchronized boolean awaitTurn() {
     while (!closed && !hurried && progress.writtenLsn() == progress.durableLsn()) {
       idle = true;
-      waitQuietly(LOOK_MS);
+      waitQuietly(POLL_INTERVAL_MS);
     }
     idle = false;
     long dueNs = Math.min(oldestNs(), System.nanoTime()) + pauseNs;
     long left;
     while (!closed && !hurried && (left = dueNs - System.nanoTime()) > 0) {
-      waitQuietly(Math.clamp(left / 1_000_000, 1, LOOK_MS));
+      waitQuietly(Math.clamp(left / 1_000_000, 1, POLL_INTERVAL_MS));
     }
     hurried = false;
     syncingBytes = core().writtenBytes();

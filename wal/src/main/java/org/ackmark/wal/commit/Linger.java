@@ -17,7 +17,7 @@ final class Linger {
 
   private static final int MEASURED_ROUNDS = 64;
   private static final int FIRST_STAY_ROUNDS = 64;
-  private static final int LONGEST_STAY_ROUNDS = 8192;
+  private static final int MAX_STAY_ROUNDS = 8192;
 
   /**
    * The other method must take less than this fraction of the time to be kept; smaller differences
@@ -26,7 +26,7 @@ final class Linger {
   private static final double CLEARLY = 0.95;
 
   /** A round counts as at most this many syncs: in the rest of the time the log was idle. */
-  private static final int MOST_SYNCS_OF_A_ROUND = 4;
+  private static final int MAX_SYNCS_PER_ROUND = 4;
 
   /** Ample time to wake the application's thread, and for it to append one record. */
   private static final long HAND_OVER_NS = 500_000;
@@ -80,7 +80,7 @@ final class Linger {
    */
   void ended(long records, long waiting, long elapsedNs, long nowNs) {
     syncNs = syncNs == 0 ? (double) elapsedNs : syncNs + ((double) elapsedNs - syncNs) / 8;
-    double roundNs = Math.min((double) (nowNs - endedNs), MOST_SYNCS_OF_A_ROUND * syncNs);
+    double roundNs = Math.min((double) (nowNs - endedNs), MAX_SYNCS_PER_ROUND * syncNs);
     endedNs = nowNs;
     roundsLeft--;
     if (roundsLeft < MEASURED_ROUNDS) {
@@ -102,7 +102,7 @@ final class Linger {
       stayRounds = FIRST_STAY_ROUNDS;
       go(lingers, false, stayRounds);
     } else {
-      stayRounds = Math.min(2 * stayRounds, LONGEST_STAY_ROUNDS);
+      stayRounds = Math.min(2 * stayRounds, MAX_STAY_ROUNDS);
       go(!lingers, false, stayRounds);
     }
   }

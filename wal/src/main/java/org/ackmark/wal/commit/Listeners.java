@@ -6,7 +6,10 @@ import java.util.function.ObjLongConsumer;
 import org.ackmark.wal.AckListener;
 import org.ackmark.wal.Level;
 
-/** The listeners of a log, by level. Thread-safe, but callers of {@link #tell} must take turns. */
+/**
+ * The listeners of a log, by level. Thread-safe, but callers of {@link #notifyListeners} must take
+ * turns.
+ */
 final class Listeners {
   private final Progress progress;
   private final ListenerQueue received;
@@ -59,7 +62,7 @@ final class Listeners {
   }
 
   /** See {@link ListenerQueue#tell(IOException)}. */
-  void tell(IOException ended) {
+  void notifyListeners(IOException ended) {
     received.tell(ended);
     written.tell(ended);
     synced.tell(ended);

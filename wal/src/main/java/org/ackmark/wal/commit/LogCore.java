@@ -184,7 +184,7 @@ final class LogCore {
     }
   }
 
-  /** Waits for a write under way, which counts its bytes before it publishes its LSN. */
+  /** Waits for a write in flight, which counts its bytes before it publishes its LSN. */
   void awaitWrite() throws IOException {
     locked(() -> {});
   }
@@ -294,7 +294,7 @@ final class LogCore {
     progress.announce();
   }
 
-  /** The log must have ended. No write or sync is under way when this method returns. */
+  /** The log must have ended. No write or sync is in flight when this method returns. */
   void closeFiles() throws IOException {
     synchronized (syncLock) {
       synchronized (ioLock) {

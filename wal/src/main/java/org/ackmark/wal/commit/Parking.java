@@ -28,13 +28,13 @@ final class Parking {
    * After this many spins in a row without work, only one of {@link #TRIED_ONCE_OF} waits begins
    * with a spin.
    */
-  private static final int MOST_IN_VAIN = 4;
+  private static final int MAX_FUTILE_SPINS = 4;
 
   private static final int TRIED_ONCE_OF = 64;
 
   private volatile Thread parked;
   private int
-      inVain; // spins in a row without work; used by the waiting thread, like the next field
+      futileSpins; // spins in a row without work; used by the waiting thread, like the next field
   private int waits;
 
   /**
@@ -46,16 +46,16 @@ final class Parking {
   }
 
   /**
-   * Like {@link #await(BooleanSupplier, long)}, but checks again after {@code patienceNs} if that
-   * is not 0.
+   * Like {@link #await(BooleanSupplier, long)}, but checks again after {@code pollIntervalNs} if
+   * that is not 0.
    */
-  void await(BooleanSupplier ready, long spinNs, LongSupplier patienceNs) {
+  void await(BooleanSupplier ready, long spinNs, LongSupplier pollIntervalNs) {
     if (ready.getAsBoolean() || spinNs > 0 && spinPays() && spinNoted(ready, spinNs)) {
       return;
     }
     parked = Thread.currentThread();
     while (!ready.getAsBoolean()) {
-      long sleepNs = patienceNs.getAsLong();
+      long sleepNs = pollIntervalNs.getAsLong();
       if (sleepNs > 0) {
         LockSupport.parkNanos(this, sleepNs);
       } else {
@@ -68,12 +68,12 @@ final class Parking {
 
   private boolean spinPays() {
     waits++;
-    return CAN_SPIN && (inVain < MOST_IN_VAIN || waits % TRIED_ONCE_OF == 0);
+    return CAN_SPIN && (futileSpins < MAX_FUTILE_SPINS || waits % TRIED_ONCE_OF == 0);
   }
 
   private boolean spinNoted(BooleanSupplier ready, long spinNs) {
     boolean paid = spin(ready, spinNs);
-    inVain = paid ? 0 : inVain + 1;
+    futileSpins = paid ? 0 : futileSpins + 1;
     return paid;
   }
 
@@ -148,7 +148,7 @@ final class Parking {
     return parked != null;
   }
 
-  /** Wakes the thread if it sleeps; call it after the change that {@code ready} looks for. */
+  /** Wakes the thread if it sleeps; call it after the change that {@code ready} checks. */
   void signal() {
     Thread thread = parked;
     if (thread != null) {

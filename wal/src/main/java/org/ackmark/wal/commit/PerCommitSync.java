@@ -14,7 +14,7 @@ import org.ackmark.wal.io.Uninterrupted;
 final class PerCommitSync implements CommitPolicy {
   private static final long SPIN_NS = 50_000;
 
-  /** Much longer than a queue of commits: a caller that looks at the log loses its place. */
+  /** Much longer than a queue of commits: a caller that polls the log loses its place. */
   private static final long TURN_TIMEOUT_SECONDS = 5;
 
   private final LogCore core;

@@ -19,7 +19,7 @@ import org.ackmark.wal.Level;
  * measures which is better.
  *
  * <p>The threads are leader and followers: one of a few threads gathers a group; when it has one,
- * it lets another thread gather, and writes. A blocking caller that finds no write under way writes
+ * it lets another thread gather, and writes. A blocking caller that finds no write in flight writes
  * its group itself.
  */
 final class PipelinedGroup implements CommitPolicy {

@@ -61,7 +61,7 @@ final class Progress implements Watermarks {
 
   /** From the first call on, a record is acknowledged only when admitted here or durable. */
   synchronized void admit(long lsn) {
-    admittedLsn = Math.min(lsn, writtenLsn); // the log may have been cut since the caller looked
+    admittedLsn = Math.min(lsn, writtenLsn); // the log may have been cut since the caller read it
   }
 
   /** {@inheritDoc} After a failure only durable records count; the rest may be lost. */
@@ -185,7 +185,7 @@ final class Progress implements Watermarks {
   /**
    * Like {@link #failed}, for the log's own threads, which must go on. Can be repeated.
    *
-   * @return false when there was too little memory to tell every waiting thread and listener
+   * @return false when there was too little memory to notify every waiting thread and listener
    */
   boolean fail(Throwable cause) {
     try {

@@ -11,7 +11,9 @@ import org.ackmark.wal.segment.LogReader;
 
 /** Replays a log, or follows its tail, while it is written, cleaned and cut. Thread-safe. */
 final class Reads {
-  /** After so many records a follower that is behind looks for an interrupt, and frees segments. */
+  /**
+   * After so many records a follower that is behind checks for an interrupt, and frees segments.
+   */
   private static final int FOLLOWED_AT_ONCE = 256;
 
   /** Reads the segments that the log has in one epoch. */

@@ -10,9 +10,7 @@ import org.ackmark.wal.io.Uninterrupted;
  * for them. No lock is held while a visitor runs, so it can call the log. Thread-safe.
  */
 final class Replays {
-  /**
-   * A thread that has run out of stack can't notify, so those that wait also look by themselves.
-   */
+  /** A thread that has run out of stack can't notify, so those that wait also poll. */
   private static final long POLL_MS = 1000;
 
   private static final class Replay {

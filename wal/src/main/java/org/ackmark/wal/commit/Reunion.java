@@ -12,13 +12,13 @@ final class Reunion {
   /** The committer stops checking when no such wait has happened for this time. */
   private static final long WATCH_NS = 5_000_000;
 
-  private static final long LOOK_NS = 100_000;
+  private static final long POLL_INTERVAL_NS = 100_000;
 
   /**
    * Frequent checks keep a second processor awake. A virtual machine with a CPU quota is then
    * stopped by its host: for 10 ms of each 100 ms, where this was measured.
    */
-  private static final long RELAXED_LOOK_NS = 2_000_000;
+  private static final long RELAXED_POLL_INTERVAL_NS = 2_000_000;
 
   private volatile long expectedLsn; // 0: not waiting
   private volatile long deadlineNs;
@@ -71,16 +71,18 @@ final class Reunion {
   }
 
   /** How long the committer may sleep before it checks again; 0 to sleep until signalled. */
-  long patienceNs() {
+  long pollIntervalNs() {
     long nowNs = System.nanoTime();
     if (isOpen() && nowNs - deadlineNs >= WATCH_NS) {
       end();
-      return LOOK_NS; // checks once more, for threads that have relied on it until now
+      return POLL_INTERVAL_NS; // checks once more, for threads that have relied on it until now
     }
     watched = isOpen() || nowNs - deadlineNs < WATCH_NS && deadlineNs != 0;
     if (!watched && isOpen()) {
       watched = true; // begun after the first check, by a thread that saw watched as true
     }
-    return watched ? Math.max(relaxed ? RELAXED_LOOK_NS : LOOK_NS, deadlineNs - nowNs) : 0;
+    return watched
+        ? Math.max(relaxed ? RELAXED_POLL_INTERVAL_NS : POLL_INTERVAL_NS, deadlineNs - nowNs)
+        : 0;
   }
 }

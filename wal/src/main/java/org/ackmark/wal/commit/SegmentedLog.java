@@ -320,7 +320,7 @@ public final class SegmentedLog implements Wal {
     }
   }
 
-  /** After an error the directory stays locked, because a write may still be under way. */
+  /** After an error the directory stays locked, because a write may still be in flight. */
   private void release() throws IOException {
     progress.ended(); // a fault comes first
     progress.end(new WalClosedException(closedMessage)); // running calls write nothing from now on

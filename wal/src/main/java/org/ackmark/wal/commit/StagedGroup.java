@@ -90,7 +90,7 @@ final class StagedGroup {
   }
 
   /**
-   * For a log that has ended. Waits for a write under way, which could otherwise land in the log
+   * For a log that has ended. Waits for a write in flight, which could otherwise land in the log
    * after it was opened again.
    */
   synchronized void free() {

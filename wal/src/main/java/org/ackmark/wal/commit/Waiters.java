@@ -93,10 +93,10 @@ public final class Waiters {
     return count(1) == 0;
   }
 
-  /** The number of waiting threads, at most {@code most}. */
-  int count(int most) {
+  /** The number of waiting threads, at most {@code max}. */
+  int count(int max) {
     int count = 0;
-    for (Waiter next = newest.get(); next != null && count < most; next = next.below) {
+    for (Waiter next = newest.get(); next != null && count < max; next = next.below) {
       count += next.waits() ? 1 : 0;
     }
     return count;

@@ -2,7 +2,7 @@ package org.ackmark.wal.io;
 
 import java.util.Optional;
 
-/** Tells whether this process can make the log's own system calls, which exist only on Linux. */
+/** Checks whether this process can make the log's own system calls, which exist only on Linux. */
 public final class ForeignFunctions {
   private static final Optional<String> MISSING = find(System.getProperty("os.name"));
 

@@ -29,7 +29,7 @@ final class JvmFlags {
     return missing;
   }
 
-  /** Java 25 allows it with a warning, unless told otherwise; later versions refuse it. */
+  /** Java 25 allows it with a warning, by default; later versions refuse it. */
   private static boolean mayStoreThroughUnsafe() {
     try {
       UnsafeMemory.MEMORY.freeMemory(UnsafeMemory.MEMORY.allocate(1), 1);

@@ -23,7 +23,7 @@ final class ReadAhead implements Closeable {
 
   private static final int CHUNKS = 8;
   private static final long SPIN_NS = 50_000;
-  private static final long LONGEST_SLEEP_NS = 100_000;
+  private static final long MAX_SLEEP_NS = 100_000;
 
   /** Bytes that were read; they begin at {@link #HEADROOM_BYTES} of the memory. */
   record Chunk(FileWindow.Memory memory, long fileOffset, long bytes) {}
@@ -98,7 +98,7 @@ final class ReadAhead implements Closeable {
       } else {
         interrupted |= Thread.interrupted(); // otherwise it would not sleep
         LockSupport.parkNanos(sleepNs);
-        sleepNs = Math.min(2 * sleepNs, LONGEST_SLEEP_NS);
+        sleepNs = Math.min(2 * sleepNs, MAX_SLEEP_NS);
       }
     }
     if (interrupted) {

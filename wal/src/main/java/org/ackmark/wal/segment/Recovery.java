@@ -28,7 +28,7 @@ public final class Recovery {
   private static final int COPY_BYTES = 1 << 20;
 
   /** Can be written in a few milliseconds. A file that holds more records is kept. */
-  private static final long MOST_NEGLIGIBLE_BYTES = 1 << 20;
+  private static final long MAX_NEGLIGIBLE_BYTES = 1 << 20;
 
   private final Disk disk;
   private final SegmentFiles files;
@@ -111,9 +111,9 @@ public final class Recovery {
     return new Takeover(disk, prefix, lowWaterLsn, lastLsn, negligibleBytes());
   }
 
-  /** The most bytes that an opening may copy, or leave unused in a full segment. */
+  /** The maximum number of bytes that an opening may copy, or leave unused in a full segment. */
   private long negligibleBytes() {
-    return Math.min(MOST_NEGLIGIBLE_BYTES, files.roomBytes() / 4);
+    return Math.min(MAX_NEGLIGIBLE_BYTES, files.roomBytes() / 4);
   }
 
   private Recovered create(List<String> names) throws IOException {
@@ -280,13 +280,13 @@ public final class Recovery {
     }
   }
 
-  private void freeUnused(Segment segment, long lastLsn, long leastBytes) throws IOException {
+  private void freeUnused(Segment segment, long lastLsn, long minBytes) throws IOException {
     try (LogFile file = disk.open(segment.name(), FileMethod.FDATASYNC)) {
-      if (file.sizeBytes() - segment.offsetBefore(lastLsn) <= leastBytes) {
+      if (file.sizeBytes() - segment.offsetBefore(lastLsn) <= minBytes) {
         return;
       }
       long end = segment.firstLsn() == 0 ? SegmentHeader.BYTES : endOf(lastLsn, segment);
-      if (file.sizeBytes() - end > leastBytes) {
+      if (file.sizeBytes() - end > minBytes) {
         file.resize(end);
         file.sync();
       }

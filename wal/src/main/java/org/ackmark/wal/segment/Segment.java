@@ -12,7 +12,7 @@ import org.ackmark.wal.format.SegmentName;
  * Only the log's writer changes it; any thread may read.
  */
 public final class Segment {
-  /** The most that a reader must skip; it reads as much at a time anyway. */
+  /** The maximum that a reader must skip; it reads as much at a time anyway. */
   static final long NOTED_EVERY_BYTES = 256 << 10;
 
   private final SegmentHeader header;

@@ -40,7 +40,7 @@ final class SegmentFiles {
   private final int minSpares;
   private final long maxSpares;
   private final boolean commitsSync;
-  final boolean copiesOnWrite; // asked once, because the answer takes a look at all mounts
+  final boolean copiesOnWrite; // asked once, because the answer takes a scan of all mounts
   private final Deque<String> spares = new ArrayDeque<>(); // guarded by this, as are the next
   private long reservations;
   private String begun; // the unfinished file of the next segment, or null

@@ -33,8 +33,8 @@ final class SegmentSupply implements Closeable {
   private static final int READ_BYTES = 32 << 10;
   private static final long RETRY_NS = 100_000_000;
   private static final long FIRST_PAUSE_NS = 20_000_000;
-  private static final long LONGEST_PAUSE_NS = 4_000_000; // between steps
-  private static final long SHORTEST_PAUSE_NS = 1_300_000;
+  private static final long MAX_PAUSE_NS = 4_000_000; // between steps
+  private static final long MIN_PAUSE_NS = 1_300_000;
 
   /**
    * On a slow device a pause is so many times as long as its step, to leave the most to commits.
@@ -52,9 +52,9 @@ final class SegmentSupply implements Closeable {
               .factory());
   private volatile SegmentHeader wanted; // the header of the next segment, unless ready
   private volatile Segment ready; // written under this, which is held while a segment is made
-  private volatile long pauseNs = LONGEST_PAUSE_NS;
+  private volatile long pauseNs = MAX_PAUSE_NS;
   private volatile Throwable failure; // the first one; written in the background
-  private volatile boolean busy; // the log has written since the background last looked
+  private volatile boolean busy; // the log has written since the background last checked
   private final SpareMaker spareMaker; // used in the background, like the next field
   private boolean replenishing;
 
@@ -101,16 +101,16 @@ final class SegmentSupply implements Closeable {
     } else if (files.lacksSpares()) {
       long startNs = System.nanoTime();
       spareMaker.step();
-      replenishAfter(Math.max(SHORTEST_PAUSE_NS, System.nanoTime() - startNs));
+      replenishAfter(Math.max(MIN_PAUSE_NS, System.nanoTime() - startNs));
     }
   }
 
-  /** Tells how long the log took for its last segment. Call it after {@link #prepare}. */
+  /** Reports how long the log took for its last segment. Call it after {@link #prepare}. */
   void lastFilledIn(long ns) {
     long steps = Math.ceilDiv(files.segmentBytes(), SegmentFiles.STEP_BYTES);
     long neededPauseNs = ns / 2 / steps;
-    pauseNs = Math.clamp(neededPauseNs, SHORTEST_PAUSE_NS, LONGEST_PAUSE_NS);
-    if (neededPauseNs < SHORTEST_PAUSE_NS) {
+    pauseNs = Math.clamp(neededPauseNs, MIN_PAUSE_NS, MAX_PAUSE_NS);
+    if (neededPauseNs < MIN_PAUSE_NS) {
       // Not at once: the group that changes segments is the slowest, because it syncs both.
       finishAfter(Math.min(ns / 4, FIRST_PAUSE_NS / 2));
     }

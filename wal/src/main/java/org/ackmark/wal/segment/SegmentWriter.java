@@ -164,9 +164,9 @@ public final class SegmentWriter implements Closeable {
   public void retireBelow(long lsn) {
     lowWaterLsn = lsn;
     int first = Math.max(0, Segment.indexOf(lsn, segments));
-    int witness = segments.indexOf(marked);
+    int markIndex = segments.indexOf(marked);
     List<Segment> old =
-        new ArrayList<>(segments.subList(0, witness < 0 ? first : Math.min(first, witness)));
+        new ArrayList<>(segments.subList(0, markIndex < 0 ? first : Math.min(first, markIndex)));
     segments.removeAll(old);
     supply.retire(old);
   }

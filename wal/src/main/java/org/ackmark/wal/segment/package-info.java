@@ -5,7 +5,7 @@
  * <pre>
  *   SegmentFiles    creates, names, recycles and deletes segment files
  *   SegmentSupply   prepares the next segment in the background
- *   SpareMaker      makes spare files beforehand, for a log that is told how many
+ *   SpareMaker      makes spare files beforehand, for a log whose options say how many
  *   SegmentWriter   holds the position of the next entry, changes segments, syncs in order
  *   OneWriterFile   lets direct writes take turns on a file system that copies on write
  *   EntryCursor     reads and searches the entries of one segment

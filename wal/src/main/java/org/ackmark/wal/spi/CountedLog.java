@@ -38,12 +38,13 @@ final class CountedLog implements CountingLog {
   @Override
   public boolean await(long token, AckListener listener) {
     if (listener instanceof AckListener.Brief) {
-      return log.await(token, (AckListener.Brief) (at, failure) -> tell(listener, at, failure));
+      return log.await(
+          token, (AckListener.Brief) (at, failure) -> notifyListener(listener, at, failure));
     }
-    return log.await(token, (at, failure) -> tell(listener, at, failure));
+    return log.await(token, (at, failure) -> notifyListener(listener, at, failure));
   }
 
-  private void tell(AckListener listener, long token, IOException failure) {
+  private void notifyListener(AckListener listener, long token, IOException failure) {
     if (failure == null) {
       acknowledged.accumulate(token);
     }

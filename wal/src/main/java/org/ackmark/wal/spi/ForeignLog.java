@@ -39,7 +39,7 @@ public interface ForeignLog extends AutoCloseable {
   /** Visits every record in the log, in the log's order; {@code lsn} counts them from 1. */
   void replay(RecordVisitor visitor) throws IOException;
 
-  /** How often the log has called sync since it was opened; -1 when it can't tell. */
+  /** How often the log has called sync since it was opened; -1 when that is unknown. */
   default long syncs() {
     return -1;
   }

@@ -17,7 +17,7 @@ final class Backlog {
   /** About what a write takes beside its keys and values. */
   private static final int BYTES_PER_WRITE = 256;
 
-  /** How long the stages must stand still before a writer looks at what they wait for. */
+  /** How long the stages must stand still before a writer checks what they wait for. */
   private static final long POLL_MS = 100;
 
   /** Set on threads that complete stages of any store; two stores may write to each other. */

@@ -42,7 +42,7 @@ public interface KeyValue extends AutoCloseable {
    * ones.
    *
    * @param to {@link Bytes#EMPTY} for no upper bound
-   * @param limit the most entries to return, at least 1
+   * @param limit the maximum number of entries to return, at least 1
    */
   List<Entry> scan(Bytes from, Bytes to, int limit) throws IOException, InterruptedException;
 

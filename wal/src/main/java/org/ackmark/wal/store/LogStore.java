@@ -286,7 +286,7 @@ public final class LogStore implements KeyValue {
    * @return the LSN up to which the durable snapshot holds every record; 0 for an empty store
    * @throws UnsupportedOperationException when the log can never sync
    * @throws IOException when writing fails; the older snapshot and the log stay valid, and {@link
-   *     #snapshotLsn} tells whether the new snapshot is already durable
+   *     #snapshotLsn} shows whether the new snapshot is already durable
    * @throws InterruptedException when interrupted while waiting for the log or for another snapshot
    */
   public long snapshot() throws IOException, InterruptedException {

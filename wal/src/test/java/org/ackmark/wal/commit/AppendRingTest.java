@@ -57,7 +57,7 @@ class AppendRingTest {
             CAPACITY,
             0,
             _ -> {
-              throw new OutOfMemoryError("as told");
+              throw new OutOfMemoryError("injected");
             });
     ByteBuffer largest = ByteBuffer.allocate(WalOptions.maxRecordBytes());
     for (int i = 0; i < 3; i++) {

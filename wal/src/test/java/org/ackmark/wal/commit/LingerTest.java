@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** Which way a group's leader goes, told from rounds whose durations are made up. */
+/** Which way a group's leader goes, derived from rounds whose durations are made up. */
 class LingerTest {
   private static final long SYNC_NS = 200_000;
   private static final int WRITERS = 64;

@@ -19,10 +19,10 @@ import org.junit.jupiter.api.Test;
 class ListenerQueueTest {
   private final AtomicLong reachedLsn = new AtomicLong(200);
   private final ListenerQueue queue = new ListenerQueue(reachedLsn::get);
-  private final List<Long> told = new ArrayList<>();
-  private final AckListener noting = (lsn, failure) -> told.add(lsn);
+  private final List<Long> notified = new ArrayList<>();
+  private final AckListener noting = (lsn, failure) -> notified.add(lsn);
 
-  /** Who was told cuts the log and commits again before the others are told. */
+  /** A notified listener cuts the log and commits again before the others are notified. */
   @Test
   void shouldNotTakeANewRecordForTheOneThatACutTookBack() {
     queue.add(
@@ -32,11 +32,11 @@ class ListenerQueueTest {
           queue.add(131, noting);
         });
     queue.tell(null);
-    assertEquals(List.of(), told);
+    assertEquals(List.of(), notified);
 
     reachedLsn.set(131);
     queue.tell(null);
-    assertEquals(List.of(131L), told);
+    assertEquals(List.of(131L), notified);
   }
 
   /** It was looked up before the cut, and is added after those above the cut were taken out. */
@@ -50,12 +50,12 @@ class ListenerQueueTest {
     assertTrue(queue.add(130, epoch, noting));
     assertTrue(queue.add(131, epoch.next(), noting));
     queue.tell(null);
-    assertEquals(List.of(130L, 131L), told);
+    assertEquals(List.of(130L, 131L), notified);
   }
 
   /** Otherwise the log's thread would end, and with it every later acknowledgement. */
   @Test
-  void shouldTellTheOthersWhereTheHandlerOfAListenersExceptionThrowsToo() throws Exception {
+  void shouldNotifyTheOthersWhereTheHandlerOfAListenersExceptionThrowsToo() throws Exception {
     queue.add(
         1,
         (_, _) -> {
@@ -72,24 +72,24 @@ class ListenerQueueTest {
     thread.join();
 
     assertEquals(1, handled.get());
-    assertEquals(List.of(2L), told);
+    assertEquals(List.of(2L), notified);
   }
 
   @Test
-  void shouldTellMoreThanOneBatchInOrderAndKeepTheRest() {
+  void shouldNotifyMoreThanOneBatchInOrderAndKeepTheRest() {
     for (long lsn = 1; lsn <= 1500; lsn++) {
       queue.add(lsn, noting);
     }
     reachedLsn.set(1000);
     queue.tell(null);
-    assertEquals(1000, told.size());
-    assertEquals(told.stream().sorted().toList(), told);
+    assertEquals(1000, notified.size());
+    assertEquals(notified.stream().sorted().toList(), notified);
     assertEquals(1001, queue.lowestAwaited());
     assertEquals(500, queue.size());
   }
 
   @Test
-  void shouldTellInOrderWhateverOrderTheyCameIn() {
+  void shouldNotifyInOrderWhateverOrderTheyCameIn() {
     List<Long> lsns = LongStream.rangeClosed(1, 5000).map(i -> i * i).boxed().toList();
     List<Long> shuffled = new ArrayList<>(lsns);
     Collections.shuffle(shuffled, new Random(1));
@@ -98,13 +98,13 @@ class ListenerQueueTest {
 
     reachedLsn.set(Long.MAX_VALUE - 1);
     queue.tell(null);
-    assertEquals(lsns, told);
+    assertEquals(lsns, notified);
   }
 
   /** Of two listeners of one record only the other one stays. */
   @Test
   void shouldTakeOutNobodyButThoseWhoWereMeant() {
-    AckListener late = (lsn, failure) -> told.add(-lsn);
+    AckListener late = (lsn, failure) -> notified.add(-lsn);
     for (long lsn = 201; lsn <= 203; lsn++) {
       queue.add(lsn, late);
     }
@@ -116,12 +116,12 @@ class ListenerQueueTest {
 
     reachedLsn.set(300);
     queue.tell(null);
-    assertEquals(List.of(202L), told);
+    assertEquals(List.of(202L), notified);
   }
 
   /** Where a level is reached at once, one who always comes back must not keep the others out. */
   @Test
-  void shouldTellWhoComesBackTheNextTime() {
+  void shouldNotifyAListenerThatComesBackTheNextTime() {
     queue.add(
         1,
         (_, _) -> {
@@ -129,19 +129,19 @@ class ListenerQueueTest {
           queue.add(201, noting);
         });
     queue.tell(null);
-    assertEquals(List.of(), told);
+    assertEquals(List.of(), notified);
     queue.tell(null);
-    assertEquals(List.of(201L), told);
+    assertEquals(List.of(201L), notified);
   }
 
   @Test
-  void shouldTellSuccessOfWhatWasReachedBeforeTheLogEnded() {
+  void shouldReportSuccessOfWhatWasReachedBeforeTheLogEnded() {
     List<Long> failed = new ArrayList<>();
-    AckListener listener = (lsn, failure) -> (failure == null ? told : failed).add(lsn);
+    AckListener listener = (lsn, failure) -> (failure == null ? notified : failed).add(lsn);
     queue.add(200, listener);
     queue.add(201, listener);
     queue.tell(new IOException("ended"));
-    assertEquals(List.of(200L), told);
+    assertEquals(List.of(200L), notified);
     assertEquals(List.of(201L), failed);
   }
 }

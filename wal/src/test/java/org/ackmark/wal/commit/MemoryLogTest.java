@@ -16,7 +16,7 @@ class MemoryLogTest {
   }
 
   @Test
-  void shouldGoOnWhereItIsToldToAndCountOnlyWhatWasAppended() throws Exception {
+  void shouldGoOnAtTheGivenLsnAndCountOnlyWhatWasAppended() throws Exception {
     try (MemoryLog log = new MemoryLog(WalOptions.of(Variant.MEMORY))) {
       assertEquals(1, append(log));
       assertEquals(2, append(log));

@@ -15,7 +15,7 @@ class ReunionTest {
   void shouldBeWatchedUntilItsDeadline() {
     reunion.begin(7, System.nanoTime() + TimeUnit.HOURS.toNanos(1));
 
-    assertTrue(reunion.patienceNs() > 0);
+    assertTrue(reunion.pollIntervalNs() > 0);
     assertTrue(reunion.isWatched());
     assertTrue(reunion.isAwaited());
   }
@@ -26,9 +26,9 @@ class ReunionTest {
     reunion.begin(7, deadlineNs);
     TimeUnit.MILLISECONDS.sleep(6);
 
-    assertTrue(reunion.patienceNs() > 0, "one more look");
+    assertTrue(reunion.pollIntervalNs() > 0, "one more poll");
     assertFalse(reunion.isOpen());
-    assertEquals(0, reunion.patienceNs());
+    assertEquals(0, reunion.pollIntervalNs());
     assertFalse(reunion.isWatched());
   }
 
@@ -36,19 +36,19 @@ class ReunionTest {
   void shouldBeCheckedSeldomOnlyUntilAnAlert() {
     long millisecondNs = TimeUnit.MILLISECONDS.toNanos(1);
     reunion.relax();
-    assertTrue(longestPatienceNs() > millisecondNs);
+    assertTrue(maxPollIntervalNs() > millisecondNs);
 
     assertTrue(reunion.alert(), "the committer sleeps too long");
     assertFalse(reunion.alert(), "one signal is enough");
-    assertTrue(longestPatienceNs() < millisecondNs);
+    assertTrue(maxPollIntervalNs() < millisecondNs);
   }
 
   /** Tries often, because a stall of this thread ends a reunion. */
-  private long longestPatienceNs() {
+  private long maxPollIntervalNs() {
     long longestNs = 0;
     for (int i = 0; i < 100; i++) {
       reunion.begin(7, System.nanoTime());
-      longestNs = Math.max(longestNs, reunion.patienceNs());
+      longestNs = Math.max(longestNs, reunion.pollIntervalNs());
     }
     return longestNs;
   }

@@ -34,7 +34,7 @@ final class Exhaustion {
 
   private Exhaustion(Path parent, String variant) throws IOException {
     this.directory = parent.resolve(variant);
-    this.options = LogLife.small(variant).withSegmentBytes(256 << 10);
+    this.options = LogLifecycle.small(variant).withSegmentBytes(256 << 10);
     open();
   }
 

@@ -33,19 +33,19 @@ class ExhaustionIT {
   /** The log is interpreted, so that each call is a frame in which the stack can end. */
   @Test
   void shouldWorkOrFailForGoodWhereverTheStackOverflows() throws Exception {
-    String said =
+    String output =
         run(
             "-Dfull=stack",
             "-Xss256k",
             "-XX:TieredStopAtLevel=1",
             "-XX:CompileCommand=exclude,org.ackmark.wal.commit.*::*",
             "-XX:CompileCommand=exclude,*::overflow");
-    assertTrue(said.matches("(?s).*kept its promises, failures=[1-9]\\d*\n"), said);
+    assertTrue(output.matches("(?s).*kept its promises, failures=[1-9]\\d*\n"), output);
   }
 
   @Test
   void shouldWorkOrFailForGoodWhenTheHeapIsFullForAMoment() throws Exception {
-    String said = run("-Dfull=heap", "-Xmx16m", "-XX:TieredStopAtLevel=1");
-    assertTrue(said.matches("(?s).*kept its promises, failures=\\d+\n"), said);
+    String output = run("-Dfull=heap", "-Xmx16m", "-XX:TieredStopAtLevel=1");
+    assertTrue(output.matches("(?s).*kept its promises, failures=\\d+\n"), output);
   }
 }

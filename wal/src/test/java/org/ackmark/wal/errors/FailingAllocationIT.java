@@ -14,14 +14,15 @@ class FailingAllocationIT {
   @ParameterizedTest
   @ValueSource(strings = {"buffered", "sync", "direct", "group", "group-direct", "async"})
   void shouldWorkOrFailForGoodAndKeepWhatItAcknowledged(String variant) throws Exception {
-    int lives = Heap.failEachAllocation(LOADER.life(LogLife.class, variant), MAX_FAILURES);
-    assertTrue(lives > 100, "vacuous: lives=" + lives);
+    int runs = Heap.failEachAllocation(LOADER.lifecycle(LogLifecycle.class, variant), MAX_FAILURES);
+    assertTrue(runs > 100, "vacuous: runs=" + runs);
   }
 
   @ParameterizedTest
   @ValueSource(strings = "group")
   void shouldCompleteEveryWriteOfAStoreAndKeepThoseThatSucceeded(String variant) throws Exception {
-    int lives = Heap.failEachAllocation(LOADER.life(StoreLife.class, variant), MAX_FAILURES);
-    assertTrue(lives > 100, "vacuous: lives=" + lives);
+    int runs =
+        Heap.failEachAllocation(LOADER.lifecycle(StoreLifecycle.class, variant), MAX_FAILURES);
+    assertTrue(runs > 100, "vacuous: runs=" + runs);
   }
 }

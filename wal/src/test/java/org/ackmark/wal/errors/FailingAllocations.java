@@ -56,8 +56,8 @@ public final class FailingAllocations extends ClassLoader {
     this.failing = failing;
   }
 
-  /** Loads the life again, and makes one for the variant with this label. */
-  public Callable<?> life(Class<? extends Callable<?>> type, String variant)
+  /** Loads the lifecycle again, and makes one for the variant with this label. */
+  public Callable<?> lifecycle(Class<? extends Callable<?>> type, String variant)
       throws ReflectiveOperationException {
     return (Callable<?>)
         loadClass(type.getName()).getConstructor(String.class).newInstance(variant);

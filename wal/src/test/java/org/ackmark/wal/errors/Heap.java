@@ -46,17 +46,17 @@ public final class Heap {
   }
 
   /**
-   * Runs a life once for each place where it allocates. That allocation fails at one of its visits,
-   * and up to {@code maxFailures} - 1 that follow it.
+   * Runs a lifecycle once for each place where it allocates. That allocation fails at one of its
+   * visits, and up to {@code maxFailures} - 1 that follow it.
    *
-   * @param life of a {@link FailingAllocations}; throws when a promise was broken
-   * @return the number of lives in which an allocation has failed
+   * @param lifecycle of a {@link FailingAllocations}; throws when a promise was broken
+   * @return the number of runs in which an allocation has failed
    */
-  public static int failEachAllocation(Callable<?> life, int maxFailures) throws Exception {
+  public static int failEachAllocation(Callable<?> lifecycle, int maxFailures) throws Exception {
     plan(null, 0, 0);
-    life.call(); // classes are initialized
+    lifecycle.call(); // classes are initialized
     plan(null, 0, 0);
-    life.call();
+    lifecycle.call();
     SplittableRandom random = new SplittableRandom(Seeds.of(Heap.class));
     int failed = 0;
     for (Map.Entry<String, Integer> place : plan(null, 0, 0).entrySet()) {
@@ -64,7 +64,7 @@ public final class Heap {
       int failures = random.nextBoolean() ? 1 : 1 + random.nextInt(maxFailures);
       plan(place.getKey(), visit, failures);
       try {
-        life.call();
+        lifecycle.call();
       } catch (Exception | AssertionError e) {
         throw new AssertionError(
             "place=%s visit=%s failures=%s".formatted(place.getKey(), visit, failures), e);

@@ -125,7 +125,7 @@ class FormatGoldenTest {
     }
   }
 
-  /** A witness more where it is whole; a reader of older segments finds zeros there. */
+  /** More evidence where it is whole; a reader of older segments finds zeros there. */
   @Test
   void shouldKnowHowFarTheLogWasDurableOnlyByAWholeField() throws BadHeaderException {
     SegmentHeader header = new SegmentHeader(HEADER.logId(), 7, 6, 3, 41, 12, Long.BYTES, 57);

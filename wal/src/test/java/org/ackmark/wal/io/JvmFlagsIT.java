@@ -13,7 +13,7 @@ import org.ackmark.wal.ChildJvm;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a project that takes the log as a library, but not its flags, is told. */
+/** The messages for a project that takes the log as a library, but not its flags. */
 class JvmFlagsIT {
   /** As a later Java does by itself. */
   private static final String WITHOUT_UNSAFE = "--sun-misc-unsafe-memory-access=deny";
@@ -35,8 +35,9 @@ class JvmFlagsIT {
     assertEquals(refusals.getFirst(), refusals.getLast());
     String[] named = refusals.getFirst().substring(START.length()).split(" ");
     assertEquals(3, named.length, refusals::toString);
-    String said = run(Stream.concat(Stream.of(WITHOUT_UNSAFE), Arrays.stream(named)));
-    assertTrue(said.endsWith("committed 1\ncommitted 2\n"), said); // the library warns of others
+    String output = run(Stream.concat(Stream.of(WITHOUT_UNSAFE), Arrays.stream(named)));
+    assertTrue(
+        output.endsWith("committed 1\ncommitted 2\n"), output); // the library warns of others
   }
 
   @Test
@@ -46,13 +47,14 @@ class JvmFlagsIT {
             .filter(entry -> !Path.of(entry).getFileName().toString().startsWith("chronicle"))
             .collect(Collectors.joining(File.pathSeparator));
 
-    String said = ChildJvm.run(MappedLog.class, directory, USUAL, classPath);
+    String output = ChildJvm.run(MappedLog.class, directory, USUAL, classPath);
 
     long refusals =
-        said.lines()
+        output
+            .lines()
             .filter(line -> line.contains("depend on org.ackmark:ackmark-wal-mmap"))
             .count();
-    assertEquals(2, refusals, said);
+    assertEquals(2, refusals, output);
   }
 
   private String run(Stream<String> flags) throws Exception {

@@ -33,7 +33,7 @@ class MappedLogFileIT {
     assertEquals(from, MappedLogFile.firstPageAt(70_000, pageBytes));
   }
 
-  /** Compiled code goes on for a while before the JVM tells it of the fault. */
+  /** Compiled code goes on for a while before the JVM notifies it of the fault. */
   @Test
   void shouldFailTheVeryStoreWhosePageIsRefused() throws Exception {
     List<String> flags = new ArrayList<>(ManagementFactory.getRuntimeMXBean().getInputArguments());

@@ -40,7 +40,7 @@ final class RefusedStores {
   private static boolean isRefused(LogFile mapped, MemorySegment bytes) {
     try {
       mapped.write(bytes, 0, BLOCK_BYTES, 2 * BLOCK_BYTES);
-      return false; // who wrote would now be told that the record is safe
+      return false; // the record would now be acknowledged as safe
     } catch (IOException e) {
       return e.getCause() instanceof InternalError;
     }

@@ -50,10 +50,10 @@ public record LogSample(String name, long firstLsn, long cutLsn, long lastLsn) {
     return bytes(lsn, lsn <= cutLsn ? 1 : 2);
   }
 
-  private static byte[] bytes(long lsn, int life) {
+  private static byte[] bytes(long lsn, int incarnation) {
     byte[] record = new byte[lsn % 50 == 0 ? LARGE_BYTES : 1 + (int) (lsn * 97 % 700)];
     for (int i = 0; i < record.length; i++) {
-      record[i] = (byte) (lsn + 7L * i + 100L * life);
+      record[i] = (byte) (lsn + 7L * i + 100L * incarnation);
     }
     return record;
   }
@@ -121,16 +121,16 @@ public record LogSample(String name, long firstLsn, long cutLsn, long lastLsn) {
     }
   }
 
-  private static void append(Wal wal, long lastLsn, int life) throws Exception {
+  private static void append(Wal wal, long lastLsn, int incarnation) throws Exception {
     while (wal.appendedLsn() < lastLsn) {
-      long lsn = wal.append(ByteBuffer.wrap(bytes(wal.appendedLsn() + 1, life)));
+      long lsn = wal.append(ByteBuffer.wrap(bytes(wal.appendedLsn() + 1, incarnation)));
       if (lsn % 10 == 0) {
         wal.commit(lsn);
       }
     }
   }
 
-  /** Prints acknowledged LSNs until somebody kills this process; many writes are under way. */
+  /** Prints acknowledged LSNs until somebody kills this process; many writes are in flight. */
   private static void writeUntilKilled(Path directory, Variant variant) throws Exception {
     Wal wal = Wal.open(directory, options(variant).withGroup(4096, 0, 0));
     while (true) {

@@ -38,22 +38,22 @@ enum Bug {
   private static final Path SOURCES = Path.of("src/main/java/org/ackmark/wal/commit");
 
   private final String className;
-  private final String sound;
+  private final String correct;
   private final String faulty;
 
-  Bug(String className, String sound, String faulty) {
+  Bug(String className, String correct, String faulty) {
     this.className = className;
-    this.sound = sound;
+    this.correct = correct;
     this.faulty = faulty;
   }
 
   /** The source of the class with the bug; throws if the code is not what it was written for. */
   String source() throws IOException {
     String source = Files.readString(SOURCES.resolve(className + ".java"));
-    if (!source.contains(sound) || source.indexOf(sound) != source.lastIndexOf(sound)) {
-      throw new IllegalStateException(this + ": not once in " + className + ": " + sound);
+    if (!source.contains(correct) || source.indexOf(correct) != source.lastIndexOf(correct)) {
+      throw new IllegalStateException(this + ": not once in " + className + ": " + correct);
     }
-    return source.replace(sound, faulty);
+    return source.replace(correct, faulty);
   }
 
   /** Compiles the class with the bug into an empty folder. */

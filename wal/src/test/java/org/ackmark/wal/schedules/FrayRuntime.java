@@ -64,8 +64,8 @@ final class FrayRuntime {
   static final class NotLinkable extends IOException {
     private static final long serialVersionUID = 1L;
 
-    NotLinkable(String said) {
-      super(said);
+    NotLinkable(String output) {
+      super(output);
     }
   }
 
@@ -98,10 +98,10 @@ final class FrayRuntime {
                 "--output=" + folder.resolve("java"))
             .redirectErrorStream(true)
             .start();
-    String said = new String(jlink.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    String output = new String(jlink.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     if (jlink.waitFor() != 0) {
-      boolean ofJdk = said.matches("(?s).*(run-time image|packaged modules|has been modified).*");
-      throw ofJdk ? new NotLinkable(said) : new IOException("jlink: " + said);
+      boolean ofJdk = output.matches("(?s).*(run-time image|packaged modules|has been modified).*");
+      throw ofJdk ? new NotLinkable(output) : new IOException("jlink: " + output);
     }
   }
 

@@ -16,7 +16,7 @@ import org.ackmark.wal.sim.CrashClass;
 import org.ackmark.wal.sim.SimDisk;
 
 /**
- * A log lives through some rounds, and is then closed, perhaps on a failing disk and while others
+ * A log goes through some rounds, and is then closed, perhaps on a failing disk and while others
  * call. In a round a few threads make one or two calls each. All must return, and all listeners be
  * called, before the next round begins: no later commit rescues one that was forgotten.
  */
@@ -32,7 +32,7 @@ final class LogScenario implements Scenario {
   private final SplittableRandom random;
   private final WalOptions options;
   private final StringBuilder story = new StringBuilder();
-  private final Crew crew = new Crew();
+  private final CallerPool pool = new CallerPool();
   private final List<Thread> interrupted = new ArrayList<>();
   private Thread lastStarted; // in this round
   private SimDisk sim;
@@ -90,7 +90,7 @@ final class LogScenario implements Scenario {
       callers.awaitFollower(followed == Level.SYNCED ? log.durableLsn() : log.writtenLsn());
     }
     end();
-    crew.close();
+    pool.close();
     if (follower != null) {
       follower.join();
     }
@@ -100,7 +100,7 @@ final class LogScenario implements Scenario {
   private void start(String name, Threads.Work work) {
     story.append(' ').append(name);
     lastStarted =
-        crew.add(() -> {
+        pool.add(() -> {
           try {
             work.run();
           } catch (IOException e) {
@@ -112,7 +112,7 @@ final class LogScenario implements Scenario {
   }
 
   private void endRound() {
-    crew.runRound();
+    pool.runRound();
     lastStarted = null;
     callers.awaitListeners();
     story.append(';');

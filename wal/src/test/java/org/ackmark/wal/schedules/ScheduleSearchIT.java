@@ -63,8 +63,8 @@ class ScheduleSearchIT {
               .onExit()
               .orTimeout(seconds + GRACE_SECONDS, TimeUnit.SECONDS)
               .whenComplete((_, _) -> search.toHandle().destroyForcibly());
-      String said = new String(search.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-      return said + "exit code " + search.waitFor();
+      String output = new String(search.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+      return output + "exit code " + search.waitFor();
     } finally {
       search.destroyForcibly();
     }
@@ -74,14 +74,14 @@ class ScheduleSearchIT {
   void shouldFindNoOrderThatBreaksAPromise() throws Exception {
     Long only = Long.getLong("schedules.only");
     Long minutes = Long.getLong("schedules.minutes");
-    String said =
+    String output =
         only != null
             ? search(List.of(), only, 1, MAX_SECONDS)
             : minutes != null
                 ? search(List.of(), FIRST_SEED, Integer.MAX_VALUE, 60 * minutes)
                 : search(List.of(), FIRST_SEED, SCHEDULES, MAX_SECONDS);
-    System.out.println("ScheduleSearchIT: " + said);
-    assertTrue(said.contains(Search.NOTHING) && said.endsWith("exit code 0"), said);
+    System.out.println("ScheduleSearchIT: " + output);
+    assertTrue(output.contains(Search.NOTHING) && output.endsWith("exit code 0"), output);
   }
 
   @Test
@@ -107,10 +107,12 @@ class ScheduleSearchIT {
   @MethodSource("bugs")
   void shouldFind(Bug bug, @TempDir Path classes) throws Exception {
     bug.compile(classes);
-    String said = search(List.of(fray.withHooks(classes)), 1, 5L * SCHEDULES, 10L * MAX_SECONDS);
+    String output = search(List.of(fray.withHooks(classes)), 1, 5L * SCHEDULES, 10L * MAX_SECONDS);
 
-    assertTrue(said.contains(Search.FOUND), said);
+    assertTrue(output.contains(Search.FOUND), output);
     System.out.println(
-        bug + " " + said.substring(said.indexOf(Search.FOUND)).lines().findFirst().orElseThrow());
+        bug
+            + " "
+            + output.substring(output.indexOf(Search.FOUND)).lines().findFirst().orElseThrow());
   }
 }

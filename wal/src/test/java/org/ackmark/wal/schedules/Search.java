@@ -34,7 +34,10 @@ final class Search {
 
   private Search() {}
 
-  /** Takes a folder for Fray's notes, the first seed, the most schedules and the most seconds. */
+  /**
+   * Takes a folder for Fray's notes, the first seed, the maximum number of schedules and the
+   * maximum number of seconds.
+   */
   public static void main(String[] arguments) throws Exception {
     System.setOut(new PrintStream(OutputStream.nullOutputStream())); // Fray's progress screen
     warmUp();

@@ -33,12 +33,12 @@ final class StoreScenario implements Scenario {
     SimDisk disk = new SimDisk("sim");
     StoreOptions snapshots = StoreOptions.DEFAULTS.withSnapshotEveryRecords(random.nextInt(2) * 3L);
     store = LogStore.open(new WatchedDisk(disk), LogOpener.of(options), snapshots);
-    try (Crew crew = new Crew()) {
+    try (CallerPool pool = new CallerPool()) {
       for (int round = 0; round < 4; round++) {
         for (int i = 0; i < 3; i++) {
-          crew.add(this::call);
+          pool.add(this::call);
         }
-        crew.runRound();
+        pool.runRound();
         signal.await(() -> pending == 0);
       }
     }

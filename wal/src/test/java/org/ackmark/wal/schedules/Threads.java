@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 final class Threads {
   /**
    * In virtual time, which jumps when all threads sleep. Shorter than the second after which some
-   * waits of the log look by themselves, so that a lost wake-up shows there too.
+   * waits of the log poll, so that a lost wake-up shows there too.
    */
   private static final long STUCK_NS = 900_000_000;
 

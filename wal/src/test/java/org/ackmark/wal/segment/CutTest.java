@@ -186,7 +186,7 @@ class CutTest {
     assertEquals(run(1, RECORDS, 'a'), Small.reread(disk));
   }
 
-  /** Whoever reads the log is told of the damage, and may want to save what stands behind it. */
+  /** The damage is reported to the reader, who may want to save what stands behind it. */
   @Test
   void shouldLeaveWhatStandsBehindADamagedRecord() throws Exception {
     SimDisk disk = new SimDisk("damaged, then cut");

@@ -41,7 +41,7 @@ class CutWaitersTest {
       names = {"MEMORY", "GROUP_DIRECT"}) // the last: makes all durable before the cut
   void shouldFailListenersAboveTheCut(Variant variant) throws Exception {
     open(variant);
-    SortedMap<Long, String> told = new ConcurrentSkipListMap<>();
+    SortedMap<Long, String> notified = new ConcurrentSkipListMap<>();
     CountDownLatch all = new CountDownLatch(6);
     Records.append(log, 'a', 100, 6);
     Threads cut =
@@ -51,7 +51,7 @@ class CutWaitersTest {
           lsn,
           Level.SYNCED,
           (at, failure) -> {
-            told.put(at, failure == null ? "ok" : "failed");
+            notified.put(at, failure == null ? "ok" : "failed");
             all.countDown();
           });
     }
@@ -60,7 +60,7 @@ class CutWaitersTest {
 
     assertNull(cut.outcome());
     Threads.start("listeners", all::await).outcome();
-    assertEquals("{1=ok, 2=ok, 3=ok, 4=ok, 5=failed, 6=failed}", told.toString());
+    assertEquals("{1=ok, 2=ok, 3=ok, 4=ok, 5=failed, 6=failed}", notified.toString());
     assertWatermarksAt(4);
   }
 

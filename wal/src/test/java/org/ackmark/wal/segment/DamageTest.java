@@ -38,7 +38,7 @@ class DamageTest {
     REST_OF_HEADER_BLOCK(false, "nobody reads it"),
     RECORD(true, "the seal says that it was durable"),
     RECORD_BELOW_MARK(false, "the log starts above it"),
-    MARK(false, "the records are all there, and other marks and headers tell the same"),
+    MARK(false, "the records are all there, and other marks and headers say the same"),
     PADDING(false, "nobody reads it"),
     FREE(false, "one bit makes no entry");
 
@@ -161,7 +161,7 @@ class DamageTest {
     }
   }
 
-  /** The rule's limit, stated: nothing tells of the last record of a log that was not closed. */
+  /** The rule's limit, stated: nothing proves the last record of a log that was not closed. */
   @Test
   void shouldTakeDamageToTheLastRecordOfACrashedLogForATornTail() throws Exception {
     SimDisk disk = new SimDisk("crashed");

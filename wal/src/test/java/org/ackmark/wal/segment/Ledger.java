@@ -4,8 +4,8 @@ import java.util.TreeMap;
 import org.ackmark.wal.commit.SegmentedLog;
 
 /**
- * The witness: what was appended to a log, what it acknowledged, and where it was cut. Its monitor
- * is held while a crash is taken, so that a claim and the crash tell of the same moment.
+ * Records what was appended to a log, what it acknowledged, and where it was cut. Its monitor is
+ * held while a crash is taken, so that a claim and the crash describe the same moment.
  */
 final class Ledger {
   private final TreeMap<Long, Character> issued = new TreeMap<>(); // guarded by this, as is all

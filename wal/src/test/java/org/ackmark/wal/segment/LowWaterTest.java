@@ -137,7 +137,7 @@ class LowWaterTest {
     }
   }
 
-  // So many that the background has not deleted all of them when it is told to end.
+  // So many that the background has not deleted all of them when it is shut down.
   @Test
   void shouldFreeWhatLiesBelowTheMarkThoughTheLogIsClosedAtOnce() throws Exception {
     SimDisk disk = new SimDisk("closed at once");
@@ -308,7 +308,7 @@ class LowWaterTest {
     old.truncateBefore(MARK);
     awaitDeletionBelow(disk, 4);
     SimDisk restarted = disk.crashLosingAll(CrashClass.PROCESS);
-    assertThrows(IOException.class, old::close); // it tells of the failure that it had
+    assertThrows(IOException.class, old::close); // it reports the failure that it had
 
     try (SegmentedLog log = SegmentedLog.open(restarted, options)) {
       Records.appendAndCommit(log, 'b', 12); // takes the spares

@@ -23,7 +23,7 @@ class ReadFromLsnTest {
   private static final int BATCH = 8;
 
   /** A header, what stands before the record in vain, and a window or two that end behind it. */
-  private static final long MOST_BYTES = 4 * Segment.NOTED_EVERY_BYTES;
+  private static final long MAX_BYTES = 4 * Segment.NOTED_EVERY_BYTES;
 
   private static final WalOptions OPTIONS =
       Small.unfilled(Variant.BUFFERED).withSegmentBytes(SEGMENT_BYTES).withBufferBytes(1 << 20);
@@ -69,7 +69,7 @@ class ReadFromLsnTest {
                     }
                   }));
       long bytes = disk.counts().of(Operation.Kind.READ).bytes() - before;
-      assertTrue(bytes <= MOST_BYTES, "from=" + from + " bytes=" + bytes);
+      assertTrue(bytes <= MAX_BYTES, "from=" + from + " bytes=" + bytes);
     }
   }
 }

@@ -15,12 +15,12 @@ final class Records {
   /** Makes an entry of 1 KiB, four to a block. */
   static final int KIB = 1024 - 40;
 
-  private static final int SHORTEST = 1 + Integer.BYTES + Long.BYTES;
+  private static final int MIN_BYTES = 1 + Integer.BYTES + Long.BYTES;
 
   private Records() {}
 
   static byte[] of(char generation, long lsn, int length) {
-    byte[] bytes = new byte[Math.max(SHORTEST, length)];
+    byte[] bytes = new byte[Math.max(MIN_BYTES, length)];
     new SplittableRandom(31 * lsn + generation).nextBytes(bytes);
     ByteBuffer.wrap(bytes).put((byte) generation).putInt(bytes.length).putLong(lsn);
     return bytes;

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * A crash of every class before each operation of a log's life, and of its recovery: what was
+ * A crash of every class before each operation of a workload, and of its recovery: what was
  * acknowledged is there, every record is the one that was issued, and what was served stays.
  */
 @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -141,12 +141,13 @@ class RecoveryCrashIT {
 
   @ParameterizedTest
   @EnumSource(names = {"SYNC", "MMAP_SYNC", "GROUP_DIRECT", "BUFFERED"})
-  void shouldKeepItsPromisesThroughManyShortLives(Variant variant) throws Exception {
-    SimDisk disk = new SimDisk(variant + " short lives");
+  void shouldKeepItsPromisesThroughManyShortIncarnations(Variant variant) throws Exception {
+    SimDisk disk = new SimDisk(variant + " short incarnations");
     Ledger ledger = new Ledger();
     SplittableRandom random = new SplittableRandom(Seeds.mix(seed, variant.name().hashCode(), 3));
     Workload workload = new Workload(disk, options(variant), ledger, random);
-    List<Crashes.State> states = new Crashes(disk, seed, 1, ledger).during(workload::runShortLives);
+    List<Crashes.State> states =
+        new Crashes(disk, seed, 1, ledger).during(workload::runShortIncarnations);
     workload.abandon();
 
     crashRecoveries(states, options(variant), random); // first: to verify a state changes it

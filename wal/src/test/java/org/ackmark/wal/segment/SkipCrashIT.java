@@ -81,7 +81,7 @@ class SkipCrashIT {
   // The skip keeps LSNs that it does not hold: nothing may ask for them afterwards.
   @Test
   void shouldGoOnAfterASkipThroughRollsMarksCutsAndOpenings() throws Exception {
-    SimDisk disk = new SimDisk("life after a skip");
+    SimDisk disk = new SimDisk("in use after a skip");
     try (SegmentedLog log = Small.open(disk)) {
       Records.appendAndCommit(log, 'a', RECORDS);
       log.skipTo(101);
@@ -121,7 +121,7 @@ class SkipCrashIT {
   @Test
   void shouldFailTheListenersOfWhatItDrops() throws Exception {
     SimDisk disk = new SimDisk("listeners");
-    CompletableFuture<IOException> told = new CompletableFuture<>();
+    CompletableFuture<IOException> notified = new CompletableFuture<>();
     CountDownLatch entered = new CountDownLatch(1);
     CountDownLatch held = new CountDownLatch(1);
     try (SegmentedLog log = Small.open(disk, Variant.ASYNC)) {
@@ -131,13 +131,13 @@ class SkipCrashIT {
             entered.countDown();
             awaitQuietly(held);
           });
-      assertTrue(entered.await(30, TimeUnit.SECONDS)); // else it may be told with the next one
+      assertTrue(entered.await(30, TimeUnit.SECONDS)); // else it may be notified with the next one
       log.commit(Records.append(log, 'a', 100)); // the completion thread is held in the first
-      log.commit(2, (lsn, failure) -> told.complete(failure));
+      log.commit(2, (lsn, failure) -> notified.complete(failure));
       log.skipTo(50);
       held.countDown();
 
-      assertTrue(told.get(30, TimeUnit.SECONDS).getMessage().contains("cut"));
+      assertTrue(notified.get(30, TimeUnit.SECONDS).getMessage().contains("cut"));
     }
   }
 

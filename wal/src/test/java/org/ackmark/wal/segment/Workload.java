@@ -10,8 +10,8 @@ import org.ackmark.wal.commit.SegmentedLog;
 import org.ackmark.wal.io.Disk;
 
 /**
- * The life of a log in two sessions: commits one by one and in bursts, rolls, a record larger than
- * a segment, low-water marks, cuts, a close and a reopening. Tells a ledger all it does.
+ * A log in two incarnations: commits one by one and in bursts, rolls, a record larger than a
+ * segment, low-water marks, cuts, a close and a reopening. Records all it does in a ledger.
  */
 final class Workload {
   private final Disk disk;
@@ -50,18 +50,18 @@ final class Workload {
     append(1, 700);
   }
 
-  /** Ten lives with no more than two short records each; a mark and a cut in two of them. */
-  void runShortLives() throws Exception {
-    for (int life = 0; life < 10; life++) {
+  /** Ten incarnations with no more than two short records each; a mark and a cut in two of them. */
+  void runShortIncarnations() throws Exception {
+    for (int incarnation = 0; incarnation < 10; incarnation++) {
       open();
-      for (int i = life % 3; i < 2; i++) {
+      for (int i = incarnation % 3; i < 2; i++) {
         long lsn = append(random.nextInt(1, 300));
         log.commit(lsn);
         acknowledged(lsn, log.level());
       }
-      if (life == 4) {
+      if (incarnation == 4) {
         mark();
-      } else if (life == 7) {
+      } else if (incarnation == 7) {
         cut();
       }
       close();
@@ -122,7 +122,7 @@ final class Workload {
     acknowledged(last, Level.SYNCED);
   }
 
-  /** Several commits under way at a time, and one that asks for the device. */
+  /** Several commits in flight at a time, and one that asks for the device. */
   private void burst(int count) throws Exception {
     CountDownLatch done = new CountDownLatch(count);
     long last = 0;

@@ -13,7 +13,7 @@ import org.ackmark.wal.io.LogFile;
 import org.ackmark.wal.io.LogLockedException;
 import org.junit.jupiter.api.Test;
 
-/** What reaches the kernel is counted and told; the directory has one owner. */
+/** What reaches the kernel is counted and reported; the directory has one owner. */
 class OperationTest {
   private final SimDisk disk = new SimDisk("d");
 
@@ -47,9 +47,9 @@ class OperationTest {
   }
 
   @Test
-  void shouldTellTheHookOfEachOperationInOrder() throws IOException {
-    List<Operation> told = new ArrayList<>();
-    disk.hook(told::add);
+  void shouldNotifyTheHookOfEachOperationInOrder() throws IOException {
+    List<Operation> reported = new ArrayList<>();
+    disk.hook(reported::add);
 
     LogFile file = disk.create("a", FileMethod.DIRECT);
     Native.write(file, new byte[Native.BLOCK], Native.BLOCK);
@@ -65,7 +65,7 @@ class OperationTest {
             new Operation(2, Operation.Kind.READ, "a", FileMethod.DIRECT, 1, 2),
             new Operation(3, Operation.Kind.RESIZE, "a", FileMethod.DIRECT, 0, 10),
             new Operation(4, Operation.Kind.DELETE, "a", null, 0, 0)),
-        told);
+        reported);
     assertEquals(4, disk.operations());
   }
 

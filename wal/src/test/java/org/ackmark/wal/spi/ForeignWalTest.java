@@ -106,16 +106,16 @@ class ForeignWalTest {
 
   @Test
   void shouldNeedNoThreadForALogThatCallsBack() throws Exception {
-    List<String> told = new ArrayList<>();
-    AckListener listener = (lsn, failure) -> told.add(lsn + " " + failure);
+    List<String> notified = new ArrayList<>();
+    AckListener listener = (lsn, failure) -> notified.add(lsn + " " + failure);
     try (ForeignWal wal = new ForeignWal(PROVIDER, new Calling())) {
       wal.commit(wal.append(ByteBuffer.wrap(new byte[1])), listener);
-      assertEquals(List.of(), told);
+      assertEquals(List.of(), notified);
       wal.commit(wal.append(ByteBuffer.wrap(new byte[1])), listener);
-      assertEquals(List.of("1 null"), told);
+      assertEquals(List.of("1 null"), notified);
       assertEquals(1, wal.durableLsn());
     }
-    assertEquals(List.of("1 null", "2 java.io.IOException: closed"), told);
+    assertEquals(List.of("1 null", "2 java.io.IOException: closed"), notified);
   }
 
   @Test
@@ -131,10 +131,10 @@ class ForeignWalTest {
   }
 
   private static Optional<IOException> outcome(ForeignWal wal) throws Exception {
-    CompletableFuture<Optional<IOException>> told = new CompletableFuture<>();
+    CompletableFuture<Optional<IOException>> notified = new CompletableFuture<>();
     long lsn = wal.append(ByteBuffer.wrap(new byte[1]));
-    wal.commit(lsn, (at, failure) -> told.complete(Optional.ofNullable(failure)));
-    return told.get(30, TimeUnit.SECONDS);
+    wal.commit(lsn, (at, failure) -> notified.complete(Optional.ofNullable(failure)));
+    return notified.get(30, TimeUnit.SECONDS);
   }
 
   @Test
@@ -153,7 +153,7 @@ class ForeignWalTest {
   }
 
   @Test
-  void shouldTellAListenerAlsoOfAFailureThatNoLogShouldHave() throws Exception {
+  void shouldNotifyAListenerAlsoOfAFailureThatNoLogShouldHave() throws Exception {
     try (ForeignWal wal = new ForeignWal(PROVIDER, PROVIDER.open(Path.of("unused")))) {
       assertNull(outcome(wal).orElse(null));
       String failure = outcome(wal).orElseThrow().getMessage();

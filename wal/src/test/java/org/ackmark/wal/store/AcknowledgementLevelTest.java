@@ -46,7 +46,7 @@ class AcknowledgementLevelTest {
       machine.simDisk().hook(syncs);
       syncs.hold();
       CompletableFuture<Boolean> written = store.putAsync(A, ONE).toCompletableFuture();
-      syncs.awaitHeld(); // the log's own commit is under way without anybody who waits for it
+      syncs.awaitHeld(); // the log's own commit is in flight without anybody who waits for it
       assertTrue(written.get());
       assertEquals(Optional.of(ONE), store.get(A));
       syncs.release();

@@ -103,7 +103,7 @@ class HousekeeperTest {
     LowWaterMark breaking =
         (snapshotLsn, _) -> {
           if (broken.getAndSet(false)) {
-            throw new OutOfMemoryError("as told");
+            throw new OutOfMemoryError("injected");
           }
           return snapshotLsn + 1;
         };
@@ -113,7 +113,7 @@ class HousekeeperTest {
         Thread.sleep(1);
       }
       String failure = store.housekeepingFailure().get().getMessage();
-      assertTrue(failure.contains("as told"), failure);
+      assertTrue(failure.contains("injected"), failure);
       put(store, 10);
       awaitSnapshot(store, 20);
     }

@@ -70,7 +70,7 @@ class OpeningTest {
   void shouldUnlockTheDirectoryWhateverEndsTheOpening() throws Exception {
     StoreOptions breaking =
         StoreOptions.DEFAULTS.withClockNs(() -> {
-          throw new OutOfMemoryError("as told");
+          throw new OutOfMemoryError("injected");
         });
     assertThrows(OutOfMemoryError.class, () -> machine.open(breaking));
     machine.open().close();
@@ -186,16 +186,16 @@ class OpeningTest {
   }
 
   @Test
-  void shouldTellTheLogHowFarASnapshotProvesIt() throws Exception {
+  void shouldReportToTheLogHowFarASnapshotProvesIt() throws Exception {
     fill(StoreOptions.DEFAULTS);
-    long[] told = new long[1];
+    long[] reported = new long[1];
     LogOpener noting =
         (d, knownDurableLsn) -> {
-          told[0] = knownDurableLsn;
+          reported[0] = knownDurableLsn;
           return machine.opener().open(d, knownDurableLsn);
         };
     new Machine(disk, noting).open().close();
-    assertEquals(20, told[0]);
+    assertEquals(20, reported[0]);
   }
 
   @Test

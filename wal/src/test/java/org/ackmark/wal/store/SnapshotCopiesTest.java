@@ -52,7 +52,7 @@ class SnapshotCopiesTest {
 
   // Who hears of it forgets the records that it stands for.
   @Test
-  void shouldTellOfNoSnapshotWhoseNameACrashTakesBack() throws Exception {
+  void shouldReportNoSnapshotWhoseNameACrashTakesBack() throws Exception {
     SimDisk disk = withCopy(1 << 20);
     disk.rename(SnapshotName.temporary(RECORDS), SnapshotName.of(RECORDS)); // as a store does
     assertEquals(RECORDS, new SnapshotCopies(disk).newestLsn());

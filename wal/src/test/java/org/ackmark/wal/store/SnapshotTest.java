@@ -193,7 +193,7 @@ class SnapshotTest {
   @ParameterizedTest
   @ValueSource(ints = {2, 10, 20})
   void shouldNeverLeaveTheDeviceMoreThanASliceToSync(int megabytes) throws Exception {
-    long[] unsyncedAndMost = new long[2];
+    long[] unsyncedAndMax = new long[2];
     try (LogStore store = machine.open()) {
       for (int i = 0; i < megabytes; i++) {
         store.put(number(i), Bytes.of(new byte[1 << 20]));
@@ -201,14 +201,14 @@ class SnapshotTest {
       disk.hook(operation -> {
         if (operation.name().equals(SnapshotName.temporary(megabytes))) {
           boolean synced = operation.kind() == Kind.SYNC;
-          unsyncedAndMost[0] = synced ? 0 : unsyncedAndMost[0] + operation.lengthBytes();
-          unsyncedAndMost[1] = Math.max(unsyncedAndMost[1], unsyncedAndMost[0]);
+          unsyncedAndMax[0] = synced ? 0 : unsyncedAndMax[0] + operation.lengthBytes();
+          unsyncedAndMax[1] = Math.max(unsyncedAndMax[1], unsyncedAndMax[0]);
         }
       });
       store.snapshot();
     }
-    assertTrue(unsyncedAndMost[1] > 1 << 20, "the snapshot was not seen");
-    assertTrue(unsyncedAndMost[1] < 6 << 20, "bytes to sync at a time=" + unsyncedAndMost[1]);
+    assertTrue(unsyncedAndMax[1] > 1 << 20, "the snapshot was not seen");
+    assertTrue(unsyncedAndMax[1] < 6 << 20, "bytes to sync at a time=" + unsyncedAndMax[1]);
   }
 
   @ParameterizedTest

@@ -34,7 +34,7 @@ final class WatchedLog {
     return machine;
   }
 
-  /** The highest LSN of which the store was told. */
+  /** The highest LSN of which the store was notified. */
   long acknowledgedLsn() {
     return acknowledgedLsn.get();
   }

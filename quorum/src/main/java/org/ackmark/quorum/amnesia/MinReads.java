@@ -6,8 +6,8 @@ import java.util.OptionalInt;
 import java.util.function.IntFunction;
 
 /** Formats tables of the lowest R with which every read includes an acknowledged write. */
-final class LeastReads {
-  private LeastReads() {}
+final class MinReads {
+  private MinReads() {}
 
   /** The result for one N, W and R, and for the number that the columns show. */
   record Result(int n, int w, int column, int r, boolean safe, boolean asPredicted) {}
@@ -20,8 +20,8 @@ final class LeastReads {
    */
   static String render(String column, List<Result> results) {
     StringBuilder text = new StringBuilder();
-    int most = results.stream().mapToInt(Result::n).max().orElse(0);
-    for (int n = 1; n <= most; n++) {
+    int maxN = results.stream().mapToInt(Result::n).max().orElse(0);
+    for (int n = 1; n <= maxN; n++) {
       text.append("\nN = ").append(n).append('\n');
       text.append(row("W \\ " + column, n, String::valueOf));
       for (int w = 1; w <= n; w++) {
@@ -41,8 +41,8 @@ final class LeastReads {
     if (here.isEmpty()) {
       return "";
     }
-    OptionalInt least = here.stream().filter(Result::safe).mapToInt(Result::r).min();
-    String name = least.isPresent() ? String.valueOf(least.getAsInt()) : "-";
+    OptionalInt min = here.stream().filter(Result::safe).mapToInt(Result::r).min();
+    String name = min.isPresent() ? String.valueOf(min.getAsInt()) : "-";
     return here.stream().allMatch(Result::asPredicted) ? name : name + "!";
   }
 

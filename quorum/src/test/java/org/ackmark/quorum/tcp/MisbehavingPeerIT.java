@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Callers who are slow, or mean: others are served as if they were not there. */
 @Timeout(120)
-class HardshipIT {
+class MisbehavingPeerIT {
   private static final NodeId ATHENS = new NodeId(0, "athens");
   private static final NodeId BYZANTIUM = new NodeId(1, "byzantium");
   private static final NodeId SLOW = new NodeId(2, "slow");
@@ -125,14 +125,14 @@ class HardshipIT {
     Deque<RawPeer> silent = new ArrayDeque<>();
     for (int i = 0; i < 3_000; i++) {
       silent.add(RawPeer.stranger(address));
-      if (silent.size() > 2 * ConnectedPeers.MOST_STRANGERS) { // the node has ended the first ones
+      if (silent.size() > 2 * ConnectedPeers.MAX_STRANGERS) { // the node has ended the first ones
         silent.remove().close(); // a process may have too few file descriptors for them all
       }
       if (i % 500 == 499) {
         requireServed(early);
         requireServed(client());
         assertTrue(
-            node.strangers() <= ConnectedPeers.MOST_STRANGERS, "strangers=" + node.strangers());
+            node.strangers() <= ConnectedPeers.MAX_STRANGERS, "strangers=" + node.strangers());
       }
     }
     for (RawPeer each : silent) {

@@ -26,18 +26,18 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** A log that is opened again and again, for a record or none: that costs nothing that stays. */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-class ShortLivesIT {
-  private static final int LIVES = 100;
+class ShortIncarnationsIT {
+  private static final int INCARNATIONS = 100;
   private static final int SEGMENT_BYTES = 1 << 16;
 
-  /** How a life ends. */
+  /** How an incarnation ends. */
   private enum End {
     CLOSED,
     KILLED,
-    BY_TURNS;
+    ALTERNATELY;
 
-    boolean kills(int life) {
-      return this == KILLED || this == BY_TURNS && life % 2 == 0;
+    boolean kills(int incarnation) {
+      return this == KILLED || this == ALTERNATELY && incarnation % 2 == 0;
     }
   }
 
@@ -49,22 +49,24 @@ class ShortLivesIT {
 
   @ParameterizedTest
   @EnumSource(names = {"SYNC", "GROUP_DIRECT", "MMAP_GROUP", "BUFFERED"})
-  void shouldStayBelowThreeSegmentsAfterAHundredLives(Variant variant) throws Exception {
+  void shouldStayBelowThreeSegmentsAfterAHundredIncarnations(Variant variant) throws Exception {
     for (Preallocation preallocation : List.of(Preallocation.RECYCLED, Preallocation.ZERO_FILLED)) {
       for (End end : End.values()) {
         SimDisk disk = new SimDisk(variant + " " + preallocation + " " + end);
-        for (int life = 1; life <= LIVES; life++) {
-          disk = live(disk, options(variant, preallocation), end.kills(life));
+        for (int incarnation = 1; incarnation <= INCARNATIONS; incarnation++) {
+          disk = runIncarnation(disk, options(variant, preallocation), end.kills(incarnation));
           long bytes = bytes(disk);
-          assertTrue(bytes < 3 * SEGMENT_BYTES, disk + " life=" + life + " bytes=" + bytes);
+          assertTrue(
+              bytes < 3 * SEGMENT_BYTES, disk + " incarnation=" + incarnation + " bytes=" + bytes);
         }
-        assertEquals(run(1, LIVES, 'a'), Small.reread(disk));
+        assertEquals(run(1, INCARNATIONS, 'a'), Small.reread(disk));
       }
     }
   }
 
-  /** Appends a record; what is found after that life. */
-  private static SimDisk live(SimDisk disk, WalOptions options, boolean killed) throws Exception {
+  /** Appends a record; what is found after that incarnation. */
+  private static SimDisk runIncarnation(SimDisk disk, WalOptions options, boolean killed)
+      throws Exception {
     SimDisk found;
     try (SegmentedLog log = SegmentedLog.open(disk, options)) {
       log.await(Records.append(log, 'a', 100), Level.SYNCED);
@@ -112,7 +114,7 @@ class ShortLivesIT {
   void shouldWriteLittleToOpenALogOnceMore() throws Exception {
     SimDisk disk = new SimDisk("once more");
     WalOptions options = options(Variant.SYNC, Preallocation.RECYCLED);
-    for (int life = 1; life <= LIVES; life++) {
+    for (int incarnation = 1; incarnation <= INCARNATIONS; incarnation++) {
       long before = disk.counts().of(Operation.Kind.WRITE).bytes();
       try (SegmentedLog log = SegmentedLog.open(disk, options)) {
         log.commit(Records.append(log, 'a', 100));
@@ -121,7 +123,9 @@ class ShortLivesIT {
         }
       }
       long written = disk.counts().of(Operation.Kind.WRITE).bytes() - before;
-      assertTrue(life == 1 || written < SEGMENT_BYTES / 2, "life=" + life + " bytes=" + written);
+      assertTrue(
+          incarnation == 1 || written < SEGMENT_BYTES / 2,
+          "incarnation=" + incarnation + " bytes=" + written);
     }
   }
 }

@@ -16,12 +16,12 @@ import org.ackmark.wal.store.LogStore;
 import org.ackmark.wal.store.StoreOptions;
 
 /** A store is opened, written to by two threads, closed, and opened again. */
-public final class StoreLife implements Callable<Void> {
+public final class StoreLifecycle implements Callable<Void> {
   private final WalOptions options;
 
   /** Takes the label of a variant, whose class is another one in this class loader. */
-  public StoreLife(String variant) {
-    this.options = LogLife.small(variant);
+  public StoreLifecycle(String variant) {
+    this.options = LogLifecycle.small(variant);
   }
 
   @Override

@@ -12,12 +12,12 @@ import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.sim.SimDisk;
 
 /** A log is opened, called in every way by two threads, closed, and opened again. */
-public class LogLife implements Callable<Void> {
+public class LogLifecycle implements Callable<Void> {
   /** Small, so that segments change and records need memory of their own. */
   protected final WalOptions options;
 
   /** Takes the label of a variant, whose class is another one in this class loader. */
-  public LogLife(String variant) {
+  public LogLifecycle(String variant) {
     this.options = small(variant);
   }
 
@@ -28,7 +28,7 @@ public class LogLife implements Callable<Void> {
         .withGroup(8 << 10, 0, 5);
   }
 
-  /** Opens the log; a life opens each disk twice. */
+  /** Opens the log; a lifecycle opens each disk twice. */
   protected Wal open(Disk disk) throws IOException {
     return Wal.open(disk, options);
   }

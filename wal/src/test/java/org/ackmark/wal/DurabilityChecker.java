@@ -24,11 +24,11 @@ import org.ackmark.wal.sim.CrashClass;
 import org.ackmark.wal.sim.SimDisk;
 
 /**
- * Holds what a log says of its durability against a simulated disk: every record and mark tells up
- * to which LSN the log is durable, and a power cut at that moment must leave all of those records,
- * in whatever segment. Uses no code that recovers a log. Thread-safe.
+ * Checks what a log says of its durability against a simulated disk: every record and mark states
+ * up to which LSN the log is durable, and a power cut at that moment must leave all of those
+ * records, in whatever segment. Uses no code that recovers a log. Thread-safe.
  */
-final class DurabilityWitness extends ForwardingDisk {
+final class DurabilityChecker extends ForwardingDisk {
   /** Something that is done to the log. */
   @FunctionalInterface
   interface Action {
@@ -43,19 +43,19 @@ final class DurabilityWitness extends ForwardingDisk {
   private String firstLie = "none";
 
   /** Watches an empty disk. */
-  DurabilityWitness(SimDisk disk) {
+  DurabilityChecker(SimDisk disk) {
     this(disk, new TreeMap<>());
   }
 
-  private DurabilityWitness(SimDisk disk, TreeMap<Long, ByteBuffer> records) {
+  private DurabilityChecker(SimDisk disk, TreeMap<Long, ByteBuffer> records) {
     super(disk);
     this.disk = disk;
     this.records = records;
   }
 
   /** Watches the disk as it is found after the process was killed. */
-  synchronized DurabilityWitness afterKill() {
-    return new DurabilityWitness(disk.crash(CrashClass.PROCESS, 0), new TreeMap<>(records));
+  synchronized DurabilityChecker afterKill() {
+    return new DurabilityChecker(disk.crash(CrashClass.PROCESS, 0), new TreeMap<>(records));
   }
 
   @Override

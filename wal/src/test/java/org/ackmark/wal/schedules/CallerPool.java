@@ -7,7 +7,7 @@ import java.util.List;
  * The threads of a scenario's rounds. They are reused, because each step takes Fray longer for
  * every thread that there ever was.
  */
-final class Crew implements AutoCloseable {
+final class CallerPool implements AutoCloseable {
   private final class Member {
     private final Threads.Signal signal = new Threads.Signal();
     private Threads.Work work; // null between rounds
