@@ -19,12 +19,15 @@ import org.apache.ratis.server.raftlog.RaftLog;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
  * What an acknowledgement of one copy is worth under each setting: its syncs are held, so it is
  * seen whether the acknowledgement waits for them, and what becomes of it when they fail. One
  * replica is enough, since it is its own majority.
  */
+@Execution(ExecutionMode.CONCURRENT) // they mostly wait, for elections and timeouts
 class FlushIT {
   @TempDir Path directory;
 

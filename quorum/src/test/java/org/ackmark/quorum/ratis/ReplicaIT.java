@@ -29,10 +29,13 @@ import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Replicas that go, come back, and are opened wrongly. */
+@Execution(ExecutionMode.CONCURRENT) // they mostly wait, for elections and timeouts
 class ReplicaIT {
   private static final Bytes A = Bytes.utf8("a");
 

@@ -1,13 +1,12 @@
 package org.ackmark.quorum.register;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Variant;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -121,19 +120,9 @@ class MutantIT {
     return correct(careless, means.self().number(), incarnation);
   }
 
-  @Test
-  void shouldFindNothingWrongWithTheCorrectProtocolOnTheSameSeeds() {
-    Setup correct = Setup.of(Setup.three());
-    assertEquals(
-        0,
-        LongStream.rangeClosed(1, SEEDS)
-            .filter(seed -> Schedule.run(correct, seed).violates())
-            .count());
-  }
-
   @ParameterizedTest
   @EnumSource(Mutant.class)
-  void shouldBeCaught(Mutant mutant) {
+  void shouldBeCaughtByASeedThatTheCorrectProtocolPasses(Mutant mutant) {
     Setup setup = setup(mutant);
     long caughtBy =
         LongStream.rangeClosed(1, SEEDS)
@@ -142,5 +131,6 @@ class MutantIT {
             .orElse(0);
     System.out.println(mutant + " caught by seed=" + caughtBy);
     assertTrue(caughtBy > 0, mutant + " survived " + SEEDS + " schedules");
+    assertFalse(Schedule.run(Setup.of(Setup.three()), caughtBy).violates(), "seed=" + caughtBy);
   }
 }

@@ -26,6 +26,11 @@ import org.ackmark.wal.Wal;
  */
 final class FrayRuntime {
   private static final Path JDK = Path.of(System.getProperty("java.home"));
+  private static final Path TASKSET = Path.of("/usr/bin/taskset");
+
+  /** Field 39 in proc_pid_stat(5), counted from 0 at the field that follows the name. */
+  private static final int PROCESSOR_FIELD = 36;
+
   private static final String MODULES = "java.base,java.management,java.rmi,jdk.unsupported";
   private static final String JLINK_JARS =
       "(fray-instrumentation-|fray-runtime-|asm-|kotlin-stdlib-|kotlin-reflect-).*";
@@ -138,7 +143,9 @@ final class FrayRuntime {
     changed.forEach(classes -> classPath.add(classes.toString()));
     classPath.add(folder.resolve("classes").toString());
     classPath.add(jars("(?!fray-runtime-).*")); // that one is in java.base
-    return new ProcessBuilder(
+    List<String> command = new ArrayList<>(onOneProcessor());
+    command.addAll(
+        List.of(
             folder.resolve("java/bin/java").toString(),
             "-agentpath:" + folder.resolve("libjvmti.so"),
             "--patch-module=java.base=" + folder.resolve("java.base"),
@@ -153,8 +160,20 @@ final class FrayRuntime {
             Files.createTempDirectory(folder, "notes").toString(),
             Long.toString(firstSeed),
             Long.toString(schedules),
-            Long.toString(seconds))
-        .redirectErrorStream(true)
-        .start();
+            Long.toString(seconds)));
+    return new ProcessBuilder(command).redirectErrorStream(true).start();
+  }
+
+  /**
+   * Returns the words that keep a command on the present processor; none without {@code taskset}.
+   * Only one thread of a search runs at a time, and waking it on another processor is slow.
+   */
+  private static List<String> onOneProcessor() throws IOException {
+    if (!Files.isExecutable(TASKSET)) {
+      return List.of();
+    }
+    String stat = Files.readString(Path.of("/proc/thread-self/stat"), StandardCharsets.ISO_8859_1);
+    String[] afterName = stat.substring(stat.lastIndexOf(") ") + 2).split(" ");
+    return List.of(TASKSET.toString(), "-c", afterName[PROCESSOR_FIELD]);
   }
 }

@@ -12,6 +12,8 @@ import org.ackmark.wal.sim.SimDisk;
 
 /** Opens logs after a crash and checks what they serve, and that it stays. */
 final class Recoveries {
+  private static final WalOptions UNFILLED = Small.unfilled(Variant.SYNC);
+
   private Recoveries() {}
 
   /**
@@ -21,7 +23,7 @@ final class Recoveries {
   static void verify(Crashes.State state, WalOptions options) {
     try {
       SimDisk disk = state.disk();
-      WalOptions reader = Images.hash(disk) % 4 == 0 ? options : Small.unfilled(Variant.SYNC);
+      WalOptions reader = Images.hash(disk) % 4 == 0 ? options : UNFILLED;
       Claim served;
       SimDisk afterLoss;
       try (SegmentedLog log = SegmentedLog.open(disk, reader)) {
@@ -40,7 +42,7 @@ final class Recoveries {
   }
 
   private static void check(Claim claim, SimDisk disk, String what) {
-    try (SegmentedLog log = SegmentedLog.open(disk, Small.unfilled(Variant.SYNC))) {
+    try (SegmentedLog log = SegmentedLog.open(disk, UNFILLED)) {
       claim.check(log, CrashClass.POWER);
     } catch (IOException | AssertionError e) {
       throw new AssertionError(what + ": " + e.getMessage(), e);

@@ -107,8 +107,10 @@ class RecoveryCrashIT {
           int contents = Images.hash(state.disk());
           STATES.incrementAndGet();
           DISTINCT.add(contents);
-          boolean all = state.crashClass() == CrashClass.POWER; // nothing else in it
-          if (!all || seen.add(List.of(contents, state.claim()))) {
+          // Where nothing is unsynced, the contents are the whole state.
+          boolean durable = state.disk().unsynced().isEmpty();
+          boolean keepsWritten = state.crashClass() == CrashClass.PROCESS;
+          if (!durable || seen.add(List.of(contents, state.claim(), keepsWritten))) {
             Recoveries.verify(state, options);
           }
         });
