@@ -1,5 +1,6 @@
 package org.ackmark.bench.architecture;
 
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static java.util.Map.entry;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -9,6 +10,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import java.io.IOException;
+import com.tngtech.archunit.lang.ArchRule;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,10 +19,11 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.ackmark.bench.architecture.cycle.Egg;
 import org.junit.jupiter.api.Test;
 
 /** Keeps the code as ARCHITECTURE.md draws it. */
-class ArchitectureTest {
+public class ArchitectureTest {
   /** Each layer may use those before it. */
   private static final List<String> BASE =
       List.of(
@@ -61,6 +64,9 @@ class ArchitectureTest {
           "replicas.NodeProcess",
           "run.ArmHost");
 
+  private static final ArchRule NO_CYCLE =
+      slices().matching("org.ackmark.(**)").should().beFreeOfCycles();
+
   private static final JavaClasses PRODUCT =
       new ClassFileImporter()
           .withImportOption(new ImportOption.DoNotIncludeTests())
@@ -93,6 +99,21 @@ class ArchitectureTest {
     SortedSet<String> found = wrong.violations(PRODUCT);
     assertTrue(found.stream().anyMatch(line -> line.matches(pattern)), found::toString);
   }
+
+  @Test
+  void shouldHaveNoCycleBetweenPackages() {
+    assertTrue(PRODUCT.containPackage("org.ackmark.wal.commit"), "other modules were not read");
+    NO_CYCLE.check(PRODUCT);
+  }
+
+  @Test
+  void shouldReportACycleBetweenPackages() {
+    JavaClasses tangled = new ClassFileImporter().importClasses(Hen.class, Egg.class);
+    assertTrue(NO_CYCLE.evaluate(tangled).hasViolation());
+  }
+
+  /** Forms a cycle with a class of another package. */
+  public record Hen(Egg egg) {}
 
   @Test
   void shouldKeepTheParserInCommandsAndOptions() {
