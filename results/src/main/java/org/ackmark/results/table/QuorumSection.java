@@ -42,8 +42,11 @@ final class QuorumSection {
   private final Footnotes footnotes;
   private final Map<Row, Map<String, Summary>> rows = new LinkedHashMap<>();
   private final String title;
+  private final boolean brief;
 
-  QuorumSection(Work work, List<Summary> summaries, TableStyle style, Footnotes footnotes) {
+  QuorumSection(
+      Work work, List<Summary> summaries, TableStyle style, Footnotes footnotes, boolean brief) {
+    this.brief = brief;
     this.summaries = summaries;
     this.style = style;
     this.footnotes = footnotes;
@@ -111,7 +114,7 @@ final class QuorumSection {
           .forEach(line -> lines.add(style.strong("  " + line)));
       addBody(lines, part);
     }
-    lines.addAll(Remarks.below(summaries, style));
+    lines.addAll(Remarks.below(summaries, style, brief));
     return lines;
   }
 

@@ -92,7 +92,7 @@ public final class ResultTable {
   private List<String> section(
       Work work, List<Summary> rows, TableStyle style, Footnotes footnotes) {
     return Replication.of(rows.getFirst().point()).isPresent()
-        ? new QuorumSection(work, rows, style, footnotes).lines()
+        ? new QuorumSection(work, rows, style, footnotes, brief).lines()
         : new Section(work, rows, losses, style, footnotes, brief).lines();
   }
 

@@ -8,8 +8,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.ackmark.results.Cost;
 import org.ackmark.results.Fault;
 import org.ackmark.results.Guarantee;
+import org.ackmark.results.Limit;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Parameters;
 import org.ackmark.results.Point;
@@ -56,6 +58,18 @@ class QuorumSectionTest {
         ! group 3/3/1 SYNCED (power loss; writers 64 callbacks) failed: its JVM ended
         """;
     assertEquals(squeezed(expected), squeezed(text.substring(0, text.indexOf("\n[1] ")).strip()));
+  }
+
+  @Test
+  void shouldNotBuryABriefTableUnderTheLimitOfEachCell() {
+    Observation limited =
+        Samples.observation(point(3, 2, "SYNCED"), 0)
+            .cost(Cost.of(200, 1_000_000_000, 200, 200, 200 * 1_064))
+            .limit(new Limit(Limit.Cause.PROCESSOR, "It used both.", null))
+            .ok();
+    ResultTable table = ResultTable.of(List.of(limited));
+    assertTrue(table.render(TableStyle.plain()).contains("limit of group 3/2/2"));
+    assertFalse(table.brief().render(TableStyle.plain()).contains("limit of"));
   }
 
   /** Collapses runs of spaces, since column widths are tested elsewhere. */
