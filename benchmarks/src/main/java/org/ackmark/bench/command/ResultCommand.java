@@ -2,6 +2,7 @@ package org.ackmark.bench.command;
 
 import java.io.IOException;
 import java.io.PrintStream;
+import java.util.Optional;
 import java.util.function.Function;
 import org.ackmark.bench.process.Interruption;
 import org.ackmark.bench.session.Experiment;
@@ -27,10 +28,15 @@ public abstract class ResultCommand extends AckmarkCommand {
   protected final ExitCode record(
       SessionOptions options, Experiment experiment, Function<Recorded, ExitCode> ending)
       throws IOException, InterruptedException {
+    return recordWithResult(options, experiment, ending).orElse(ExitCode.REFUSED);
+  }
+
+  /** Records a run like {@link #record}. Returns empty if the doctor refused to measure. */
+  protected final <T> Optional<T> recordWithResult(
+      SessionOptions options, Experiment experiment, Function<Recorded, T> ending)
+      throws IOException, InterruptedException {
     try (Interruption interruption = new Interruption()) {
-      return RecordedSession.run(options, experiment, terminal.console(), interruption)
-          .map(ending)
-          .orElse(ExitCode.REFUSED);
+      return RecordedSession.run(options, experiment, terminal.console(), interruption).map(ending);
     }
   }
 }

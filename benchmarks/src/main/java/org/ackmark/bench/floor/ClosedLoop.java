@@ -21,18 +21,18 @@ import org.ackmark.wal.Wal;
  * because they are all alike.
  */
 final class ClosedLoop {
-  private static final long LOOK_NS = 100_000_000;
+  private static final long POLL_INTERVAL_NS = 100_000_000;
 
   private final Wal log;
   private final ThreadKind kind;
   private final int writers;
   private final byte[] record;
 
-  ClosedLoop(Wal log, Contest contest, int writers) {
+  ClosedLoop(Wal log, PairedLoad load, int writers) {
     this.log = log;
-    this.kind = contest.kind();
+    this.kind = load.kind();
     this.writers = writers;
-    this.record = new byte[contest.recordBytes()];
+    this.record = new byte[load.recordBytes()];
     new SplittableRandom(writers).nextBytes(record); // random: must not be compressible
   }
 
@@ -103,7 +103,7 @@ final class ClosedLoop {
     Outstanding loop = new Outstanding(System.nanoTime() + durationNs, times);
     loop.begin();
     while (loop.outstanding > 0) {
-      LockSupport.parkNanos(LOOK_NS); // the last commit unparks it
+      LockSupport.parkNanos(POLL_INTERVAL_NS); // the last commit unparks it
     }
     requireNone(loop.failure);
     return loop.commits;
@@ -140,7 +140,7 @@ final class ClosedLoop {
     }
   }
 
-  /** Keeps a fixed number of commits under way; the log's completion thread submits the next. */
+  /** Keeps a fixed number of commits in flight; the log's completion thread submits the next. */
   private final class Outstanding implements AckListener {
     private final long deadline;
     private final LatencyHistogram times;

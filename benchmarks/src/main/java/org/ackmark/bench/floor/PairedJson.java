@@ -9,20 +9,20 @@ final class PairedJson {
   private PairedJson() {}
 
   /** Returns one object with the log, the quartiles, every pair, and the parts of the commits. */
-  static String render(Contest contest, Pairing pairing) {
+  static String render(PairedLoad load, Pairing pairing) {
     Map<String, Object> tree = new LinkedHashMap<>();
-    tree.put("variant", contest.variant().label());
-    contest.log().replication().ifPresent(on -> tree.put("replication", on.label()));
-    tree.put("guarantee", contest.log().guarantee());
-    tree.put("threadKind", contest.kind().label());
-    tree.put("writers", contest.writers());
-    tree.put("recordBytes", contest.recordBytes());
-    tree.put("floorMethod", contest.floorMethod());
-    tree.put("floorBytes", contest.groupBytes());
+    tree.put("variant", load.variant().label());
+    load.log().replication().ifPresent(on -> tree.put("replication", on.label()));
+    tree.put("guarantee", load.log().guarantee());
+    tree.put("threadKind", load.kind().label());
+    tree.put("writers", load.writers());
+    tree.put("recordBytes", load.recordBytes());
+    tree.put("floorMethod", load.floorMethod());
+    tree.put("floorBytes", load.groupBytes());
     tree.put("commitsPerSecond", pairing.commitsPerSecond());
     tree.put("floorNs", pairing.floorNs());
     tree.put("syncsPerCommit", pairing.syncsPerCommit());
-    tree.put(contest.fair() ? "efficiency" : "ratio", pairing.efficiency());
+    tree.put(load.fair() ? "efficiency" : "ratio", pairing.efficiency());
     tree.put("pairs", pairing.pairs());
     if (!pairing.parts().isEmpty()) {
       tree.put("p50Ns", pairing.part(CommitParts::manyNs));

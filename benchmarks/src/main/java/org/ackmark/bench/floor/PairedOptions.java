@@ -30,8 +30,8 @@ final class PairedOptions {
   private static final long SLICE_NS = 300_000_000;
   private static final Set<Placement> FLOORED =
       EnumSet.of(Placement.PROCESSES, Placement.NAMESPACES);
-  private static final int MIN_PAIRS = 4; // quartiles of fewer say nothing
-  private static final int MOST = 10_000; // of either
+  private static final int MIN_PAIRS = 4; // fewer pairs give no useful quartiles
+  private static final int MAX_COUNT = 10_000; // of writers, and of pairs
   private static final long MAX_GROUP_BYTES = 16L << 20;
 
   @Option(
@@ -44,7 +44,7 @@ final class PairedOptions {
       names = "--writers",
       defaultValue = "1",
       description =
-          "With --against: commits under way at the same time (default: ${DEFAULT-VALUE}).")
+          "With --against: commits in flight at the same time (default: ${DEFAULT-VALUE}).")
   private int writers;
 
   @Option(
@@ -87,7 +87,7 @@ final class PairedOptions {
         List.of("--writers", "--threads", "--pairs", "--record", "--replication")) {
       if (variant == null && parsed.hasMatchedOption(option)) {
         throw new UsageException(
-            option + " needs --against VARIANT: a plain probe has no log to give it to");
+            option + " needs --against VARIANT: a plain probe measures no log");
       }
     }
     for (String option : List.of("--time", "--verify")) {
@@ -98,9 +98,9 @@ final class PairedOptions {
     return variant != null;
   }
 
-  Contest contest() {
-    OptionValues.within("--writers", writers, 1, MOST);
-    OptionValues.within("--pairs", pairs, MIN_PAIRS, MOST);
+  PairedLoad load() {
+    OptionValues.within("--writers", writers, 1, MAX_COUNT);
+    OptionValues.within("--pairs", pairs, MIN_PAIRS, MAX_COUNT);
     long recordBytes = OptionValues.read("--record", record, Quantity::bytes);
     if (recordBytes < 1 || recordBytes > MAX_GROUP_BYTES / writers) {
       throw new UsageException(
@@ -111,7 +111,7 @@ final class PairedOptions {
     Optional<Replication> floored =
         Optional.ofNullable(replication)
             .map(text -> OptionValues.read("--replication", text, PairedOptions::floored));
-    return new Contest(
+    return new PairedLoad(
         LogSpec.of(WalOptions.of(variant)).on(floored), threads, writers, (int) recordBytes);
   }
 
@@ -126,31 +126,31 @@ final class PairedOptions {
                     + " log-3-2-2-synced-processes"));
   }
 
-  void run(Contest contest, WorkDirectory work, Terminal terminal, boolean json)
+  void run(PairedLoad load, WorkDirectory work, Terminal terminal, boolean json)
       throws IOException, InterruptedException {
-    int replicas = contest.log().replicas();
-    int logs = contest.parted() ? 2 * replicas : replicas;
-    work.requireFree(logs * SingleLog.occupiedBytes(contest));
+    int replicas = load.log().replicas();
+    int logs = load.hasParts() ? 2 * replicas : replicas;
+    work.requireFree(logs * SingleLog.occupiedBytes(load));
     Path folder = work.folder("against");
-    requireDirect(contest.variant(), folder);
-    long seconds = PairedRun.durationNs(contest, pairs, SLICE_NS) / 1_000_000_000 + 1;
+    requireDirect(load.variant(), folder);
+    long seconds = PairedRun.durationNs(load, pairs, SLICE_NS) / 1_000_000_000 + 1;
     terminal.err().println("warming up, then " + pairs + " pairs: about " + seconds + " s");
     Pairing pairing =
-        new PairedRun(contest, each -> sides(folder, each))
+        new PairedRun(load, each -> sides(folder, each))
             .run(
                 pairs,
                 SLICE_NS,
                 done -> terminal.overwrite(done > 0 ? "pair " + done + "/" + pairs : "warming up"));
     terminal.overwrite("");
-    String text = PairedText.render(contest, pairing, terminal.style());
-    terminal.out().print(json ? PairedJson.render(contest, pairing) : text);
+    String text = PairedText.render(load, pairing, terminal.style());
+    terminal.out().print(json ? PairedJson.render(load, pairing) : text);
   }
 
-  private static Sides sides(Path folder, Contest contest)
+  private static Sides sides(Path folder, PairedLoad load)
       throws IOException, InterruptedException {
-    return contest.log().replication().isPresent()
-        ? ReplicatedLog.open(folder, contest)
-        : SingleLog.open(new PosixDisk(folder), new PosixDisk(folder.resolve("log")), contest);
+    return load.log().replication().isPresent()
+        ? ReplicatedLog.open(folder, load)
+        : SingleLog.open(new PosixDisk(folder), new PosixDisk(folder.resolve("log")), load);
   }
 
   private static void requireDirect(Variant variant, Path folder) throws IOException {

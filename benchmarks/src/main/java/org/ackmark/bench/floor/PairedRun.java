@@ -29,11 +29,11 @@ final class PairedRun {
   private static final long SLICES_OF_PAIR = 2;
   private static final long SLICES_OF_PARTS = 2;
 
-  private final Contest contest;
+  private final PairedLoad load;
   private final Sides.Opener opener;
 
-  PairedRun(Contest contest, Sides.Opener opener) {
-    this.contest = contest;
+  PairedRun(PairedLoad load, Sides.Opener opener) {
+    this.load = load;
     this.opener = opener;
   }
 
@@ -41,13 +41,13 @@ final class PairedRun {
    * Returns the time for this many pairs and the warm-up; preparing the files takes additional
    * time.
    */
-  static long durationNs(Contest contest, int pairs, long sliceNs) {
-    long slicesOfEach = SLICES_OF_PAIR + (contest.parted() ? SLICES_OF_PARTS : 0);
-    return (warmUpSlices(contest) + (WARM_UP_PAIRS + pairs) * slicesOfEach) * sliceNs;
+  static long durationNs(PairedLoad load, int pairs, long sliceNs) {
+    long slicesOfEach = SLICES_OF_PAIR + (load.hasParts() ? SLICES_OF_PARTS : 0);
+    return (warmUpSlices(load) + (WARM_UP_PAIRS + pairs) * slicesOfEach) * sliceNs;
   }
 
-  private static int warmUpSlices(Contest contest) {
-    return contest.log().replication().isPresent() ? WARM_UP_SLICES_REPLICATED : 0;
+  private static int warmUpSlices(PairedLoad load) {
+    return load.log().replication().isPresent() ? WARM_UP_SLICES_REPLICATED : 0;
   }
 
   /**
@@ -58,21 +58,21 @@ final class PairedRun {
    */
   Pairing run(int pairs, long sliceNs, IntConsumer progress)
       throws IOException, InterruptedException {
-    try (Sides sides = opener.open(contest);
+    try (Sides sides = opener.open(load);
         Recycler _ = new Recycler(sides.log())) {
-      ClosedLoop loop = new ClosedLoop(sides.log(), contest, contest.writers());
-      ClosedLoop alone = new ClosedLoop(sides.log(), contest, 1);
+      ClosedLoop loop = new ClosedLoop(sides.log(), load, load.writers());
+      ClosedLoop alone = new ClosedLoop(sides.log(), load, 1);
       List<Pairing.Pair> measured = new ArrayList<>();
       List<CommitParts> parts = new ArrayList<>();
-      for (int i = 0; i < warmUpSlices(contest); i++) {
+      for (int i = 0; i < warmUpSlices(load); i++) {
         loop.slice(sliceNs);
         cleanIfUnsynced(sides.log());
         throwIfStopped();
       }
       for (int i = -WARM_UP_PAIRS; i < pairs; i++) {
         Beside beside = pair(sides, loop, sliceNs);
-        if (contest.parted()) {
-          CommitParts part = parts(sides.syncTakenOut(), alone, beside.work, sliceNs, i % 2 == 0);
+        if (load.hasParts()) {
+          CommitParts part = parts(sides.unsyncedLog(), alone, beside.work, sliceNs, i % 2 == 0);
           if (i >= 0) {
             parts.add(part);
           }
@@ -94,7 +94,7 @@ final class PairedRun {
    */
   private void cleanIfUnsynced(Wal log) throws IOException, InterruptedException {
     long lastLsn = log.appendedLsn();
-    if (contest.variant().policy() == Variant.Policy.NEVER && log.durableLsn() < lastLsn) {
+    if (load.variant().policy() == Variant.Policy.NEVER && log.durableLsn() < lastLsn) {
       log.await(lastLsn, Level.SYNCED);
       log.truncateBefore(lastLsn + 1);
     }
@@ -108,14 +108,10 @@ final class PairedRun {
 
   /** Measures the parts of a commit. The order of the slices alternates from pair to pair. */
   private CommitParts parts(
-      SyncTakenOut without,
-      ClosedLoop alone,
-      ClosedLoop.Work many,
-      long sliceNs,
-      boolean aloneFirst)
+      UnsyncedLog without, ClosedLoop alone, ClosedLoop.Work many, long sliceNs, boolean aloneFirst)
       throws IOException, InterruptedException {
     ClosedLoop.Work first = aloneFirst ? alone.slice(sliceNs) : null;
-    SyncTakenOut.Slice unsynced = without.slice(contest, sliceNs);
+    UnsyncedLog.Slice unsynced = without.slice(load, sliceNs);
     ClosedLoop.Work synced = aloneFirst ? first : alone.slice(sliceNs);
     return new CommitParts(
         many.p50Ns(), synced.p50Ns(), unsynced.work().p50Ns(), unsynced.syncsPerCommit());
@@ -131,6 +127,6 @@ final class PairedRun {
     long syncs = sides.counters().since(counters).syncs();
     double floorNs = before.plus(sides.floor(sliceNs / 2)).meanNs();
     return new Beside(
-        work, Pairing.Pair.of(work.commits(), work.elapsedNs(), syncs, floorNs, contest.writers()));
+        work, Pairing.Pair.of(work.commits(), work.elapsedNs(), syncs, floorNs, load.writers()));
   }
 }

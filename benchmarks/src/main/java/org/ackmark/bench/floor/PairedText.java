@@ -14,62 +14,62 @@ import org.ackmark.wal.io.FileMethod;
 final class PairedText {
   private PairedText() {}
 
-  /** A figure over all pairs; {@code words} writes a value of it. */
-  private record Line(String name, Quartiles figure, DoubleFunction<String> words, String meaning) {
+  /** A metric over all pairs; {@code words} formats its values. */
+  private record Line(String name, Quartiles metric, DoubleFunction<String> words, String meaning) {
     static Line ofTime(String name, Quartiles ns, String meaning) {
       return new Line(name, ns, Quantities::time, meaning);
     }
 
     String median() {
-      return words.apply(figure.median());
+      return words.apply(metric.median());
     }
 
     String quartiles() {
-      return words.apply(figure.lower()) + " to " + words.apply(figure.upper());
+      return words.apply(metric.lower()) + " to " + words.apply(metric.upper());
     }
   }
 
-  static String render(Contest contest, Pairing pairing, TableStyle style) {
+  static String render(PairedLoad load, Pairing pairing, TableStyle style) {
     Paragraphs text = new Paragraphs(style);
     text.paragraph(
         "%s against %s: %s (%s), records of %s, %s of slices"
             .formatted(
-                contest.log().label(),
-                contest.log().replication().isPresent() ? "its floor" : "the device floor",
-                Quantities.count(contest.writers(), "writer"),
-                contest.kind().label(),
-                Quantities.size(contest.recordBytes()),
+                load.log().label(),
+                load.log().replication().isPresent() ? "its floor" : "the device floor",
+                Quantities.count(load.writers(), "writer"),
+                load.kind().label(),
+                Quantities.size(load.recordBytes()),
                 Quantities.count(pairing.pairs().size(), "pair")));
     text.paragraph(
         "an acknowledged commit of %s survives: %s"
-            .formatted(contest.log().label(), contest.log().guarantee().label()));
+            .formatted(load.log().label(), load.log().guarantee().label()));
     text.line("");
     text.table(
-        Columns.of(lines(contest, pairing))
+        Columns.of(lines(load, pairing))
             .text("", Line::name)
             .number("median", Line::median)
             .text("quartiles", Line::quartiles)
             .sentence("", Line::meaning));
     text.line("");
-    notes(contest, pairing).forEach(text::paragraph);
+    notes(load, pairing).forEach(text::paragraph);
     return text.shown();
   }
 
-  private static List<Line> lines(Contest contest, Pairing pairing) {
+  private static List<Line> lines(PairedLoad load, Pairing pairing) {
     List<Line> lines = new ArrayList<>();
     lines.add(
         new Line(
-            contest.variant().label(),
+            load.variant().label(),
             pairing.commitsPerSecond(),
             perSecond -> Quantities.rate(perSecond) + "/s",
             "acknowledged commits"));
-    lines.add(Line.ofTime("floor", pairing.floorNs(), floor(contest)));
+    lines.add(Line.ofTime("floor", pairing.floorNs(), floor(load)));
     lines.add(new Line("syncs per commit", pairing.syncsPerCommit(), Quantities::plain, ""));
     if (!pairing.parts().isEmpty()) {
-      lines.addAll(parts(contest, pairing));
+      lines.addAll(parts(load, pairing));
     }
     lines.add(
-        contest.fair()
+        load.fair()
             ? new Line(
                 "efficiency",
                 pairing.efficiency(),
@@ -80,8 +80,8 @@ final class PairedText {
     return lines;
   }
 
-  private static List<Line> parts(Contest contest, Pairing pairing) {
-    String among = contest.writers() == 1 ? "of a commit" : "of a commit, all under way";
+  private static List<Line> parts(PairedLoad load, Pairing pairing) {
+    String among = load.writers() == 1 ? "of a commit" : "of a commit, all in flight";
     double syncs = pairing.part(CommitParts::unsyncedSyncsPerCommit).median();
     return List.of(
         Line.ofTime("p50", pairing.part(CommitParts::manyNs), among),
@@ -90,41 +90,38 @@ final class PairedText {
             pairing.part(CommitParts::networkNs),
             "one alone, " + Quantities.ratio(syncs) + " syncs per commit"),
         Line.ofTime("  sync", pairing.part(CommitParts::syncNs), "more when it is synced"),
-        Line.ofTime("  queue", pairing.part(CommitParts::queueNs), "more when all are under way"));
+        Line.ofTime("  queue", pairing.part(CommitParts::queueNs), "more when all are in flight"));
   }
 
-  private static List<String> notes(Contest contest, Pairing pairing) {
+  private static List<String> notes(PairedLoad load, Pairing pairing) {
     List<String> notes = new ArrayList<>();
     notes.add(
         "floor: a record of each writer in one write; %s: commits/s × floor ÷ writers, pair by pair"
-            .formatted(contest.fair() ? "efficiency" : "ratio"));
-    if (!contest.fair()) {
+            .formatted(load.fair() ? "efficiency" : "ratio"));
+    if (!load.fair()) {
       notes.add(
           "the floor syncs each write, %s acknowledges before a sync: it promises less"
-              .formatted(contest.log().label()));
+              .formatted(load.log().label()));
     }
     if (!pairing.parts().isEmpty()) {
       notes.add(
           "network: p50 of a commit alone where W replicas write it and none syncs: messages,"
               + " threads, writes");
-      notes.add(
-          "sync: by how much that grows when they sync it; queue: and by how much with all writers"
-              + " under way");
-      notes.add(
-          "each from slices of one pair; a part may lie below 0 by what slices differ anyway");
+      notes.add("sync: the time added when they sync; queue: the time added by all writers");
+      notes.add("each part is from the slices of one pair; noise can make a part negative");
     }
     return notes;
   }
 
-  private static String floor(Contest contest) {
-    String write = "one write of " + Quantities.size(contest.groupBytes()) + " " + how(contest);
-    return contest.log().replication().isPresent()
+  private static String floor(PairedLoad load) {
+    String write = "one write of " + Quantities.size(load.groupBytes()) + " " + how(load);
+    return load.log().replication().isPresent()
         ? write + " on each replica, and a round trip"
         : write;
   }
 
-  private static String how(Contest contest) {
-    FileMethod method = contest.floorMethod();
+  private static String how(PairedLoad load) {
+    FileMethod method = load.floorMethod();
     return switch (method) {
       case FDATASYNC -> "and fdatasync";
       case FSYNC -> "and fsync";

@@ -56,12 +56,12 @@ record Pairing(List<Pair> pairs, List<CommitParts> parts) {
     return quartiles(Pair::syncsPerCommit);
   }
 
-  Quartiles part(ToDoubleFunction<CommitParts> figure) {
-    return Quartiles.of(parts.stream().mapToDouble(figure).toArray());
+  Quartiles part(ToDoubleFunction<CommitParts> metric) {
+    return Quartiles.of(parts.stream().mapToDouble(metric).toArray());
   }
 
-  private Quartiles quartiles(ToDoubleFunction<Pair> figure) {
-    return Quartiles.of(pairs.stream().mapToDouble(figure).toArray());
+  private Quartiles quartiles(ToDoubleFunction<Pair> metric) {
+    return Quartiles.of(pairs.stream().mapToDouble(metric).toArray());
   }
 
   /**
@@ -70,8 +70,8 @@ record Pairing(List<Pair> pairs, List<CommitParts> parts) {
    * all writers. A negative part is smaller than the difference between slices.
    *
    * @param manyNs time with all writers
-   * @param aloneNs time with one commit under way
-   * @param unsyncedNs time with one commit under way on the same replicas, if W replicas write it
+   * @param aloneNs time with one commit in flight
+   * @param unsyncedNs time with one commit in flight on the same replicas, if W replicas write it
    *     but none syncs
    * @param unsyncedSyncsPerCommit syncs of all replicas per commit in that slice
    */
@@ -88,7 +88,7 @@ record Pairing(List<Pair> pairs, List<CommitParts> parts) {
       return aloneNs - unsyncedNs;
     }
 
-    /** Returns how much longer a commit takes with all writers under way. */
+    /** Returns how much longer a commit takes with all writers in flight. */
     double queueNs() {
       return manyNs - aloneNs;
     }

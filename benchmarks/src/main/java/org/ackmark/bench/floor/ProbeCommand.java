@@ -62,14 +62,14 @@ public final class ProbeCommand extends ResultCommand {
         time == null
             ? ProbePlan.standard()
             : OptionValues.read("--time", time, ProbeCommand::planOf);
-    Contest contest = paired.asked() ? paired.contest() : null;
-    return directory.measure("a probe", terminal, work -> measure(work, plan, contest));
+    PairedLoad load = paired.asked() ? paired.load() : null;
+    return directory.measure("a probe", terminal, work -> measure(work, plan, load));
   }
 
-  private ExitCode measure(WorkDirectory work, ProbePlan plan, Contest contest)
+  private ExitCode measure(WorkDirectory work, ProbePlan plan, PairedLoad load)
       throws IOException, InterruptedException {
-    if (contest != null) {
-      paired.run(contest, work, terminal, json);
+    if (load != null) {
+      paired.run(load, work, terminal, json);
       return ExitCode.OK;
     }
     Path folder = work.folder("probe");

@@ -11,26 +11,25 @@ import org.ackmark.wal.WalCounters;
 import org.ackmark.wal.io.PosixDisk;
 
 /**
- * A log on several replicas and its floor, which is the least that a group costs: a sync on all
+ * A log on several replicas and its floor, which is the minimum cost of a group: a sync on all
  * replicas at the same time, and a round trip.
  *
- * @param syncTakenOut the same log without syncs; null if a commit can't be split
+ * @param unsyncedLog the same log without syncs; null if a commit can't be split
  */
-record ReplicatedLog(Replicas replicas, Wal log, QuorumFloor floor, SyncTakenOut syncTakenOut)
+record ReplicatedLog(Replicas replicas, Wal log, QuorumFloor floor, UnsyncedLog unsyncedLog)
     implements Sides {
-  static ReplicatedLog open(Path folder, Contest contest) throws IOException, InterruptedException {
-    Replication replication = contest.log().replication().orElseThrow();
+  static ReplicatedLog open(Path folder, PairedLoad load) throws IOException, InterruptedException {
+    Replication replication = load.log().replication().orElseThrow();
     Replicas replicas =
-        new Replicas(
-            replication, SingleLog.options(contest.variant()), folder, PosixDisk::new, null);
+        new Replicas(replication, SingleLog.options(load.variant()), folder, PosixDisk::new, null);
     try {
       Wal log = replicas.log();
       QuorumFloor floor =
           replicas
-              .floor(Math.toIntExact(contest.groupBytes()))
+              .floor(Math.toIntExact(load.groupBytes()))
               .orElseThrow(
                   () -> new IllegalArgumentException("placement=" + replication.placement()));
-      SyncTakenOut without = contest.parted() ? SyncTakenOut.beside(replicas) : null;
+      UnsyncedLog without = load.hasParts() ? UnsyncedLog.beside(replicas) : null;
       return new ReplicatedLog(replicas, log, floor, without);
     } catch (IOException | InterruptedException | RuntimeException e) {
       try (replicas) {
@@ -54,7 +53,7 @@ record ReplicatedLog(Replicas replicas, Wal log, QuorumFloor floor, SyncTakenOut
     try (replicas;
         log;
         floor;
-        syncTakenOut) {
+        unsyncedLog) {
       // closes all, even if one fails
     }
   }

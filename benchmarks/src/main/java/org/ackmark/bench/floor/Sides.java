@@ -17,7 +17,7 @@ interface Sides extends AutoCloseable {
   Slice floor(long durationNs) throws IOException, InterruptedException;
 
   /** Returns the same log without syncs; null if a commit can't be split. */
-  default SyncTakenOut syncTakenOut() {
+  default UnsyncedLog unsyncedLog() {
     return null;
   }
 
@@ -25,7 +25,7 @@ interface Sides extends AutoCloseable {
   void close() throws IOException;
 
   interface Opener {
-    /** Opens the log of a contest in an empty directory. */
-    Sides open(Contest contest) throws IOException, InterruptedException;
+    /** Opens the log and its floor in an empty directory. */
+    Sides open(PairedLoad load) throws IOException, InterruptedException;
   }
 }

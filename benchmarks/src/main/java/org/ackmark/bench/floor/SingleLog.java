@@ -25,12 +25,11 @@ record SingleLog(Wal log, Floor floor) implements Sides {
   private static final int SEGMENTS_IN_USE = 8;
 
   /** Opens both: the floor on a disk of the same device, the log in an empty directory. */
-  static SingleLog open(Disk floorDisk, Disk logDisk, Contest contest) throws IOException {
+  static SingleLog open(Disk floorDisk, Disk logDisk, PairedLoad load) throws IOException {
     Floor floor =
-        Floor.open(
-            floorDisk, contest.floorMethod(), floorBytes(floorDisk, contest), FLOOR_FILE_BYTES);
+        Floor.open(floorDisk, load.floorMethod(), floorBytes(floorDisk, load), FLOOR_FILE_BYTES);
     try {
-      return new SingleLog(Wal.open(logDisk, options(contest.variant())), floor);
+      return new SingleLog(Wal.open(logDisk, options(load.variant())), floor);
     } catch (IOException | RuntimeException e) {
       try (floor) {
         throw e;
@@ -39,8 +38,8 @@ record SingleLog(Wal log, Floor floor) implements Sides {
   }
 
   /** Returns the size of all files that exist at the same time, in bytes. */
-  static long occupiedBytes(Contest contest) {
-    WalOptions options = options(contest.variant());
+  static long occupiedBytes(PairedLoad load) {
+    WalOptions options = options(load.variant());
     return FLOOR_FILE_BYTES + (options.spareSegments() + SEGMENTS_IN_USE) * options.segmentBytes();
   }
 
@@ -49,9 +48,9 @@ record SingleLog(Wal log, Floor floor) implements Sides {
     return WalOptions.of(variant).withPreallocation(Preallocation.RECYCLED, spares);
   }
 
-  private static int floorBytes(Disk disk, Contest contest) {
-    int block = contest.floorMethod().direct() ? disk.blockBytes() : 1;
-    return Math.toIntExact((contest.groupBytes() + block - 1) / block * block);
+  private static int floorBytes(Disk disk, PairedLoad load) {
+    int block = load.floorMethod().direct() ? disk.blockBytes() : 1;
+    return Math.toIntExact((load.groupBytes() + block - 1) / block * block);
   }
 
   @Override

@@ -14,7 +14,7 @@ import org.ackmark.wal.WalOptions;
  * What a fork of JMH has to measure: a log, an operation, and when an iteration ends. Immutable.
  *
  * @param label name of the variant in results
- * @param writers number of operations under way at the same time
+ * @param writers number of operations in flight at the same time
  * @param backgroundBytesPerSecond rate of other writes to the same disk; 0 for none
  * @param getPercent percentage of gets in the mix
  * @param logBytes size of the log to recover

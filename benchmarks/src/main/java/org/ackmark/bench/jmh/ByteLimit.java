@@ -1,7 +1,7 @@
 package org.ackmark.bench.jmh;
 
 import java.util.function.LongSupplier;
-import org.ackmark.bench.profile.DeviceAllowance;
+import org.ackmark.bench.subject.LogFiles;
 import org.ackmark.bench.subject.LogSpec;
 
 /**
@@ -14,14 +14,20 @@ import org.ackmark.bench.subject.LogSpec;
  */
 record ByteLimit(long loggedBytes, long deviceBytes, long minLoggedBytes) {
 
+  /** The device's limit applies only after this many records, which a 99th percentile needs. */
+  private static final int MIN_RECORDS = 1_000;
+
   static ByteLimit of(Assignment assignment, LogSpec log, boolean warmingUp) {
     long recordBytes = assignment.log().recordBytes();
-    DeviceAllowance limits = DeviceAllowance.of(log, recordBytes, assignment.writers());
+    LogFiles files = new LogFiles(log);
     long bytes = warmingUp ? assignment.warmUpBytes() : assignment.bytes();
-    double factor = warmingUp ? limits.warmUpFactor() : limits.measuredFactor();
+    double factor =
+        warmingUp
+            ? files.warmUpDeviceFactor(recordBytes, assignment.writers())
+            : files.deviceFactor();
 
     return new ByteLimit(
-        bytes, (long) (bytes * factor), recordBytes * DeviceAllowance.MIN_RECORDS * log.replicas());
+        bytes, (long) (bytes * factor), recordBytes * MIN_RECORDS * log.replicas());
   }
 
   boolean isReached(long logged, LongSupplier onDevice) {

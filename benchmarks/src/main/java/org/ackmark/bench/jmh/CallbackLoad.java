@@ -10,14 +10,14 @@ import org.ackmark.wal.AckListener;
 import org.ackmark.wal.Wal;
 
 /**
- * A load without waiting threads: a fixed number of commits is always under way. When one is
+ * A load without waiting threads: a fixed number of commits is always in flight. When one is
  * acknowledged, its listener runs on the log's completion thread, records the time, and appends the
  * next record.
  */
 final class CallbackLoad implements ClosedLoad {
-  private static final long LOOK_NS = 1_000_000;
+  private static final long POLL_INTERVAL_NS = 1_000_000;
 
-  private final Rig rig;
+  private final Harness harness;
   private final Wal log;
   private final LoadBatch batch;
   private final Writer source;
@@ -25,16 +25,16 @@ final class CallbackLoad implements ClosedLoad {
   private final List<Slot> slots = new ArrayList<>();
   private final AtomicInteger outstanding = new AtomicInteger();
 
-  CallbackLoad(Rig rig, int slotCount, LoadBatch batch) {
-    this.rig = rig;
-    this.log = rig.log();
+  CallbackLoad(Harness harness, int slotCount, LoadBatch batch) {
+    this.harness = harness;
+    this.log = harness.log();
     this.batch = batch;
-    Writer shared = rig.meter().writer();
+    Writer shared = harness.meter().writer();
     this.source = shared;
     // One histogram for each thread, not for each slot, whose cache misses the log would pay for.
     this.timer =
-        rig.acknowledgesConcurrently()
-            ? ThreadLocal.withInitial(rig.meter()::writer)::get
+        harness.acknowledgesConcurrently()
+            ? ThreadLocal.withInitial(harness.meter()::writer)::get
             : () -> shared;
     for (int i = 0; i < slotCount; i++) {
       slots.add(new Slot());
@@ -52,12 +52,12 @@ final class CallbackLoad implements ClosedLoad {
   @Override
   public void drain() {
     while (outstanding.get() > 0) {
-      LockSupport.parkNanos(LOOK_NS);
+      LockSupport.parkNanos(POLL_INTERVAL_NS);
     }
   }
 
   /**
-   * One record under way. Only the submitter uses its fields, and after the commit the listener.
+   * One record in flight. Only the submitter uses its fields, and after the commit the listener.
    */
   private final class Slot implements AckListener {
     private long startNs;
@@ -75,7 +75,7 @@ final class CallbackLoad implements ClosedLoad {
       }
       timer.get().committed(startNs, System.nanoTime());
       batch.done();
-      if (rig.meter().open()) {
+      if (harness.meter().open()) {
         next();
       } else {
         outstanding.decrementAndGet();

@@ -4,7 +4,7 @@ import com.sun.management.ThreadMXBean;
 import java.lang.management.ManagementFactory;
 import java.time.Instant;
 import java.util.concurrent.locks.LockSupport;
-import org.ackmark.bench.subject.HelperThread;
+import org.ackmark.bench.process.HelperThread;
 
 /**
  * Watches a running iteration from its own thread. Closes the meter at the iteration's size limit
@@ -12,11 +12,13 @@ import org.ackmark.bench.subject.HelperThread;
  * observation shows.
  */
 final class IterationWatch {
-  private static final long LOOK_NS = 5_000_000; // each look takes processor time from the log
-  private static final long IDLE_LOOK_NS = 50_000_000; // or from another log during its turn
+  private static final long POLL_INTERVAL_NS =
+      5_000_000; // each poll takes processor time from the log
+  private static final long IDLE_POLL_INTERVAL_NS =
+      50_000_000; // or from another log during its turn
 
-  /** The device's count costs more than the log's, so only every fourth look reads it. */
-  private static final int LOOKS_PER_DEVICE_COUNT = 4;
+  /** The device's count costs more than the log's, so only every fourth poll reads it. */
+  private static final int POLLS_PER_DEVICE_COUNT = 4;
 
   /** With more writers, taking their times would disturb them, so they get a single interval. */
   private static final int MAX_WRITERS_FOR_SERIES = 16;
@@ -33,18 +35,18 @@ final class IterationWatch {
   IterationWatch(Meter meter, long intervalNs) {
     this.meter = meter;
     this.intervalNs = intervalNs;
-    this.thread = new HelperThread("ackmark-watch", this::look).start();
+    this.thread = new HelperThread("ackmark-watch", this::poll).start();
   }
 
-  private void look(HelperThread self) {
+  private void poll(HelperThread self) {
     Instant startedAt = Instant.now();
     long startNs = System.nanoTime();
-    for (long looks = 1; !self.stopped(); looks++) {
-      LockSupport.parkNanos(sawEnd || meter.pausing() ? IDLE_LOOK_NS : LOOK_NS);
-      if (!sawEnd && meter.isFull(looks % LOOKS_PER_DEVICE_COUNT == 0)) {
+    for (long polls = 1; !self.stopped(); polls++) {
+      LockSupport.parkNanos(sawEnd || meter.pausing() ? IDLE_POLL_INTERVAL_NS : POLL_INTERVAL_NS);
+      if (!sawEnd && meter.isFull(polls % POLLS_PER_DEVICE_COUNT == 0)) {
         sawEnd = true;
         meter.close();
-        LockSupport.parkNanos(IDLE_LOOK_NS); // for the operations in flight
+        LockSupport.parkNanos(IDLE_POLL_INTERVAL_NS); // for the operations in flight
         meter.idle();
       }
       if (intervalNs > 0

@@ -13,7 +13,7 @@ import org.openjdk.jmh.infra.Control;
  * #failed}; only JMH's thread calls the others.
  */
 final class LoadBatch {
-  private static final long LOOK_NS = 5_000_000;
+  private static final long POLL_INTERVAL_NS = 5_000_000;
 
   private final int size;
   private final AtomicLong ended = new AtomicLong();
@@ -37,13 +37,13 @@ final class LoadBatch {
   void await(Control control) throws IOException {
     claimed += size;
     while (ended.get() < claimed && !control.stopMeasurement) {
-      requireSound();
-      LockSupport.parkNanos(LOOK_NS);
+      throwIfFailed();
+      LockSupport.parkNanos(POLL_INTERVAL_NS);
     }
-    requireSound();
+    throwIfFailed();
   }
 
-  void requireSound() throws IOException {
+  void throwIfFailed() throws IOException {
     Throwable cause = failure.get();
     if (cause != null) {
       throw new IOException("the load has failed: " + cause.getMessage(), cause);

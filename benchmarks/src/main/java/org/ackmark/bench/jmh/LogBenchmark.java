@@ -35,9 +35,9 @@ public class LogBenchmark {
 
     @Setup(Level.Trial)
     public void open(BenchmarkParams params) throws Exception {
-      openRig(params, 0, 0, Rig::ofLog);
-      commit = WriterOperation.commit(rig().log());
-      append = WriterOperation.append(rig().log());
+      openHarness(params, 0, 0, Harness::ofLog);
+      commit = WriterOperation.commit(harness().log());
+      append = WriterOperation.append(harness().log());
     }
   }
 
@@ -47,7 +47,7 @@ public class LogBenchmark {
 
     @Setup(Level.Trial)
     public void join(Log log) {
-      writer = log.rig().meter().writer();
+      writer = log.harness().meter().writer();
     }
   }
 

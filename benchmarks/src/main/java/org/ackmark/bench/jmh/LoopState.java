@@ -13,7 +13,7 @@ import org.openjdk.jmh.infra.IterationParams;
 
 /** A log or a store, and the load on it. */
 @State(Scope.Benchmark)
-public class LoopState extends RigState {
+public class LoopState extends HarnessState {
   /** Number of operations that JMH's thread claims at once. */
   static final int BATCH = 64;
 
@@ -61,27 +61,27 @@ public class LoopState extends RigState {
           "work=%s with threadKind=%s, which only commits; use threadKind=virtual"
               .formatted(work, threadKind));
     }
-    openRig(
+    openHarness(
         directory ->
             Assignment.byHand(
                 variant, replication, directory, recordBytes, writers, keys, getPercent, 0),
-        ON_LOG.contains(work) ? Rig::ofLog : Rig::ofStore);
+        ON_LOG.contains(work) ? Harness::ofLog : Harness::ofStore);
     load =
         switch (threadKind) {
-          case CALLBACKS -> new CallbackLoad(rig(), writers, batch);
-          case EVENT_LOOP -> new EventLoopLoad(rig().meter(), rig().log(), writers, batch);
-          case VIRTUAL -> new VirtualLoad(rig().meter(), chosenWork(), writers, batch);
+          case CALLBACKS -> new CallbackLoad(harness(), writers, batch);
+          case EVENT_LOOP -> new EventLoopLoad(harness().meter(), harness().log(), writers, batch);
+          case VIRTUAL -> new VirtualLoad(harness().meter(), chosenWork(), writers, batch);
           default -> throw new IllegalArgumentException("threadKind=" + threadKind);
         };
   }
 
   private WriterOperation chosenWork() {
     return switch (work) {
-      case COMMIT -> WriterOperation.commit(rig().log());
-      case "append" -> WriterOperation.append(rig().log());
-      case "store-put" -> rig().put();
-      case "store-get" -> rig().get();
-      case "store-mix" -> rig().mix();
+      case COMMIT -> WriterOperation.commit(harness().log());
+      case "append" -> WriterOperation.append(harness().log());
+      case "store-put" -> harness().put();
+      case "store-get" -> harness().get();
+      case "store-mix" -> harness().mix();
       default -> throw new IllegalArgumentException("work=" + work);
     };
   }
@@ -99,11 +99,11 @@ public class LoopState extends RigState {
   @TearDown(Level.Iteration)
   public void stop() throws Exception {
     end(load);
-    batch.requireSound();
+    batch.throwIfFailed();
   }
 
   @TearDown(Level.Trial)
   public void close() throws Exception {
-    closeRig();
+    closeHarness();
   }
 }

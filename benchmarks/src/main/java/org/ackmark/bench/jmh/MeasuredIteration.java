@@ -37,69 +37,69 @@ record MeasuredIteration(
     Forecast forecast,
     Outage outage) {
   /** Returns the results as named numbers; unknown ones are absent. */
-  Map<Figure, Double> figures() {
-    Map<Figure, Double> figures = new EnumMap<>(Figure.class);
+  Map<ForkMetric, Double> metrics() {
+    Map<ForkMetric, Double> metrics = new EnumMap<>(ForkMetric.class);
     long agoNs = System.nanoTime() - stretch.startNs();
-    put(figures, Figure.STARTED_AT_MS, System.currentTimeMillis() - agoNs / 1_000_000);
-    put(figures, Figure.COMMITS, stretch.commits());
-    put(figures, Figure.OPERATIONS, stretch.operations());
-    put(figures, Figure.ACTIVE_NS, stretch.activeNs());
-    put(figures, Figure.ENDED_AT_BYTES, endedAtBytes ? 1 : 0);
-    put(figures, Figure.LOST_CPU_PERCENT, lostCpuPercent);
-    put(figures, Figure.THROTTLED_NS, throttledNs);
-    deviceFlushes.ifPresent(count -> put(figures, Figure.DEVICE_FLUSHES, count));
+    put(metrics, ForkMetric.STARTED_AT_MS, System.currentTimeMillis() - agoNs / 1_000_000);
+    put(metrics, ForkMetric.COMMITS, stretch.commits());
+    put(metrics, ForkMetric.OPERATIONS, stretch.operations());
+    put(metrics, ForkMetric.ACTIVE_NS, stretch.activeNs());
+    put(metrics, ForkMetric.ENDED_AT_BYTES, endedAtBytes ? 1 : 0);
+    put(metrics, ForkMetric.LOST_CPU_PERCENT, lostCpuPercent);
+    put(metrics, ForkMetric.THROTTLED_NS, throttledNs);
+    deviceFlushes.ifPresent(count -> put(metrics, ForkMetric.DEVICE_FLUSHES, count));
     Latency latency = LatencyInterval.merged(intervals, Timing.SERVICE).latency();
-    put(figures, Figure.P50_NS, latency.p50Ns());
-    put(figures, Figure.P99_NS, latency.p99Ns());
-    put(figures, Figure.P999_NS, latency.p999Ns());
-    put(figures, Figure.MAX_NS, latency.maxNs());
-    putCosts(figures, stretch.commits());
-    putReplicated(figures);
-    return figures;
+    put(metrics, ForkMetric.P50_NS, latency.p50Ns());
+    put(metrics, ForkMetric.P99_NS, latency.p99Ns());
+    put(metrics, ForkMetric.P999_NS, latency.p999Ns());
+    put(metrics, ForkMetric.MAX_NS, latency.maxNs());
+    putCosts(metrics, stretch.commits());
+    putReplicated(metrics);
+    return metrics;
   }
 
-  private void putCosts(Map<Figure, Double> figures, long commits) {
-    put(figures, Figure.ALLOCATED_BYTES, allocatedBytes);
-    putEach(figures, Figure.ALLOCATED_BYTES_PER_COMMIT, allocatedBytes, commits);
-    put(figures, Figure.DEVICE_BYTES_PER_COMMIT, usage.deviceBytesPer(commits));
-    put(figures, Figure.CPU_NS_PER_COMMIT, usage.cpuNsPer(commits));
+  private void putCosts(Map<ForkMetric, Double> metrics, long commits) {
+    put(metrics, ForkMetric.ALLOCATED_BYTES, allocatedBytes);
+    putEach(metrics, ForkMetric.ALLOCATED_BYTES_PER_COMMIT, allocatedBytes, commits);
+    put(metrics, ForkMetric.DEVICE_BYTES_PER_COMMIT, usage.deviceBytesPer(commits));
+    put(metrics, ForkMetric.CPU_NS_PER_COMMIT, usage.cpuNsPer(commits));
     if (counters != null) {
-      put(figures, Figure.WRITES, counters.writes());
-      put(figures, Figure.SYNCS, counters.syncs());
-      put(figures, Figure.WRITTEN_BYTES, counters.writtenBytes());
-      putEach(figures, Figure.WRITES_PER_COMMIT, counters.writes(), commits);
-      putEach(figures, Figure.SYNCS_PER_COMMIT, counters.syncs(), commits);
-      putEach(figures, Figure.BYTES_PER_COMMIT, counters.writtenBytes(), commits);
+      put(metrics, ForkMetric.WRITES, counters.writes());
+      put(metrics, ForkMetric.SYNCS, counters.syncs());
+      put(metrics, ForkMetric.WRITTEN_BYTES, counters.writtenBytes());
+      putEach(metrics, ForkMetric.WRITES_PER_COMMIT, counters.writes(), commits);
+      putEach(metrics, ForkMetric.SYNCS_PER_COMMIT, counters.syncs(), commits);
+      putEach(metrics, ForkMetric.BYTES_PER_COMMIT, counters.writtenBytes(), commits);
     }
   }
 
-  private void putReplicated(Map<Figure, Double> figures) {
+  private void putReplicated(Map<ForkMetric, Double> metrics) {
     if (requests > 0) {
       long operations = stretch.commits() + stretch.operations();
-      putEach(figures, Figure.REQUESTS_PER_OPERATION, requests, operations);
+      putEach(metrics, ForkMetric.REQUESTS_PER_OPERATION, requests, operations);
     }
     if (forecast != null) {
-      put(figures, Figure.PREDICTED_P50_NS, forecast.p50Ns());
-      put(figures, Figure.PREDICTED_P99_NS, forecast.p99Ns());
-      put(figures, Figure.NETWORK_P50_NS, forecast.networkP50Ns());
-      put(figures, Figure.SYNC_P50_NS, forecast.syncP50Ns());
+      put(metrics, ForkMetric.PREDICTED_P50_NS, forecast.p50Ns());
+      put(metrics, ForkMetric.PREDICTED_P99_NS, forecast.p99Ns());
+      put(metrics, ForkMetric.NETWORK_P50_NS, forecast.networkP50Ns());
+      put(metrics, ForkMetric.SYNC_P50_NS, forecast.syncP50Ns());
     }
     if (outage != null) {
-      outage.faultAtNs().ifPresent(ns -> put(figures, Figure.FAULT_AT_NS, ns));
-      outage.backAtNs().ifPresent(ns -> put(figures, Figure.BACK_AT_NS, ns));
+      outage.faultAtNs().ifPresent(ns -> put(metrics, ForkMetric.FAULT_AT_NS, ns));
+      outage.backAtNs().ifPresent(ns -> put(metrics, ForkMetric.BACK_AT_NS, ns));
     }
   }
 
-  private static void put(Map<Figure, Double> figures, Figure figure, Number value) {
+  private static void put(Map<ForkMetric, Double> metrics, ForkMetric metric, Number value) {
     if (value != null) {
-      figures.put(figure, value.doubleValue());
+      metrics.put(metric, value.doubleValue());
     }
   }
 
   private static void putEach(
-      Map<Figure, Double> figures, Figure figure, long value, long operations) {
+      Map<ForkMetric, Double> metrics, ForkMetric metric, long value, long operations) {
     if (operations > 0) {
-      figures.put(figure, (double) value / operations);
+      metrics.put(metric, (double) value / operations);
     }
   }
 }

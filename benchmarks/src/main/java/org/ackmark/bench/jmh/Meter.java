@@ -21,7 +21,7 @@ import org.ackmark.wal.WalCounters;
 
 /**
  * Measures one iteration after another. It is open while the writers may work, and closes when the
- * log has written its bytes. It then sums up what writers and log have done. Only figures between
+ * log has written its bytes. It then sums up what writers and log have done. Only metrics between
  * {@link #begin} and {@link #finish} count. In between, the writers may rest any number of times:
  * time, commits and the kernel's counts advance only while they work.
  *

@@ -14,7 +14,7 @@ import org.openjdk.jmh.results.ScalarResult;
 import org.openjdk.jmh.runner.IterationType;
 
 /**
- * Reports the meter's figures as JMH's secondary results, and writes the histogram files. To use it
+ * Reports the meter's metrics as JMH's secondary results, and writes the histogram files. To use it
  * by hand: {@code ackmark jmh LogBenchmark -prof org.ackmark.bench.jmh.MeterProfiler}.
  */
 public final class MeterProfiler implements InternalProfiler {
@@ -39,12 +39,12 @@ public final class MeterProfiler implements InternalProfiler {
     if (params.getType() == IterationType.MEASUREMENT) {
       writeHistograms(measured);
     }
-    return measured.figures().entrySet().stream().map(MeterProfiler::result).toList();
+    return measured.metrics().entrySet().stream().map(MeterProfiler::result).toList();
   }
 
-  private static ScalarResult result(Map.Entry<Figure, Double> entry) {
-    Figure figure = entry.getKey();
-    return new ScalarResult(figure.label(), entry.getValue(), figure.unit(), AggregationPolicy.AVG);
+  private static ScalarResult result(Map.Entry<ForkMetric, Double> entry) {
+    ForkMetric metric = entry.getKey();
+    return new ScalarResult(metric.label(), entry.getValue(), metric.unit(), AggregationPolicy.AVG);
   }
 
   private static void writeHistograms(MeasuredIteration measured) {

@@ -41,7 +41,7 @@ import org.openjdk.jmh.annotations.Warmup;
 public class RecoveryBenchmark {
   /** The files of a log whose process has crashed. */
   @State(Scope.Benchmark)
-  public static class Log extends RigState {
+  public static class Log extends HarnessState {
     @Param("group")
     public String variant;
 
@@ -73,7 +73,7 @@ public class RecoveryBenchmark {
       if (opened != null) {
         opened.close();
       }
-      closeRig();
+      closeHarness();
     }
   }
 

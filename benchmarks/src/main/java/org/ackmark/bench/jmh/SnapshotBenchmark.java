@@ -32,7 +32,7 @@ import org.openjdk.jmh.annotations.Warmup;
 public class SnapshotBenchmark {
   /** A filled store that has no snapshot yet. */
   @State(Scope.Benchmark)
-  public static class Store extends RigState {
+  public static class Store extends HarnessState {
     @Param("group")
     public String variant;
 
@@ -44,21 +44,21 @@ public class SnapshotBenchmark {
 
     @Setup(Level.Trial)
     public void open() throws Exception {
-      openRig(
+      openHarness(
           directory ->
               Assignment.byHand(variant, Replication.NONE, directory, recordBytes, 1, keys, 0, 0),
-          Rig::ofStore);
+          Harness::ofStore);
     }
 
     @TearDown(Level.Trial)
     public void close() throws Exception {
-      closeRig();
+      closeHarness();
     }
   }
 
   /** Writes and syncs the snapshot, and truncates the log. */
   @Benchmark
   public long snapshot(Store store) throws Exception {
-    return store.rig().store().snapshot();
+    return store.harness().store().snapshot();
   }
 }

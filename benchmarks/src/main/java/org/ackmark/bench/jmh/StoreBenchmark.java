@@ -43,10 +43,10 @@ public class StoreBenchmark {
 
     @Setup(Level.Trial)
     public void open(BenchmarkParams params) throws Exception {
-      openRig(params, keys, getPercent, Rig::ofStore);
-      put = rig().put();
-      get = rig().get();
-      mix = rig().mix();
+      openHarness(params, keys, getPercent, Harness::ofStore);
+      put = harness().put();
+      get = harness().get();
+      mix = harness().mix();
     }
   }
 
@@ -56,7 +56,7 @@ public class StoreBenchmark {
 
     @Setup(Level.Trial)
     public void join(Store store) {
-      writer = store.rig().meter().writer();
+      writer = store.harness().meter().writer();
     }
   }
 

@@ -26,7 +26,7 @@ public final class TurnTable implements AutoCloseable {
   /** Time between the start of the iterations and the first turn, until their threads run. */
   private static final long START_MS = 100;
 
-  private static final long LOOK_MS = 2;
+  private static final long POLL_INTERVAL_MS = 2;
 
   private final Path folder;
   private final ServerSocketChannel server;
@@ -59,7 +59,7 @@ public final class TurnTable implements AutoCloseable {
   public void seat(BooleanSupplier ended) throws IOException, InterruptedException {
     SocketChannel channel = server.accept();
     while (channel == null && !ended.getAsBoolean()) {
-      Thread.sleep(LOOK_MS);
+      Thread.sleep(POLL_INTERVAL_MS);
       channel = server.accept();
     }
     if (channel != null) {

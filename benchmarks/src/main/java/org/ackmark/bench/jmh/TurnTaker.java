@@ -109,7 +109,7 @@ final class TurnTaker implements AutoCloseable {
     /** Continues the work, if any is left. Does not block. */
     void begin() throws Exception;
 
-    /** Pauses the work. Returns when no operation is under way. */
+    /** Pauses the work. Returns when no operation is in flight. */
     void end() throws Exception;
   }
 }

@@ -3,8 +3,8 @@ package org.ackmark.bench.jmh;
 import java.util.List;
 
 /**
- * What the writers did from the start of the first operation to the end of the last. The sum of
- * several stretches leaves out the pauses between them.
+ * The work of the writers from the start of the first operation to the end of the last. The sum of
+ * several intervals leaves out the pauses between them.
  *
  * @param operations operations without a commit
  * @param startNs start of the first operation, by {@link System#nanoTime}

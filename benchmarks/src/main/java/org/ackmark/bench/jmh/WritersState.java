@@ -15,7 +15,7 @@ import org.openjdk.jmh.infra.IterationParams;
 
 /** A log or store that all writers share. JMH's threads are the writers. */
 @State(Scope.Benchmark)
-public abstract class WritersState extends RigState {
+public abstract class WritersState extends HarnessState {
   /** Label of a variant, or another name if an assignment is given. */
   @Param({"memory", "sync", "group"})
   public String variant;
@@ -30,9 +30,9 @@ public abstract class WritersState extends RigState {
 
   private IdleThreads rest;
 
-  final void openRig(BenchmarkParams params, int keys, int getPercent, Opener opener)
+  final void openHarness(BenchmarkParams params, int keys, int getPercent, Opener opener)
       throws Exception {
-    openRig(
+    openHarness(
         directory ->
             Assignment.byHand(
                 variant,
@@ -44,7 +44,7 @@ public abstract class WritersState extends RigState {
                 getPercent,
                 0),
         opener);
-    rest = new IdleThreads(rig().meter());
+    rest = new IdleThreads(harness().meter());
   }
 
   @Setup(Level.Iteration)
@@ -54,7 +54,7 @@ public abstract class WritersState extends RigState {
 
   /** Performs the operation once, or rests if the meter is closed. */
   final void once(WriterOperation work, Writer writer, Control control) throws Exception {
-    if (rig().meter().open()) {
+    if (harness().meter().open()) {
       work.once(writer);
     } else {
       rest.take(control);
@@ -68,7 +68,7 @@ public abstract class WritersState extends RigState {
 
   @TearDown(Level.Trial)
   public void close() throws Exception {
-    closeRig();
+    closeHarness();
   }
 
   /**
@@ -76,8 +76,9 @@ public abstract class WritersState extends RigState {
    * limit before JMH's time is over, or because it is another log's turn.
    */
   private static final class IdleThreads implements ClosedLoad {
-    private static final long LOOK_MS = 50; // many threads must not disturb another log's turn
-    private static final long DRAIN_LOOK_NS = 100_000;
+    private static final long POLL_INTERVAL_MS =
+        50; // many threads must not disturb another log's turn
+    private static final long DRAIN_POLL_INTERVAL_NS = 100_000;
 
     private final Meter meter;
     private final AtomicInteger resting = new AtomicInteger();
@@ -92,7 +93,7 @@ public abstract class WritersState extends RigState {
       over = false;
       resting.incrementAndGet();
       while (!control.stopMeasurement && !meter.open()) {
-        wait(LOOK_MS);
+        wait(POLL_INTERVAL_MS);
       }
       resting.decrementAndGet();
     }
@@ -107,7 +108,7 @@ public abstract class WritersState extends RigState {
     @Override
     public void drain() {
       while (resting.get() < meter.writerCount() && !over) {
-        LockSupport.parkNanos(DRAIN_LOOK_NS);
+        LockSupport.parkNanos(DRAIN_POLL_INTERVAL_NS);
       }
     }
 

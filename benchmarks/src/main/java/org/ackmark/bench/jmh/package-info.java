@@ -3,13 +3,13 @@
  *
  * <pre>
  *   LogBenchmark    one JMH thread per writer        ─┐
- *   StoreBenchmark  the same over the store          ─┼─ Rig ── Wal | LogStore
+ *   StoreBenchmark  the same over the store          ─┼─ Harness ── Wal | LogStore
  *   LoopBenchmark   all other kinds of writers       ─┘   ├──── Meter ── Writer (one per thread)
  *   RecoveryBenchmark, SnapshotBenchmark (single shot)    └──── Recycler, BackgroundWriter
  * </pre>
  *
  * <p>The JVM receives its task as an {@link org.ackmark.bench.jmh.Assignment}. It returns the
- * figures as JMH's secondary results ({@link org.ackmark.bench.jmh.MeterProfiler}) and as histogram
+ * metrics as JMH's secondary results ({@link org.ackmark.bench.jmh.MeterProfiler}) and as histogram
  * files. Latency is never taken from JMH's own samples. Benchmarks run in JMH's forks.
  *
  * <h2>Turns</h2>

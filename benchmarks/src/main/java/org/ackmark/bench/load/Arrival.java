@@ -5,7 +5,7 @@ import java.util.function.LongSupplier;
 import org.ackmark.bench.input.Label;
 
 /** How the times between records are distributed. */
-public enum Arrival implements Label {
+enum Arrival implements Label {
   /** Exponentially distributed, as from many independent clients. */
   POISSON,
   /** Always equal. */

@@ -10,7 +10,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.ackmark.wal.Wal;
 
 /**
- * Callers that block: one thread for each record that may be under way appends a record and waits
+ * Callers that block: one thread for each record that may be in flight appends a record and waits
  * until it is acknowledged. The response time therefore includes the time until the thread gets a
  * processor again.
  */
@@ -93,7 +93,7 @@ final class BlockedCallers implements InFlight.Callers {
   public void send(long intendedNs, int inFront) throws IOException {
     Caller caller = idle.poll();
     if (caller == null) {
-      throw new IllegalStateException("more records under way than callers=" + all.size());
+      throw new IllegalStateException("more records in flight than callers=" + all.size());
     }
     caller.give(intendedNs, inFront);
   }

@@ -55,10 +55,10 @@ record ChildJvm(Path folder) {
 
   /**
    * Returns when to stop a JVM whose load takes {@code loadNs}: only after all its waits for the
-   * log, so that it can say itself what it waited for.
+   * log, so that it can report which wait timed out.
    */
   static long limitS(long loadNs) {
-    long waitsNs = WAITS * InFlight.LONGEST_WAIT_NS + Measurement.PATIENCE_NS;
+    long waitsNs = WAITS * InFlight.ACK_TIMEOUT_NS + Measurement.SEND_TIMEOUT_NS;
     return TimeUnit.NANOSECONDS.toSeconds(loadNs + waitsNs + SPARE_NS);
   }
 

@@ -13,14 +13,14 @@ final class GivenRates implements Rates {
   static final int SWEEP_LENGTH = SWEEP_PERCENT.length;
 
   private final Iterator<Long> rates;
-  private final int mostMisses; // in a row
+  private final int maxMisses; // in a row
   private int misses;
   private long rate;
   private long highest; // highest rate that passed; 0 for none
 
-  private GivenRates(List<Long> rates, int mostMisses) {
+  private GivenRates(List<Long> rates, int maxMisses) {
     this.rates = rates.iterator();
-    this.mostMisses = mostMisses;
+    this.maxMisses = maxMisses;
   }
 
   static GivenRates of(List<Long> rates) {
@@ -34,14 +34,14 @@ final class GivenRates implements Rates {
   static GivenRates sweep(long capacityPerSecond) {
     return new GivenRates(
         IntStream.of(SWEEP_PERCENT)
-            .mapToObj(percent -> Search.rounded(capacityPerSecond * percent / 100.0))
+            .mapToObj(percent -> LoadPlan.roundedRate(capacityPerSecond * percent / 100.0))
             .toList(),
         2);
   }
 
   @Override
   public OptionalLong next() {
-    if (!rates.hasNext() || misses == mostMisses) {
+    if (!rates.hasNext() || misses == maxMisses) {
       return OptionalLong.empty();
     }
     rate = rates.next();

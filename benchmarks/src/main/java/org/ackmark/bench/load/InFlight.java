@@ -12,8 +12,8 @@ import org.ackmark.wal.AckListener;
 import org.ackmark.wal.Wal;
 
 /**
- * Tracks the records under way, and records the times of those that are acknowledged. The number
- * under way is bounded: at the bound the sender waits. Records that become due meanwhile are sent
+ * Tracks the records in flight, and records the times of those that are acknowledged. The number in
+ * flight is bounded: at the bound the sender waits. Records that become due meanwhile are sent
  * late, and timed from when they were due.
  *
  * <p>Only the sender calls {@link #send}, {@link #giveUp} and {@link #drain}. The threads that
@@ -21,10 +21,10 @@ import org.ackmark.wal.Wal;
  * Allocates nothing per record.
  */
 final class InFlight implements OpenLoop.Target, AutoCloseable {
-  /** How long nothing may be acknowledged while the sender waits for it. */
-  static final long LONGEST_WAIT_NS = 60_000_000_000L;
+  /** The sender fails if it has waited this long for an acknowledgement. */
+  static final long ACK_TIMEOUT_NS = 60_000_000_000L;
 
-  private static final long LOOK_NS = 50_000;
+  private static final long POLL_INTERVAL_NS = 50_000;
   private static final int MAX_SLOW = 20_000;
 
   private final Ticker ticker;
@@ -37,7 +37,7 @@ final class InFlight implements OpenLoop.Target, AutoCloseable {
   private long blockedNs;
   private final LatencyHistogram givenUp = new LatencyHistogram();
 
-  // guarded by this; read without the lock only while no record is under way
+  // guarded by this; read without the lock only while no record is in flight
   private final LatencyRecorder service = new LatencyRecorder();
   private final LatencyRecorder response = new LatencyRecorder();
   private final LongestSpans slowest = new LongestSpans(MAX_SLOW);
@@ -47,7 +47,7 @@ final class InFlight implements OpenLoop.Target, AutoCloseable {
   private volatile IOException failure;
   private volatile long endNs;
 
-  /** At most {@code bound} records are under way at the same time. */
+  /** At most {@code bound} records are in flight at the same time. */
   InFlight(Wal log, Ticker ticker, int recordBytes, ThreadKind threads, int bound) {
     this.ticker = ticker;
     this.bound = bound;
@@ -65,7 +65,7 @@ final class InFlight implements OpenLoop.Target, AutoCloseable {
   }
 
   /**
-   * Resets all counts and times. No record may be under way. Acknowledgements after the end of the
+   * Resets all counts and times. No record may be in flight. Acknowledgements after the end of the
    * window are timed, but do not count for the rate.
    */
   void begin(long windowEndNs) {
@@ -88,7 +88,7 @@ final class InFlight implements OpenLoop.Target, AutoCloseable {
       awaitRoom();
       front = sent - acknowledged;
     }
-    requireSound();
+    throwIfFailed();
     sent++;
     callers.send(intended, (int) front);
   }
@@ -97,7 +97,7 @@ final class InFlight implements OpenLoop.Target, AutoCloseable {
     long startNs = ticker.nowNs();
     while (sent - acknowledged >= bound && failure == null) {
       requireInTime(startNs);
-      ticker.awaitNs(ticker.nowNs() + LOOK_NS);
+      ticker.awaitNs(ticker.nowNs() + POLL_INTERVAL_NS);
     }
     blockedSends++;
     blockedNs += ticker.nowNs() - startNs;
@@ -113,7 +113,7 @@ final class InFlight implements OpenLoop.Target, AutoCloseable {
    *
    * @param intended time at which it was due
    * @param sentNs time at which it was appended
-   * @param inFront number of records under way at that time
+   * @param inFront number of records in flight at that time
    * @param cause null if it was acknowledged
    */
   @SuppressWarnings("NonAtomicVolatileUpdate") // written under this lock alone
@@ -133,24 +133,24 @@ final class InFlight implements OpenLoop.Target, AutoCloseable {
     }
   }
 
-  /** Waits until no record is under way, for at most 60 s. */
+  /** Waits until no record is in flight, for at most 60 s. */
   void drain() throws IOException {
     long startNs = ticker.nowNs();
     while (acknowledged < sent) {
       requireInTime(startNs);
-      ticker.awaitNs(ticker.nowNs() + LOOK_NS);
+      ticker.awaitNs(ticker.nowNs() + POLL_INTERVAL_NS);
     }
-    requireSound();
+    throwIfFailed();
   }
 
   private void requireInTime(long startNs) throws IOException {
-    if (ticker.nowNs() - startNs >= LONGEST_WAIT_NS) {
-      requireSound();
+    if (ticker.nowNs() - startNs >= ACK_TIMEOUT_NS) {
+      throwIfFailed();
       throw new IOException((sent - acknowledged) + " records were not acknowledged within 60 s");
     }
   }
 
-  private void requireSound() throws IOException {
+  private void throwIfFailed() throws IOException {
     if (failure != null) {
       throw new IOException("the log failed: " + failure.getMessage(), failure);
     }
@@ -191,7 +191,7 @@ final class InFlight implements OpenLoop.Target, AutoCloseable {
     return slowest;
   }
 
-  /** Ends the callers. No record may be under way. */
+  /** Ends the callers. No record may be in flight. */
   @Override
   public void close() {
     callers.close();
@@ -199,10 +199,10 @@ final class InFlight implements OpenLoop.Target, AutoCloseable {
 
   /** Sends records to the log, and reports their acknowledgements. */
   interface Callers extends AutoCloseable {
-    /** Sends one record. The caller keeps the number of records under way within the bound. */
+    /** Sends one record. The caller keeps the number of records in flight within the bound. */
     void send(long intendedNs, int inFront) throws IOException;
 
-    /** Ends the threads that it has started. No record may be under way. */
+    /** Ends the threads that it has started. No record may be in flight. */
     @Override
     void close();
   }

@@ -48,8 +48,6 @@ import picocli.CommandLine.Option;
 public final class LoadCommand extends RecordingCommand {
   static final String NAME = "load";
   private static final String WARM_UP = "2s";
-  private static final int MAX_OUTSTANDING = 1 << 20;
-  private static final int MAX_THREADS = 4096;
 
   @Mixin private DoctorStrictness doctor;
   @Mixin private TunedOption tuned;
@@ -114,13 +112,13 @@ public final class LoadCommand extends RecordingCommand {
       defaultValue = "callbacks",
       description =
           "What waits for acknowledgements: callbacks, or one virtual or platform thread for each"
-              + " record under way (default: ${DEFAULT-VALUE}).")
+              + " record in flight (default: ${DEFAULT-VALUE}).")
   private ThreadKind threads;
 
   @Option(
       names = "--outstanding",
       description =
-          "Most records under way. At this limit the sender waits, and records that become due"
+          "Most records in flight. At this limit the sender waits, and records that become due"
               + " meanwhile are late (default: 4096, or 64 if threads wait).")
   private Integer outstanding;
 
@@ -174,29 +172,9 @@ public final class LoadCommand extends RecordingCommand {
         warmUp == null ? Quantity.ns(replication.warmUp().orElse(WARM_UP)) : warmUp,
         (int) recordBytes,
         threads,
-        underWay("--outstanding", outstanding, threads),
+        LoadPlan.maxInFlight("--outstanding", outstanding, threads),
         seed().orElseGet(SessionOptions::newSeed),
         /* cleansAll= */ true);
-  }
-
-  /**
-   * Returns how many records may be under way.
-   *
-   * @param asked null for the default of these callers
-   */
-  public static int underWay(String option, Integer asked, ThreadKind threads) {
-    if (threads == ThreadKind.EVENT_LOOP) {
-      throw new UsageException(
-          "--threads event-loop is for closed loops; under an open load, callbacks already are one"
-              + " application thread that sends all records");
-    }
-    boolean callbacks = threads == ThreadKind.CALLBACKS;
-    int usual = callbacks ? 4096 : 64;
-    int most = callbacks ? MAX_OUTSTANDING : MAX_THREADS;
-    if (asked != null && (asked < 1 || asked > most)) {
-      throw new UsageException("%s must be from 1 to %s, but is %s".formatted(option, most, asked));
-    }
-    return asked == null ? usual : asked;
   }
 
   private ExitCode ended(LoadOutcome outcome) {

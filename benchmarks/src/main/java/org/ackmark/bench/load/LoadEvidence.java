@@ -13,7 +13,7 @@ import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.Quantities;
 
 /**
- * What was measured beside a load in order to name its limit. Immutable.
+ * The measurements beside a load from which its limit is named. Immutable.
  *
  * @param slow the commits beyond each percentile that had enough values, and the slowest one
  */
@@ -42,11 +42,11 @@ record LoadEvidence(
             .filter(term -> term.outcome(response) == Outcome.NOT_MET)
             .map(Slo.Term::figure)
             .min(Comparator.naturalOrder());
-    Slo.Figure figure =
+    Slo.Figure metric =
         broken
             .filter(slow::containsKey)
             .orElse(slow.containsKey(Slo.Figure.P99) ? Slo.Figure.P99 : Slo.Figure.P50);
-    SlowCommits commits = slow.get(figure);
+    SlowCommits commits = slow.get(metric);
     if (commits == null || commits.count() == 0) {
       return new Limit(
           Limit.Cause.UNKNOWN,
@@ -56,7 +56,7 @@ record LoadEvidence(
     if (broken.isEmpty() && commits.fromNs() < QUICK_NS) {
       String evidence =
           "The log kept its rate, with %s %s."
-              .formatted(figure.label(), Quantities.time(figure.of(response)));
+              .formatted(metric.label(), Quantities.time(metric.of(response)));
       return new Limit(Limit.Cause.NONE, evidence, null);
     }
     SlowCommits slowerHalf = slow.getOrDefault(Slo.Figure.P50, commits);

@@ -1,5 +1,7 @@
 package org.ackmark.bench.load;
 
+import java.math.BigDecimal;
+import java.math.MathContext;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,7 +21,6 @@ import org.ackmark.bench.session.SessionOptions;
 import org.ackmark.bench.subject.LogFiles;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.bench.subject.Logs;
-import org.ackmark.bench.subject.SpaceNeed;
 import org.ackmark.results.Run;
 import org.ackmark.results.ThreadKind;
 import org.ackmark.wal.Preallocation;
@@ -34,7 +35,7 @@ import org.ackmark.wal.spi.LogProvider;
  * @param slo the objective; empty for none
  * @param windowNs how long to measure each rate
  * @param warmUpNs how long to run each rate before measuring
- * @param bound largest number of records under way
+ * @param bound largest number of records in flight
  * @param seed seed of the arrivals
  * @param cleansAll whether all logs are cleaned; if not, only those that recycle, as in a run
  */
@@ -73,6 +74,64 @@ public record LoadPlan(
 
   /** Header of a record in the log, and padding. */
   private static final int BESIDE_RECORD_BYTES = 48;
+
+  private static final int MAX_OUTSTANDING = 1 << 20;
+  private static final int MAX_THREADS = 4096;
+
+  /** Creates a load with Poisson arrivals on logs whose settings no option has changed. */
+  public LoadPlan(
+      SessionOptions session,
+      List<LogSpec> subjects,
+      List<Long> ratesPerSecond,
+      Optional<Slo> slo,
+      long windowNs,
+      long warmUpNs,
+      int recordBytes,
+      ThreadKind threads,
+      int bound,
+      long seed,
+      boolean cleansAll) {
+    this(
+        session,
+        subjects,
+        List.of(),
+        Arrival.POISSON,
+        ratesPerSecond,
+        slo,
+        windowNs,
+        warmUpNs,
+        recordBytes,
+        threads,
+        bound,
+        seed,
+        cleansAll);
+  }
+
+  /** Rounds a rate to three significant digits; at least 1. */
+  public static long roundedRate(double perSecond) {
+    return Math.max(1, new BigDecimal(perSecond).round(new MathContext(3)).longValue());
+  }
+
+  /**
+   * Returns how many records may be in flight.
+   *
+   * @param asked null for the default of these callers
+   * @throws UsageException if the number or the kind of threads is not possible in an open load
+   */
+  public static int maxInFlight(String option, Integer asked, ThreadKind threads) {
+    if (threads == ThreadKind.EVENT_LOOP) {
+      throw new UsageException(
+          "--threads event-loop is for closed loops; under an open load, callbacks already are one"
+              + " application thread that sends all records");
+    }
+    boolean callbacks = threads == ThreadKind.CALLBACKS;
+    int byDefault = callbacks ? 4096 : 64;
+    int max = callbacks ? MAX_OUTSTANDING : MAX_THREADS;
+    if (asked != null && (asked < 1 || asked > max)) {
+      throw new UsageException("%s must be from 1 to %s, but is %s".formatted(option, max, asked));
+    }
+    return asked == null ? byDefault : asked;
+  }
 
   /**
    * Returns the logs to measure.
@@ -178,14 +237,15 @@ public record LoadPlan(
   }
 
   public long neededBytes(long probeBytes) {
-    long mostBytes =
+    long maxBytes =
         ratesPerSecond.stream().mapToLong(this::bytesAtRate).max().orElse(RateRunner.UNKNOWN_BYTES);
-    SpaceNeed need = new SpaceNeed();
-    for (LogSpec log : subjects) {
-      LogFiles files = new LogFiles(log);
-      need.add(files.folderName(), files.neededBytes(storedBytes(log, mostBytes)));
-    }
-    return need.bytes(probeBytes);
+    return LogFiles.totalBytes(subjects.stream().map(log -> need(log, maxBytes)), probeBytes);
+  }
+
+  private LogFiles.Need need(LogSpec log, long expectedBytes) {
+    LogFiles files = new LogFiles(log);
+    return new LogFiles.Need(
+        files.folderName(), files.neededBytes(storedBytes(log, expectedBytes)));
   }
 
   /** Returns how long to measure a rate: longer than asked if the objective needs more values. */
@@ -237,7 +297,7 @@ public record LoadPlan(
   /** Returns the plan as maps, lists, texts and numbers, for storing with the results. */
   public Map<String, Object> resolvedTree() {
     Map<String, Object> tree = new LinkedHashMap<>();
-    tree.put("benchmark", LoadFigures.BENCHMARK);
+    tree.put("benchmark", LoadMetrics.BENCHMARK);
     tree.put("variants", subjects.stream().map(LogSpec::name).distinct().toList());
     List<String> replications = replications();
     if (!replications.isEmpty()) {
@@ -260,6 +320,6 @@ public record LoadPlan(
 
   /** Returns whether a stored run is an open load. */
   public static boolean isLoad(Run run) {
-    return run.profile().path("benchmark").asText().equals(LoadFigures.BENCHMARK);
+    return run.profile().path("benchmark").asText().equals(LoadMetrics.BENCHMARK);
   }
 }

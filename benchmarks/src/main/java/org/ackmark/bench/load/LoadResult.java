@@ -7,7 +7,7 @@ import org.ackmark.results.Latency;
 /**
  * The result of one JVM, which returns it as a JSON file.
  *
- * @param failure why there are no figures; null if there are
+ * @param failure why there are no metrics; null if there are
  * @param startedAtMs start of the window, in milliseconds since 1970
  * @param offered number of records that were due in the window
  * @param acknowledgedInTime number of records acknowledged before the end of the window
@@ -17,7 +17,7 @@ import org.ackmark.results.Latency;
  * @param deviceFlushes number of flushes that the kernel counted; null if it counts none
  * @param perSecond acknowledgements per second, one value for each second
  * @param counts metrics of the observation, such as how often the sender waited
- * @param evidence what names the limit; null if there are no figures
+ * @param evidence the measurements from which the limit is named; null if there are no metrics
  */
 record LoadResult(
     String failure,

@@ -49,7 +49,7 @@ public final class LoadSession implements Experiment {
 
   @Override
   public Identity identity() {
-    return new Identity(METHOD_VERSION, LoadFigures.BENCHMARK, plan.resolvedTree(), plan.seed());
+    return new Identity(METHOD_VERSION, LoadMetrics.BENCHMARK, plan.resolvedTree(), plan.seed());
   }
 
   @Override

@@ -62,7 +62,7 @@ final class LoadText {
   static String capacity(LoadPlan plan, LogSpec subject, long perSecond) {
     return String.format(
         Locale.ROOT,
-        "%s: at most about %,d/s, in a closed loop of %,d records under way",
+        "%s: at most about %,d/s, in a closed loop of %,d records in flight",
         subject.label(),
         perSecond,
         plan.bound());
@@ -113,7 +113,7 @@ final class LoadText {
 
     private String underWay() {
       ThreadKind threads = plan.threads();
-      return threads == ThreadKind.CALLBACKS ? " under way" : " " + threads.label() + " threads";
+      return threads == ThreadKind.CALLBACKS ? " in flight" : " " + threads.label() + " threads";
     }
 
     private void addTable() {
@@ -229,9 +229,9 @@ final class LoadText {
         String bound = Quantities.number(plan.bound());
         add(
             trial,
-            "the sender waited %s times because %s records were under way; what became due meanwhile is"
+            "the sender waited %s times because %s records were in flight; records that became due"
                     .formatted(Quantities.number(Math.round(blocked)), bound)
-                + " timed from when it was due");
+                + " meanwhile are timed from when they were due");
       } else if (responseNs != null && 2 * late >= responseNs) {
         add(
             trial,

@@ -16,7 +16,7 @@ import org.ackmark.bench.machine.limit.MachineWatch;
 import org.ackmark.bench.machine.limit.SlowCommits;
 import org.ackmark.bench.machine.limit.Span;
 import org.ackmark.bench.objective.Slo;
-import org.ackmark.bench.subject.HelperThread;
+import org.ackmark.bench.process.HelperThread;
 import org.ackmark.bench.subject.Logs;
 import org.ackmark.bench.subject.MeasuredLog;
 import org.ackmark.bench.subject.OpenedLog;
@@ -32,12 +32,12 @@ import org.ackmark.wal.WalCounters;
 import org.ackmark.wal.io.PosixDisk;
 
 /**
- * Measures one load on one log: warms up, waits until no record is under way, and measures. Blocks
- * for all of it. For one thread, once.
+ * Measures one load on one log: warms up, waits until no record is in flight, and measures. Blocks
+ * meanwhile. For one thread, once.
  */
 final class Measurement {
   /** Records due in the window are still sent for this long after it. */
-  static final long PATIENCE_NS = 2_000_000_000;
+  static final long SEND_TIMEOUT_NS = 2_000_000_000;
 
   private final Assignment assignment;
   private final MeasuredLog measured;
@@ -100,7 +100,7 @@ final class Measurement {
     inFlight.begin(endNs);
     LoadSeconds series = new LoadSeconds(inFlight, ticker, assignment.windowNs());
     OpenLoop loop = new OpenLoop(ticker, inFlight);
-    loop.run(arrivals(startNs, assignment.seed()), startNs, endNs, PATIENCE_NS);
+    loop.run(arrivals(startNs, assignment.seed()), startNs, endNs, SEND_TIMEOUT_NS);
     inFlight.drain();
     MachineWatch.Seen seen = watch.stop();
     series.stop();
@@ -150,11 +150,11 @@ final class Measurement {
       MachineWatch.Seen seen, WatchedDisk disk, List<Span> slowest, Latency response) {
     long maxNs = slowest.stream().mapToLong(Span::lengthNs).max().orElse(0);
     Map<Slo.Figure, SlowCommits> slow = new EnumMap<>(Slo.Figure.class);
-    for (Slo.Figure figure : Slo.Figure.values()) {
-      Long fromNs = figure.of(response);
+    for (Slo.Figure metric : Slo.Figure.values()) {
+      Long fromNs = metric.of(response);
       if (fromNs != null) { // a histogram rounds up
         slow.put(
-            figure,
+            metric,
             seen.slowCommits(slowest, Math.min(fromNs, maxNs), disk.rolls(), disk.longestCalls()));
       }
     }
@@ -173,7 +173,7 @@ final class Measurement {
    */
   private static final class LoadSeconds {
     private static final long SECOND_NS = 1_000_000_000;
-    private static final long LOOK_NS = 50_000_000; // how often to check whether to stop
+    private static final long POLL_INTERVAL_NS = 50_000_000; // how often to check whether to stop
     private static final int MAX_INTERVALS = 300; // two histograms each, of 270 kB
 
     private final InFlight inFlight;
@@ -195,7 +195,7 @@ final class Measurement {
       long lastNs = ticker.nowNs();
       long lastCount = 0;
       while (!self.stopped()) {
-        ticker.awaitNs(Math.min(lastNs + SECOND_NS, ticker.nowNs() + LOOK_NS));
+        ticker.awaitNs(Math.min(lastNs + SECOND_NS, ticker.nowNs() + POLL_INTERVAL_NS));
         long nowNs = ticker.nowNs();
         if (nowNs < lastNs + SECOND_NS) {
           continue;
@@ -244,11 +244,11 @@ final class Measurement {
   }
 
   /**
-   * What one JVM has to measure with an open loop. Immutable.
+   * The open loop that one JVM has to measure. Immutable.
    *
    * @param ratePerSecond records per second; 0 for as many as the bound allows, which makes it a
    *     closed loop
-   * @param likelyBytes how many bytes of records a foreign log is told to prepare for
+   * @param likelyBytes bytes of records for which a foreign log should prepare
    * @param grows whether the log is never cleaned
    */
   record Assignment(

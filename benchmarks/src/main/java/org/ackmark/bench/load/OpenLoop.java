@@ -29,15 +29,15 @@ final class OpenLoop {
 
   /**
    * Sends the records that are due from {@code startNs} to {@code endNs}. Those that are still due
-   * {@code patienceNs} after the end are given up.
+   * {@code timeoutNs} after the end are given up.
    */
-  void run(LongSupplier arrivals, long startNs, long endNs, long patienceNs) throws IOException {
+  void run(LongSupplier arrivals, long startNs, long endNs, long timeoutNs) throws IOException {
     long nextNs = startNs + arrivals.getAsLong();
     while (nextNs < endNs) {
       long nowNs = ticker.nowNs();
       if (nowNs < nextNs) {
         ticker.awaitNs(nextNs);
-      } else if (nowNs < endNs + patienceNs) {
+      } else if (nowNs < endNs + timeoutNs) {
         offered++;
         lateness.record(nowNs - nextNs);
         target.send(nextNs);

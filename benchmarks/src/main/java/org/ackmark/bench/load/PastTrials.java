@@ -30,7 +30,7 @@ final class PastTrials {
 
   /** Returns whether the next observation is of this log at this rate. Drops all if not. */
   boolean continueWith(LogSpec subject, long ratePerSecond) {
-    if (!isEmpty() && !next().point().equals(LoadFigures.point(plan, subject, ratePerSecond))) {
+    if (!isEmpty() && !next().point().equals(LoadMetrics.point(plan, subject, ratePerSecond))) {
       left.clear();
     }
     return !isEmpty();

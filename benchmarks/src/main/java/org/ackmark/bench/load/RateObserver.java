@@ -50,7 +50,7 @@ public final class RateObserver {
   }
 
   /**
-   * Measures the capacity of a log with the largest number of records under way. Returns 0 if the
+   * Measures the capacity of a log with the largest number of records in flight. Returns 0 if the
    * rates do not depend on it, and empty if the log can't be loaded; an observation then says why.
    */
   public OptionalLong capacity(LogSpec subject) throws IOException, InterruptedException {
@@ -61,18 +61,18 @@ public final class RateObserver {
     String refused =
         subject.hasFiles() ? subject.fileMethod().map(before()::refused).orElse(null) : null;
     if (refused != null) {
-      keep(LoadFigures.withoutRate(plan, subject, record.size()).skipped(refused));
+      keep(LoadMetrics.withoutRate(plan, subject, record.size()).skipped(refused));
       return OptionalLong.empty();
     }
     if (!plan.needsCapacity()) {
       return OptionalLong.of(0);
     }
-    progress.pause(subject.label() + ": looking for its capacity");
+    progress.pause(subject.label() + ": measuring its capacity");
     String name = subject.label().replace(' ', '_') + "_capacity";
     LoadResult estimate = runner.run(subject, 0, LoadPlan.ESTIMATE_NS, name).result();
     recording.throwIfStopped();
     if (estimate.failure() != null) {
-      keep(LoadFigures.withoutRate(plan, subject, record.size()).failed(estimate.failure()));
+      keep(LoadMetrics.withoutRate(plan, subject, record.size()).failed(estimate.failure()));
       return OptionalLong.empty();
     }
     long capacity = Math.max(1, Math.round(estimate.achievedPerSecond()));
@@ -86,7 +86,7 @@ public final class RateObserver {
       return OptionalLong.empty();
     }
     return OptionalLong.of(
-        past.next().metrics().getOrDefault(LoadFigures.CAPACITY, 0.0).longValue());
+        past.next().metrics().getOrDefault(LoadMetrics.CAPACITY, 0.0).longValue());
   }
 
   private void keep(Observation observation) {
@@ -121,11 +121,11 @@ public final class RateObserver {
     Floors before = before();
     int number = record.size();
     Instant startedAt = Instant.now();
-    String name = LoadFigures.fileName(plan, subject, ratePerSecond, number);
+    String name = LoadMetrics.fileName(plan, subject, ratePerSecond, number);
     RateRunner.Ended ended = runner.run(subject, ratePerSecond, windowNs, name);
     recording.throwIfStopped();
-    LoadFigures figures =
-        new LoadFigures(
+    LoadMetrics metrics =
+        new LoadMetrics(
             plan,
             ended.log(),
             ratePerSecond,
@@ -134,11 +134,11 @@ public final class RateObserver {
             startedAt,
             ended.result(),
             ended.lostCpuPercent());
-    record.add(figures);
+    record.add(metrics);
     Floors after = recording.probe(probe, number + 1);
     record.end(after);
     record.begin(after);
-    RateTrial trial = new RateTrial(figures.observation(before, after), false);
+    RateTrial trial = new RateTrial(metrics.observation(before, after), false);
     progress.end(title, trial.inWords(plan.slo().orElse(null)));
     return trial;
   }

@@ -33,7 +33,7 @@ final class RateRunner {
   /** Size of the segments for a log whose rates are not known yet. */
   static final long UNKNOWN_BYTES = 1L << 30;
 
-  /** A foreign log may need as much memory as it is told to prepare for. */
+  /** A foreign log may need as much memory as the bytes that it prepares for. */
   private static final long MAX_PREPARED_BYTES = 1L << 30;
 
   private final Recording recording;

@@ -84,7 +84,7 @@ public record RateTrial(Observation observation, boolean disturbed) {
             ? ""
             : switch (outcome(slo)) {
               case MET -> "  PASS";
-              case INCONCLUSIVE -> "  can't tell";
+              case INCONCLUSIVE -> "  inconclusive";
               case NOT_MET -> "  FAIL";
             };
     return judged + mark + condition + verdict;

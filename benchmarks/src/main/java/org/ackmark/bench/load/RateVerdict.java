@@ -3,10 +3,10 @@ package org.ackmark.bench.load;
 import java.util.Locale;
 
 /**
- * Decides whether a load kept its rate. No record is under way when the window begins, so the log
+ * Decides whether a load kept its rate. No record is in flight when the window begins, so the log
  * fell behind by the records that were due in the window but not acknowledged at its end. Up to 1 %
  * of the due records may be missing, but never more than are due in one second. In a short window 1
- * % is less than what is always under way, so the records of 50 ms (or ten) are allowed. Pure.
+ * % is less than what is always in flight, so the records of 50 ms (or ten) are allowed. Pure.
  *
  * @param ratePerSecond the offered rate
  * @param offered number of records due in the window
@@ -15,7 +15,7 @@ import java.util.Locale;
 record RateVerdict(long ratePerSecond, long offered, long acknowledged) {
   private static final long LATE_PERCENT = 1;
 
-  /** A log that acknowledges ten records at once always has up to ten under way. */
+  /** A log that acknowledges ten records at once always has up to ten in flight. */
   private static final long ALWAYS_ALLOWED = 10;
 
   private static final long SHORT_PER_SECOND = 20; // 50 ms

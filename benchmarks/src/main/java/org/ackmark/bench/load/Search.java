@@ -1,7 +1,7 @@
 package org.ackmark.bench.load;
 
-import java.math.BigDecimal;
-import java.math.MathContext;
+import static org.ackmark.bench.load.LoadPlan.roundedRate;
+
 import java.util.OptionalLong;
 
 /**
@@ -10,7 +10,7 @@ import java.util.OptionalLong;
  * there. Assumes that, apart from chance, a log that keeps up at one rate keeps up at every lower
  * one.
  */
-public final class Search implements Rates {
+final class Search implements Rates {
   private static final double RESOLUTION = 1.05;
 
   /** The search ends at rates this many times below or above the first guess. */
@@ -29,13 +29,8 @@ public final class Search implements Rates {
   private boolean ended;
 
   /** Creates a search that begins at half of the capacity. */
-  public Search(long capacityPerSecond) {
-    this.firstGuess = rounded(capacityPerSecond / 2.0);
-  }
-
-  /** Rounds a rate to three digits; at least 1. */
-  public static long rounded(double perSecond) {
-    return Math.max(1, new BigDecimal(perSecond).round(new MathContext(3)).longValue());
+  Search(long capacityPerSecond) {
+    this.firstGuess = roundedRate(capacityPerSecond / 2.0);
   }
 
   @Override
@@ -55,9 +50,11 @@ public final class Search implements Rates {
       return firstGuess;
     }
     if (passed == 0) {
-      return rounded(failed / 2.0);
+      return roundedRate(failed / 2.0);
     }
-    return failed == 0 ? rounded(passed * 2.0) : rounded(Math.sqrt((double) passed * failed));
+    return failed == 0
+        ? roundedRate(passed * 2.0)
+        : roundedRate(Math.sqrt((double) passed * failed));
   }
 
   @Override
@@ -87,7 +84,7 @@ public final class Search implements Rates {
     if (failed == 0) {
       return passed >= WIDEST * firstGuess;
     }
-    long between = rounded(Math.sqrt((double) passed * failed));
+    long between = roundedRate(Math.sqrt((double) passed * failed));
     return failed <= passed * RESOLUTION || between <= passed || between >= failed;
   }
 
@@ -99,7 +96,7 @@ public final class Search implements Rates {
     }
     passes = 0;
     stepsDown++;
-    long lower = rounded(rate / RESOLUTION);
+    long lower = roundedRate(rate / RESOLUTION);
     ended = stepsDown > MAX_STEPS_DOWN || lower == rate;
     rate = lower;
   }

@@ -74,7 +74,7 @@ record VariantOutcome(
                   : "");
       case NOT_MET -> subject.label() + ": no rate that was tried meets " + bounds + ".";
       case INCONCLUSIVE ->
-          subject.label() + ": can't tell whether a rate meets " + bounds + ": " + why() + ".";
+          subject.label() + ": inconclusive whether a rate meets " + bounds + ": " + why() + ".";
     };
   }
 

@@ -6,7 +6,7 @@
  *   LoadSession ── LoadPlan, doctor, files of the run
  *      ├── Rates (GivenRates, Search): which rate comes next
  *      └── RateObserver ── RateRunner ── ChildJvm, in a JVM of its own ── Measurement
- *             └── LoadFigures, RateVerdict        OpenLoop ── InFlight ── OpenedLog: one, or replicas
+ *             └── LoadMetrics, RateVerdict        OpenLoop ── InFlight ── OpenedLog: one, or replicas
  *                                                 MachineWatch, WatchedDisk ── Attribution
  * </pre>
  *

@@ -2,8 +2,8 @@ package org.ackmark.bench.profile;
 
 /**
  * The limits of an observation: it ends after a time, or when the log or the device has written a
- * number of bytes. The warm-up ends after its own time or bytes. {@link DeviceAllowance} says where
- * the device may write more. Immutable.
+ * number of bytes. The warm-up ends after its own time or bytes. {@link
+ * org.ackmark.bench.subject.LogFiles#deviceFactor} says where the device may write more. Immutable.
  *
  * @param bytes largest number of bytes that each replica may write while measured
  * @param warmUpNs how long the log runs before it is measured

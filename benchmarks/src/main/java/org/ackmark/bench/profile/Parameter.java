@@ -14,14 +14,14 @@ import org.ackmark.wal.WalOptions;
  * other points, and baselines must be measured again. Immutable.
  *
  * @param readers tests whether a benchmark reads it; for others it has no effect
- * @param usual the value if a profile gives none
+ * @param defaultValue the value if a profile gives none
  * @param idPart returns the part of a point's id for a value; empty for none
  */
 public record Parameter(
     String key,
     Predicate<Benchmark> readers,
     Rule<Long> rule,
-    long usual,
+    long defaultValue,
     LongFunction<String> idPart) {
 
   /** Size of a record's payload, or of a key's value. */
@@ -72,7 +72,7 @@ public record Parameter(
           0,
           rate -> rate == 0 ? "" : "background-" + Quantity.ofBytes(rate));
 
-  /** Number of commits under way at the same time. */
+  /** Number of commits in flight at the same time. */
   public static final Parameter WRITERS =
       new Parameter(
           "writers", Benchmark::hasWriters, Rule.wholeNumber(1, 65_536), 1, writers -> "");
@@ -92,8 +92,8 @@ public record Parameter(
 
   List<Long> read(Fields workload) {
     return equals(GET_PERCENT)
-        ? List.of(workload.one(key, rule, usual))
-        : workload.many(key, rule, List.of(usual));
+        ? List.of(workload.one(key, rule, defaultValue))
+        : workload.many(key, rule, List.of(defaultValue));
   }
 
   /** Returns the values as a resolved profile contains them. */

@@ -36,7 +36,7 @@ public record Point(
   }
 
   public long value(Parameter parameter) {
-    return values.getOrDefault(parameter, parameter.usual());
+    return values.getOrDefault(parameter, parameter.defaultValue());
   }
 
   public int writers() {

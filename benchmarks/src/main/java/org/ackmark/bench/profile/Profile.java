@@ -23,11 +23,15 @@ import org.ackmark.wal.spi.LogProvider;
  * {@link ProfileReader} reads profiles.
  *
  * @param name name of an embedded profile, or of a file without its ending
- * @param claimsFigures whether its figures are valid measurements; false if it only shows that each
+ * @param showsResults whether its results are valid measurements; false if it only shows that each
  *     variant works
  * @param blocks number of rounds in which every point runs once
  * @param seed seed for the order of points; empty if each run chooses its own
  * @param powerCutsNs time for simulated power cuts of each variant; 0 for none
+ * @param finalists how many of the foreign logs, in all their tunings, are measured again under a
+ *     load after the first block; 0 to measure each log in every block, without tunings
+ * @param openLoadPercent rate of an open load after the blocks, in percent of the highest rate of a
+ *     foreign log; 0 for none
  * @param variants the single logs; Ratis is only named by the workloads that use it
  * @param leftOut variants and benchmarks that can't run with these options, each with the reason as
  *     the end of a sentence
@@ -35,12 +39,13 @@ import org.ackmark.wal.spi.LogProvider;
 public record Profile(
     String name,
     String description,
-    boolean claimsFigures,
+    boolean showsResults,
     int blocks,
     OptionalLong seed,
     Limits limits,
     long powerCutsNs,
-    Race race,
+    int finalists,
+    int openLoadPercent,
     List<ProfileEntry> variants,
     List<Workload> workloads,
     Map<String, String> leftOut) {
@@ -130,12 +135,13 @@ public record Profile(
     return new Profile(
         name,
         description,
-        claimsFigures,
+        showsResults,
         blocks,
         newSeed,
         limits,
         powerCutsNs,
-        race,
+        finalists,
+        openLoadPercent,
         newVariants,
         newWorkloads,
         newLeftOut);
@@ -156,18 +162,18 @@ public record Profile(
     Map<String, Object> tree = new LinkedHashMap<>();
     tree.put("name", name());
     tree.put("description", description());
-    tree.put("figures", figures(claimsFigures()));
+    tree.put("figures", figures(showsResults()));
     tree.put("blocks", blocks());
     seed().ifPresent(seed -> tree.put("seed", seed));
     tree.put("observation", limits(limits()));
     if (powerCutsNs > 0) {
       tree.put("powerCutsNs", powerCutsNs);
     }
-    if (race.finalists() > 0) {
-      tree.put("finalists", race.finalists());
+    if (finalists > 0) {
+      tree.put("finalists", finalists);
     }
-    if (race.openLoadPercent() > 0) {
-      tree.put("openLoadPercent", race.openLoadPercent());
+    if (openLoadPercent > 0) {
+      tree.put("openLoadPercent", openLoadPercent);
     }
     tree.put("variants", perLog(Profile::variant, ratis()));
     tree.put("workloads", workloads().stream().map(Profile::workload).toList());

@@ -110,7 +110,7 @@ public final class ProfileReader {
   private static Profile profile(String name, Mapping tree, Mapping overrides) {
     Fields fields = new Fields(tree, keys());
     String description = fields.one("description", Rule.text(), "");
-    boolean claimsFigures = fields.one("figures", FIGURES, true);
+    boolean showsResults = fields.one("figures", FIGURES, true);
     int blocks = fields.one("blocks", Rule.count(1, 1_000), 1);
     OptionalLong seed = seed(fields);
     Limits limits = limits(fields.section("observation", OBSERVATION_KEYS));
@@ -121,14 +121,13 @@ public final class ProfileReader {
     return new Profile(
         name,
         description,
-        claimsFigures,
+        showsResults,
         blocks,
         seed,
         limits,
         fields.one("powerCuts", Rule.between("0s", "1h"), 0L),
-        new Race(
-            fields.one("finalists", Rule.count(0, 1_000), 0),
-            fields.one("openLoadPercent", Rule.count(0, 100), 0)),
+        fields.one("finalists", Rule.count(0, 1_000), 0),
+        fields.one("openLoadPercent", Rule.count(0, 100), 0),
         run(variants, workloads),
         workloads,
         leftOut);
@@ -141,14 +140,14 @@ public final class ProfileReader {
   }
 
   private static Limits limits(Fields observation) {
-    Limits usual =
+    Limits given =
         new Limits(
             observation.one("time", Rule.between("1ms", "1h"), Limits.DEFAULT.timeNs()),
             observation.one("bytes", Rule.between("1MiB", "1TiB"), Limits.DEFAULT.bytes()),
             observation.one("warmUp", Rule.between("0s", "1h"), Limits.DEFAULT.warmUpNs()));
     long warmUpBytes =
-        observation.one("warmUpBytes", Rule.between("1MiB", "1TiB"), usual.warmUpBytes());
-    return new Limits(usual.timeNs(), usual.bytes(), usual.warmUpNs(), warmUpBytes);
+        observation.one("warmUpBytes", Rule.between("1MiB", "1TiB"), given.warmUpBytes());
+    return new Limits(given.timeNs(), given.bytes(), given.warmUpNs(), warmUpBytes);
   }
 
   /**

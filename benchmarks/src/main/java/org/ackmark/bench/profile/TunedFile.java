@@ -44,14 +44,15 @@ public final class TunedFile {
     }
     lines.add("# ackmark tune, asked for " + result.requirement());
     Wrapping.lines(answer, WIDTH, 0).forEach(line -> lines.add("# " + line));
-    if (result.best().replication() != null) { // a comment, so that whoever opens one log reads it
+    if (result.best().replication()
+        != null) { // a comment, because WalOptions.read knows no such key
       lines.add(REPLICATION + result.best().replication());
     }
     result.best().options().forEach((key, value) -> lines.add(key + ": " + value));
     return lines;
   }
 
-  /** How the log of that file is replicated; empty for a single one. Blocks while it reads. */
+  /** Returns the replication in that file; empty for a single log. Blocks while it reads. */
   public static Optional<Replication> replication(Path file) throws IOException {
     return Files.readString(file)
         .lines()

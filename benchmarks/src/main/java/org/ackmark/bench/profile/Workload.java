@@ -18,7 +18,7 @@ import org.ackmark.results.ThreadKind;
  * @param variants labels of the variants to measure, in the order of the profile
  * @param replications replications of the log or store; an empty one stands for a single log
  */
-public record Workload(
+record Workload(
     Benchmark benchmark,
     List<String> variants,
     List<ThreadKind> threadKinds,
@@ -33,14 +33,14 @@ public record Workload(
           .flatMap(keys -> keys)
           .toList();
 
-  public Workload {
+  Workload {
     variants = List.copyOf(variants);
     threadKinds = List.copyOf(threadKinds);
     values = Map.copyOf(values);
     replications = List.copyOf(replications);
   }
 
-  public boolean replicated() {
+  boolean replicated() {
     return replications.stream().anyMatch(Optional::isPresent);
   }
 
@@ -55,7 +55,7 @@ public record Workload(
         .multiply(Axes.product(values.values().toArray(Collection<?>[]::new)));
   }
 
-  public Workload withVariants(List<String> labels) {
+  Workload withVariants(List<String> labels) {
     return new Workload(benchmark, labels, threadKinds, values, replications);
   }
 

@@ -171,10 +171,11 @@ public final class CalibrateCommand extends ResultCommand {
 
   private ExitCode learn(Path run) {
     StoredRun stored = StoredRun.read(run);
-    double least = floor == null ? Calibrator.FLOOR_PERCENT : ComparisonOptions.parseMargin(floor);
+    double minPercent =
+        floor == null ? Calibrator.FLOOR_PERCENT : ComparisonOptions.parseMargin(floor);
     Calibration calibration;
     try {
-      calibration = new Calibrator(least).calibrate(stored);
+      calibration = new Calibrator(minPercent).calibrate(stored);
     } catch (IllegalArgumentException e) {
       throw new UsageException(run + ": " + e.getMessage());
     }

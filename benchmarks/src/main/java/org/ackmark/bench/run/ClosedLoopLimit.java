@@ -3,7 +3,7 @@ package org.ackmark.bench.run;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
-import org.ackmark.bench.jmh.Figure;
+import org.ackmark.bench.jmh.ForkMetric;
 import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.machine.LostCpu;
 import org.ackmark.bench.machine.MeasuredDirectory;
@@ -46,10 +46,10 @@ record ClosedLoopLimit(int cpus, Double cpuQuota, WriteCaps caps, boolean copies
     double logBytes = perSecond(cost, cost.bytesPerCommit());
     MachineUse machine =
         new MachineUse(
-                result.count(Figure.ACTIVE_NS),
+                result.count(ForkMetric.ACTIVE_NS),
                 Map.of(),
-                result.count(Figure.THROTTLED_NS),
-                result.figures().get(Figure.LOST_CPU_PERCENT),
+                result.count(ForkMetric.THROTTLED_NS),
+                result.metrics().get(ForkMetric.LOST_CPU_PERCENT),
                 null,
                 cpus,
                 cpuQuota,

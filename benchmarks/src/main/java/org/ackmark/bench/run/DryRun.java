@@ -29,8 +29,8 @@ final class DryRun {
     } else {
       Columns<PlannedObservation> columns =
           Columns.of(planned)
-              .number("block", each -> Quantities.number(each.block()))
-              .number("position", each -> Quantities.number(each.position()))
+              .number("block", each -> Quantities.number(each.block() + 1))
+              .number("position", each -> Quantities.number(each.position() + 1))
               .text("observation", each -> each.point().id());
       if (planned.stream().anyMatch(each -> each.arm() != null)) {
         columns.text("arm", each -> each.arm() == null ? "" : each.arm());
@@ -54,8 +54,8 @@ final class DryRun {
 
   private static Map<String, Object> entry(PlannedObservation planned) {
     Map<String, Object> entry = new LinkedHashMap<>();
-    entry.put("block", planned.block() - 1);
-    entry.put("position", planned.position() - 1);
+    entry.put("block", planned.block());
+    entry.put("position", planned.position());
     entry.put("benchmark", planned.point().benchmark().label());
     entry.put("variant", planned.point().log().name());
     entry.putAll(planned.point().parameters());

@@ -5,7 +5,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.ToDoubleFunction;
-import org.ackmark.bench.profile.DeviceAllowance;
 import org.ackmark.bench.profile.Limits;
 import org.ackmark.bench.profile.Parameter;
 import org.ackmark.bench.profile.Point;
@@ -59,7 +58,7 @@ record Estimate(Schedule schedule, long timeNs, long maxBytes) {
   /**
    * Estimates the time and bytes that an observation takes in addition to what it measures. The
    * time is too high for observations that reach their size limit first. The bytes are those at
-   * which the {@link DeviceAllowance} ends an observation, so a slow device writes fewer.
+   * which the {@link LogFiles#deviceFactor} ends an observation, so a slow device writes fewer.
    * Immutable.
    *
    * @param jvmStartNs time from starting a JVM to its first record
@@ -159,10 +158,11 @@ record Estimate(Schedule schedule, long timeNs, long maxBytes) {
     }
 
     private static double deviceBytes(Point point, Limits limits) {
-      DeviceAllowance device =
-          DeviceAllowance.of(point.log(), point.recordBytes(), point.writers());
+      LogFiles files = new LogFiles(point.log());
       return point.benchmark().writesLog()
-          ? device.measuredFactor() * limits.bytes() + device.warmUpFactor() * limits.warmUpBytes()
+          ? files.deviceFactor() * limits.bytes()
+              + files.warmUpDeviceFactor(point.recordBytes(), point.writers())
+                  * limits.warmUpBytes()
           : 0;
     }
 

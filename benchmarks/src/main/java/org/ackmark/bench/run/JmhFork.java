@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.ackmark.bench.jmh.Assignment;
-import org.ackmark.bench.jmh.Figure;
+import org.ackmark.bench.jmh.ForkMetric;
 import org.ackmark.bench.jmh.LogBenchmark;
 import org.ackmark.bench.jmh.LoopBenchmark;
 import org.ackmark.bench.jmh.MeterProfiler;
@@ -30,10 +30,10 @@ import org.ackmark.results.jmh.JmhResults;
  * One run of JMH with one fork, one warm-up and one measured iteration, started by the host JVM of
  * an arm. Writes its result and its output to two files. Blocks until the fork has ended.
  *
- * @param likelyBytes how many bytes of records a foreign log is told to prepare for
+ * @param likelyBytes bytes of records for which a foreign log should prepare
  */
 record JmhFork(ArmHost host, Path resultFile, Path outputFile, long likelyBytes) {
-  private static final String LONGEST = "2m";
+  private static final String ITERATION_TIMEOUT = "2m";
 
   /** Runs the fork. JMH's iteration is longer than the limit if arms take turns. */
   ForkResult run(Point point, Assignment assignment, Limits limits, long iterationNs)
@@ -48,7 +48,7 @@ record JmhFork(ArmHost host, Path resultFile, Path outputFile, long likelyBytes)
     List<String> words = new ArrayList<>(BenchmarkChoice.of(point).words(point));
     words.addAll(List.of("-p", "variant=" + assignment.label()));
     words.addAll(List.of("-p", "recordBytes=" + assignment.log().recordBytes()));
-    words.addAll(List.of("-f", "1", "-foe", "true", "-to", LONGEST));
+    words.addAll(List.of("-f", "1", "-foe", "true", "-to", ITERATION_TIMEOUT));
     // Else JMH's clock runs while the log opens, and one that prepares files gets no warm-up.
     // Arms that take turns open alike, and the turn table has the clock.
     words.addAll(List.of("-si", Boolean.toString(assignment.turns() == null)));
@@ -72,15 +72,15 @@ record JmhFork(ArmHost host, Path resultFile, Path outputFile, long likelyBytes)
     if (results.isEmpty()) {
       return ForkResult.failed("JMH gave no result");
     }
-    Map<Figure, Double> figures = new EnumMap<>(Figure.class);
-    for (var metric : results.getFirst().path("secondaryMetrics").properties()) {
-      JsonNode score = metric.getValue().path("score");
-      Figure.labelled(metric.getKey())
+    Map<ForkMetric, Double> metrics = new EnumMap<>(ForkMetric.class);
+    for (var entry : results.getFirst().path("secondaryMetrics").properties()) {
+      JsonNode score = entry.getValue().path("score");
+      ForkMetric.labelled(entry.getKey())
           .filter(_ -> score.isNumber())
-          .ifPresent(figure -> figures.put(figure, score.doubleValue()));
+          .ifPresent(metric -> metrics.put(metric, score.doubleValue()));
     }
     double score = results.getFirst().at("/primaryMetric/score").asDouble();
-    return new ForkResult(figures, score, null, remark);
+    return new ForkResult(metrics, score, null, remark);
   }
 
   /**

@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.EnumSet;
 import java.util.OptionalDouble;
 import java.util.Set;
-import org.ackmark.bench.jmh.Figure;
+import org.ackmark.bench.jmh.ForkMetric;
 import org.ackmark.bench.profile.Benchmark;
 import org.ackmark.bench.profile.Parameter;
 import org.ackmark.bench.session.BlockRecord;
@@ -31,7 +31,7 @@ import org.ackmark.results.Quantities;
  * @param limit names its limit; null if skipped
  */
 record ObservationAttempt(
-    ObservedLog subject,
+    PlannedObservation subject,
     LogSpec prepared,
     Instant startedAt,
     String skipped,
@@ -43,10 +43,10 @@ record ObservationAttempt(
   private static final double NS_PER_US = 1e3;
   private static final double NS_PER_SECOND = 1e9;
 
-  private static final Set<Figure> REPLICATED =
-      EnumSet.range(Figure.REQUESTS_PER_OPERATION, Figure.BACK_AT_NS);
+  private static final Set<ForkMetric> REPLICATED =
+      EnumSet.range(ForkMetric.REQUESTS_PER_OPERATION, ForkMetric.BACK_AT_NS);
 
-  static ObservationAttempt skipped(ObservedLog subject, Instant startedAt, String reason) {
+  static ObservationAttempt skipped(PlannedObservation subject, Instant startedAt, String reason) {
     return new ObservationAttempt(
         subject,
         subject.log(),
@@ -71,12 +71,12 @@ record ObservationAttempt(
     return failure() != null;
   }
 
-  /** Returns why there are no figures; null if there are some, or if it was skipped. */
+  /** Returns why there are no metrics; null if there are some, or if it was skipped. */
   String failure() {
     if (skipped != null || result.failure() != null) {
       return skipped != null ? null : result.failure();
     }
-    boolean idle = result.count(Figure.COMMITS) + result.count(Figure.OPERATIONS) == 0;
+    boolean idle = result.count(ForkMetric.COMMITS) + result.count(ForkMetric.OPERATIONS) == 0;
     return idle && !subject.point().benchmark().needsFiles()
         ? "nothing was acknowledged in the measured time"
         : null;
@@ -99,7 +99,7 @@ record ObservationAttempt(
     Long beforeNs = before.referenceP50Ns();
     Long afterNs = after == null ? null : after.referenceP50Ns();
     builder.probe(beforeNs, afterNs).latency(latency).conditions(conditions);
-    addFigures(builder, before, after);
+    addMetrics(builder, before, after);
     if (result.remark() != null) {
       return builder.disturbed(result.remark());
     }
@@ -108,30 +108,30 @@ record ObservationAttempt(
     return disturbed ? builder.disturbed(disturbance.reason()) : builder.ok();
   }
 
-  private void addFigures(ObservationBuilder builder, Floors before, Floors after) {
+  private void addMetrics(ObservationBuilder builder, Floors before, Floors after) {
     Benchmark benchmark = subject.point().benchmark();
     if (benchmark.needsFiles()) {
       addSingleShot(builder, benchmark);
       return;
     }
-    long activeNs = result.count(Figure.ACTIVE_NS);
-    builder.time(Instant.ofEpochMilli(result.count(Figure.STARTED_AT_MS)), activeNs);
+    long activeNs = result.count(ForkMetric.ACTIVE_NS);
+    builder.time(Instant.ofEpochMilli(result.count(ForkMetric.STARTED_AT_MS)), activeNs);
     builder.histogram(subject.fileName());
-    builder.metric("endedAtBytes", (double) result.count(Figure.ENDED_AT_BYTES));
-    for (Figure figure : REPLICATED) {
-      Double value = result.figures().get(figure);
+    builder.metric("endedAtBytes", (double) result.count(ForkMetric.ENDED_AT_BYTES));
+    for (ForkMetric metric : REPLICATED) {
+      Double value = result.metrics().get(metric);
       if (value != null) {
-        builder.metric(figure.label(), value);
+        builder.metric(metric.label(), value);
       }
     }
-    if (result.count(Figure.COMMITS) > 0) {
+    if (result.count(ForkMetric.COMMITS) > 0) {
       Cost cost = cost(activeNs, before, after);
       builder.cost(cost);
       builder.limit(
           limit.of(subject.log(), cost, result, syncNs(cost, before), before.referenceP50Ns()));
     }
-    if (result.count(Figure.OPERATIONS) > 0) {
-      double perSecond = result.count(Figure.OPERATIONS) * NS_PER_SECOND / activeNs;
+    if (result.count(ForkMetric.OPERATIONS) > 0) {
+      double perSecond = result.count(ForkMetric.OPERATIONS) * NS_PER_SECOND / activeNs;
       builder.metric(
           benchmark == Benchmark.APPEND ? "appendsPerSecond" : "getsPerSecond", perSecond);
     }
@@ -150,24 +150,24 @@ record ObservationAttempt(
   }
 
   private Cost cost(long activeNs, Floors before, Floors after) {
-    long commits = result.count(Figure.COMMITS);
+    long commits = result.count(ForkMetric.COMMITS);
     Cost cost =
         Cost.of(
             commits,
             activeNs,
-            result.count(Figure.WRITES),
-            result.count(Figure.SYNCS),
-            result.count(Figure.WRITTEN_BYTES));
+            result.count(ForkMetric.WRITES),
+            result.count(ForkMetric.SYNCS),
+            result.count(ForkMetric.WRITTEN_BYTES));
     return subject
         .log()
-        .knownCost(cost, result.figures().containsKey(Figure.SYNCS), flushesPer(commits))
+        .knownCost(cost, result.metrics().containsKey(ForkMetric.SYNCS), flushesPer(commits))
         .with(
-            flushesPer(result.count(Figure.SYNCS)),
+            flushesPer(result.count(ForkMetric.SYNCS)),
             efficiency(cost.commitsPerSecond(), before, after),
-            (double) result.count(Figure.ALLOCATED_BYTES) / commits)
+            (double) result.count(ForkMetric.ALLOCATED_BYTES) / commits)
         .withUsage(
-            result.figures().get(Figure.DEVICE_BYTES_PER_COMMIT),
-            result.figures().get(Figure.CPU_NS_PER_COMMIT));
+            result.metrics().get(ForkMetric.DEVICE_BYTES_PER_COMMIT),
+            result.metrics().get(ForkMetric.CPU_NS_PER_COMMIT));
   }
 
   /**
@@ -190,7 +190,7 @@ record ObservationAttempt(
   }
 
   private Double flushesPer(long count) {
-    Double flushes = result.figures().get(Figure.DEVICE_FLUSHES);
+    Double flushes = result.metrics().get(ForkMetric.DEVICE_FLUSHES);
     return count > 0 && flushes != null ? flushes / count : null;
   }
 
@@ -220,11 +220,11 @@ record ObservationAttempt(
     if (failed()) {
       return "FAILED: " + failure();
     }
-    long activeNs = result.count(Figure.ACTIVE_NS);
+    long activeNs = result.count(ForkMetric.ACTIVE_NS);
     if (activeNs == 0) {
       return Quantities.time(result.score() * NS_PER_US);
     }
-    double done = result.count(Figure.COMMITS) + result.count(Figure.OPERATIONS);
+    double done = result.count(ForkMetric.COMMITS) + result.count(ForkMetric.OPERATIONS);
     String rate = Quantities.rate((double) Math.round(done * NS_PER_SECOND / activeNs)) + "/s";
     Long p99Ns = latency.p99Ns();
     return p99Ns == null ? rate : rate + ", p99 " + Quantities.time(p99Ns);

@@ -10,8 +10,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.stream.Stream;
 import org.ackmark.bench.jmh.Assignment;
-import org.ackmark.bench.jmh.Figure;
+import org.ackmark.bench.jmh.ForkMetric;
 import org.ackmark.bench.jmh.TurnTable;
 import org.ackmark.bench.machine.probe.DirectTrial;
 import org.ackmark.bench.machine.probe.Floor;
@@ -22,9 +23,9 @@ import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.replicas.Hosts;
 import org.ackmark.bench.session.Floors;
 import org.ackmark.bench.session.Recording;
+import org.ackmark.bench.subject.LogFiles;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.bench.subject.MeasuredLog;
-import org.ackmark.bench.subject.SpaceNeed;
 import org.ackmark.results.Conditions;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.Latency;
@@ -68,9 +69,9 @@ record ObservationRunner(
    *
    * @param floors show how files can be written here
    */
-  List<ObservationAttempt> run(List<ObservedLog> arms, Floors floors)
+  List<ObservationAttempt> run(List<PlannedObservation> arms, Floors floors)
       throws IOException, InterruptedException {
-    ObservedLog first = arms.getFirst();
+    PlannedObservation first = arms.getFirst();
     String refused = first.log().fileMethod().map(floors::refused).orElse(null);
     if (refused != null) {
       return arms.stream()
@@ -80,10 +81,10 @@ record ObservationRunner(
     return first.inTurns() ? inTurns(arms, floors) : oneByOne(arms, floors);
   }
 
-  private List<ObservationAttempt> oneByOne(List<ObservedLog> arms, Floors floors)
+  private List<ObservationAttempt> oneByOne(List<PlannedObservation> arms, Floors floors)
       throws IOException, InterruptedException {
     List<ObservationAttempt> attempts = new ArrayList<>();
-    for (ObservedLog arm : arms) {
+    for (PlannedObservation arm : arms) {
       Preparation ready = prepare(arm, floors);
       boolean probed = arm.arm() == null && arm.log().syncs();
       Long beforeNs = probed ? pulse.p50Ns() : null;
@@ -95,18 +96,18 @@ record ObservationRunner(
   }
 
   /** Lets each arm warm up while the others rest, then measures them in alternating slices. */
-  private List<ObservationAttempt> inTurns(List<ObservedLog> arms, Floors floors)
+  private List<ObservationAttempt> inTurns(List<PlannedObservation> arms, Floors floors)
       throws IOException, InterruptedException {
     long iterationNs = TurnTable.iterationNs(arms.size(), limits.timeNs());
     List<Preparation> ready = new ArrayList<>();
-    for (ObservedLog arm : arms) {
+    for (PlannedObservation arm : arms) {
       ready.add(prepare(arm, floors));
     }
     List<Future<ObservationAttempt>> running = new ArrayList<>();
     try (ExecutorService jvms = Executors.newFixedThreadPool(arms.size());
         TurnTable table = TurnTable.open()) {
       for (int i = 0; i < arms.size(); i++) {
-        ObservedLog arm = arms.get(i);
+        PlannedObservation arm = arms.get(i);
         Preparation files = ready.get(i);
         Future<ObservationAttempt> jvm =
             jvms.submit(() -> measure(arm, files, table.socket(), iterationNs));
@@ -137,7 +138,7 @@ record ObservationRunner(
 
   private record Preparation(Path folder, LogSpec log, long logBytes, Instant startedAt) {}
 
-  private Preparation prepare(ObservedLog subject, Floors floors) throws IOException {
+  private Preparation prepare(PlannedObservation subject, Floors floors) throws IOException {
     Instant startedAt = Instant.now();
     Path folder = recording.folder(subject.folderName());
     long logBytes = Math.min(logBytes(subject.point(), limits), reachableBytes(subject, floors));
@@ -148,7 +149,7 @@ record ObservationRunner(
    * Returns how far a log that makes its own files beforehand can grow if each writer waits for a
    * sync. Files beyond that would only cost time and wear.
    */
-  private long reachableBytes(ObservedLog subject, Floors floors) {
+  private long reachableBytes(PlannedObservation subject, Floors floors) {
     Point point = subject.point();
     Long syncNs = floors.referenceP50Ns();
     boolean prepares =
@@ -168,12 +169,15 @@ record ObservationRunner(
     return (long) (syncs * (point.writers() * (double) point.recordBytes() + BLOCK_BYTES));
   }
 
-  static void addNeed(ObservedLog subject, Limits limits, SpaceNeed need) {
+  /** Returns the disk space that an observation needs for its log, and for other files. */
+  static Stream<LogFiles.Need> needs(PlannedObservation subject, Limits limits) {
     Point point = subject.point();
     long logBytes = logBytes(point, limits);
-    need.add(subject.folderName(), subject.files().neededBytes(logBytes));
+
     long background = point.value(Parameter.BACKGROUND_WRITER) > 0 ? BACKGROUND_BYTES : 0;
-    need.add("beside", background + (point.benchmark().needsFiles() ? logBytes : 0));
+    return Stream.of(
+        new LogFiles.Need(subject.folderName(), subject.files().neededBytes(logBytes)),
+        new LogFiles.Need("beside", background + (point.benchmark().needsFiles() ? logBytes : 0)));
   }
 
   /** Returns the largest size that a point's log can reach in one observation, in bytes. */
@@ -196,7 +200,8 @@ record ObservationRunner(
    * take no turns.
    */
   private ObservationAttempt measure(
-      ObservedLog subject, Preparation files, Path table, long iterationNs) throws IOException {
+      PlannedObservation subject, Preparation files, Path table, long iterationNs)
+      throws IOException {
     Path resultFile = parts.file(subject.fileName() + ".part");
     Path outputFile = parts.file(subject.fileName() + ".txt");
     JmhFork fork = new JmhFork(arms.of(subject.arm()), resultFile, outputFile, files.logBytes);
@@ -219,18 +224,18 @@ record ObservationRunner(
         null,
         result,
         latency,
-        new Conditions(null, null, result.figures().get(Figure.LOST_CPU_PERCENT)),
+        new Conditions(null, null, result.metrics().get(ForkMetric.LOST_CPU_PERCENT)),
         ClosedLoopLimit.in(files.folder));
   }
 
-  private Latency latency(ObservedLog subject) {
+  private Latency latency(PlannedObservation subject) {
     Path file = recording.results().file(subject.fileName() + ".hlog");
     return Files.exists(file)
         ? LatencyInterval.merged(HistogramFiles.readLog(file), Timing.SERVICE).latency()
         : Latency.none();
   }
 
-  private Assignment assignment(ObservedLog subject, Preparation files, Path table) {
+  private Assignment assignment(PlannedObservation subject, Preparation files, Path table) {
     Point point = subject.point();
     return new Assignment(
         point.log().name(),

@@ -1,12 +1,119 @@
 package org.ackmark.bench.run;
 
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.ackmark.bench.machine.probe.ProbeMethod;
+import org.ackmark.bench.machine.probe.Setting;
+import org.ackmark.bench.profile.Benchmark;
 import org.ackmark.bench.profile.Point;
+import org.ackmark.bench.session.Disturbance;
+import org.ackmark.bench.subject.LogFiles;
+import org.ackmark.bench.subject.LogSpec;
+import org.ackmark.results.Guarantee;
+import org.ackmark.results.Observation;
+import org.ackmark.results.ObservationBuilder;
+import org.ackmark.results.Parameters;
+import org.ackmark.wal.io.FileMethod;
 
 /**
  * One entry of a schedule. Immutable.
  *
- * @param block the block, counted from 1
- * @param position its place in that block, counted from 1
+ * @param block the block, counted from 0
+ * @param position its place in that block, counted from 0
  * @param arm name of the build or configuration; null if the run has only one
  */
-record PlannedObservation(int block, int position, Point point, String arm) {}
+record PlannedObservation(int block, int position, Point point, String arm) {
+  private static final long MAX_PROBED_BYTES = 16L << 20;
+  private static final int DIRECT_BLOCK_BYTES = 4096;
+
+  LogSpec log() {
+    return point().log();
+  }
+
+  LogFiles files() {
+    return new LogFiles(log());
+  }
+
+  /** Returns whether this arm takes turns with the other arms of its point. */
+  boolean inTurns() {
+    return arm() != null && !point().benchmark().needsFiles();
+  }
+
+  /** Returns by how much the device may change during the block, in percent. */
+  int limitPercent() {
+    return inTurns() ? Disturbance.MAX_TIME_SLICED_PERCENT : Disturbance.MAX_PERCENT;
+  }
+
+  /**
+   * Returns the probe setting for its device floor: one write of all bytes that the writers have in
+   * flight, and its sync. Empty for several replicas, because their syncs overlap.
+   */
+  Optional<Setting> floor() {
+    long groupBytes = point().writers() * point().recordBytes();
+    boolean synced = log().guarantee() == Guarantee.POWER_LOSS;
+    boolean commits = point().benchmark() == Benchmark.COMMIT && log().replication().isEmpty();
+    if (!synced || !commits || groupBytes > MAX_PROBED_BYTES || log().fileMethod().isEmpty()) {
+      return Optional.empty();
+    }
+    FileMethod method = log().fileMethod().get();
+    int sizeBytes = method.direct() ? blocks(groupBytes) : (int) groupBytes;
+    return probed(method).map(each -> new Setting(each, sizeBytes, 1));
+  }
+
+  private static int blocks(long bytes) {
+    return (int) ((bytes + DIRECT_BLOCK_BYTES - 1) / DIRECT_BLOCK_BYTES) * DIRECT_BLOCK_BYTES;
+  }
+
+  private static Optional<ProbeMethod> probed(FileMethod method) {
+    return switch (method) {
+      case FDATASYNC -> Optional.of(ProbeMethod.FDATASYNC);
+      case FSYNC -> Optional.of(ProbeMethod.FSYNC);
+      case DSYNC -> Optional.of(ProbeMethod.DSYNC);
+      case DIRECT_DSYNC -> Optional.of(ProbeMethod.DIRECT_DSYNC);
+      case MAPPED -> Optional.of(ProbeMethod.MMAP_MSYNC);
+      case DIRECT -> Optional.empty();
+    };
+  }
+
+  org.ackmark.results.Point resultPoint() {
+    Point point = point();
+    return new org.ackmark.results.Point(
+        point.benchmark().label(),
+        point.log().name(),
+        log().guarantee(),
+        point.writers(),
+        point.threadKind(),
+        Math.toIntExact(point.recordBytes()),
+        otherParameters());
+  }
+
+  private Parameters otherParameters() {
+    SortedMap<String, Object> others = new TreeMap<>(point().parameters());
+    others.keySet().removeAll(Set.of("threadKind", "writers", "recordBytes"));
+    others.remove("backgroundBytesPerSecond", 0L);
+    return Parameters.of(others);
+  }
+
+  /** Starts an observation of this subject; {@code prepared} has the options that took effect. */
+  ObservationBuilder observation(LogSpec prepared) {
+    return Observation.of(resultPoint(), block(), position).arm(arm()).knobs(prepared.knobs());
+  }
+
+  /** Returns a title such as {@code group callbacks-64 1KiB}, for the progress line. */
+  String title() {
+    String title =
+        point().id().replace("_commit_", " ").replace('_', ' ').replace("platform-", "writers-");
+    return arm() == null ? title : title + " " + arm();
+  }
+
+  String folderName() {
+    return arm() == null ? files().folderName() : files().folderName() + "-" + arm();
+  }
+
+  String fileName() {
+    String point = arm() == null ? point().id() : point().id() + "_" + arm();
+    return point + "_block-" + (block + 1);
+  }
+}

@@ -6,11 +6,11 @@ import java.util.stream.Collectors;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.io.ForeignFunctions;
 
-/** Which variants work where the log can't make system calls of its own. */
+/** Lists the variants that work where the log can't make native system calls. */
 final class PortableVariants {
   private PortableVariants() {}
 
-  /** Names them and says why there are no others; empty where all variants work. */
+  /** Returns a sentence that names them and gives the reason; empty if all variants work. */
   static Optional<String> sentence() {
     return ForeignFunctions.missing().map(PortableVariants::sentence);
   }

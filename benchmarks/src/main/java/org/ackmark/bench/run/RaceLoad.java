@@ -4,9 +4,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.ackmark.bench.load.Arrival;
 import org.ackmark.bench.load.LoadPlan;
-import org.ackmark.bench.load.Search;
 import org.ackmark.bench.profile.Limits;
 import org.ackmark.bench.session.SessionOptions;
 import org.ackmark.bench.subject.LogSpec;
@@ -24,13 +22,13 @@ final class RaceLoad {
   private RaceLoad() {}
 
   /**
-   * Returns a load on the logs that met where another log was fastest, each once in each block;
-   * empty if the profile asks for none, or no other log was measured.
+   * Returns a load on the logs that were compared at the highest rate of a foreign log, each once
+   * in each block; empty if the profile asks for none, or no other log was measured.
    *
    * @param results the folder of the race
    */
   static Optional<LoadPlan> after(RunPlan race, Rivals rivals, Path results) {
-    int percent = race.profile().race().openLoadPercent();
+    int percent = race.profile().openLoadPercent();
     return rivals.peak().filter(_ -> percent > 0).map(peak -> plan(race, peak, percent, results));
   }
 
@@ -45,9 +43,7 @@ final class RaceLoad {
     return new LoadPlan(
         inFolder(race.session(), results),
         inTurn,
-        List.of(),
-        Arrival.POISSON,
-        List.of(Search.rounded(peak.perSecond() * percent / 100)),
+        List.of(LoadPlan.roundedRate(peak.perSecond() * percent / 100)),
         Optional.empty(),
         limits.timeNs(),
         limits.warmUpNs(),

@@ -17,7 +17,7 @@ import org.ackmark.results.answer.Finalists;
  * @param past the observations of earlier attempts
  * @param blocks the subjects to observe, block by block and in order
  */
-record RemainingBlocks(List<Observation> past, List<List<ObservedLog>> blocks) {
+record RemainingBlocks(List<Observation> past, List<List<PlannedObservation>> blocks) {
   static final String STOPPED = "the run was stopped in this block";
 
   /**
@@ -25,11 +25,11 @@ record RemainingBlocks(List<Observation> past, List<List<ObservedLog>> blocks) {
    * {@code probed}.
    */
   static RemainingBlocks rest(
-      List<ObservedLog> planned,
+      List<PlannedObservation> planned,
       List<Observation> observed,
       Set<Integer> probed,
       Finalists finalists) {
-    TreeMap<Integer, List<ObservedLog>> plan = byBlock(planned);
+    TreeMap<Integer, List<PlannedObservation>> plan = byBlock(planned);
     TreeMap<Integer, List<Observation>> past = new TreeMap<>();
     observed.forEach(o -> past.computeIfAbsent(o.block(), _ -> new ArrayList<>()).add(o));
     List<Integer> stopped = new ArrayList<>();
@@ -38,7 +38,9 @@ record RemainingBlocks(List<Observation> past, List<List<ObservedLog>> blocks) {
       int number = block.getKey();
       List<Observation> earlier = observed.stream().filter(o -> o.block() < number).toList();
       int due =
-          finalists.of(plan.get(number % plan.size()), ObservedLog::resultPoint, earlier).size();
+          finalists
+              .of(plan.get(number % plan.size()), PlannedObservation::resultPoint, earlier)
+              .size();
       boolean whole = block.getValue().size() >= due;
       if (!whole || !probed.contains(number + 1)) {
         stopped.add(number);
@@ -46,7 +48,7 @@ record RemainingBlocks(List<Observation> past, List<List<ObservedLog>> blocks) {
         repeated++;
       }
     }
-    List<List<ObservedLog>> blocks = new ArrayList<>();
+    List<List<PlannedObservation>> blocks = new ArrayList<>();
     plan.forEach((number, subjects) -> {
       if (!past.containsKey(number)) {
         blocks.add(subjects);
@@ -70,18 +72,16 @@ record RemainingBlocks(List<Observation> past, List<List<ObservedLog>> blocks) {
     return blocks.stream().mapToInt(block -> block.getFirst().block()).max().orElse(-1);
   }
 
-  private static TreeMap<Integer, List<ObservedLog>> byBlock(List<ObservedLog> subjects) {
+  private static TreeMap<Integer, List<PlannedObservation>> byBlock(
+      List<PlannedObservation> subjects) {
     return subjects.stream()
-        .collect(Collectors.groupingBy(ObservedLog::block, TreeMap::new, Collectors.toList()));
+        .collect(
+            Collectors.groupingBy(PlannedObservation::block, TreeMap::new, Collectors.toList()));
   }
 
-  private static List<ObservedLog> renumbered(List<ObservedLog> subjects, int block) {
+  private static List<PlannedObservation> renumbered(List<PlannedObservation> subjects, int block) {
     return subjects.stream()
-        .map(subject -> {
-          PlannedObservation was = subject.planned();
-          return new ObservedLog(
-              new PlannedObservation(block + 1, was.position(), was.point(), was.arm()));
-        })
+        .map(was -> new PlannedObservation(block, was.position(), was.point(), was.arm()))
         .toList();
   }
 }

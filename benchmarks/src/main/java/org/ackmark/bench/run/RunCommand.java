@@ -102,7 +102,8 @@ public class RunCommand extends RecordingCommand {
       description = "With --dry-run, list every observation, however many there are.")
   private boolean list;
 
-  private Optional<LoadPlan> openLoad = Optional.empty(); // known when the blocks have ended
+  /** How the blocks ended, and the open load that follows them; empty if there is none. */
+  private record Ending(ExitCode code, Optional<LoadPlan> openLoad) {}
 
   private record Outcome(
       RunStatus status,
@@ -127,9 +128,11 @@ public class RunCommand extends RecordingCommand {
       return dryRunVerdict(plan.session(), session);
     }
     requireOpening(plan.foreign());
-    ExitCode code = record(plan.session(), session, recorded -> ended(plan, recorded));
-    ExitCode ofLoad = openLoad.isPresent() ? load(openLoad.get()) : ExitCode.OK;
-    return code == ExitCode.OK ? ofLoad : code;
+    Ending ending =
+        recordWithResult(plan.session(), session, recorded -> ended(plan, recorded))
+            .orElse(new Ending(ExitCode.REFUSED, Optional.empty()));
+    ExitCode ofLoad = ending.openLoad().isPresent() ? load(ending.openLoad().get()) : ExitCode.OK;
+    return ending.code() == ExitCode.OK ? ofLoad : ending.code();
   }
 
   @Override
@@ -155,21 +158,19 @@ public class RunCommand extends RecordingCommand {
         });
   }
 
-  private ExitCode ended(RunPlan plan, Recorded recorded) {
+  private Ending ended(RunPlan plan, Recorded recorded) {
     Path results = recorded.results().path();
     List<Observation> observations = recorded.observations();
     RunStatus status = recorded.run().status();
     Losses losses = KnownLosses.stored().of(plan.profile().logs(), recorded, terminal.err());
     Rivals rivals = Rivals.of(recorded.run(), observations, losses);
-    if (status != RunStatus.INTERRUPTED) {
-      openLoad = RaceLoad.after(plan, rivals, results);
-    }
+
     if (json) {
       Outcome outcome = new Outcome(status, results.toString(), observations, losses.results());
       print(JsonText.pretty(outcome));
-    } else if (plan.profile().claimsFigures()) {
+    } else if (plan.profile().showsResults()) {
       ResultTable table = ResultTable.of(observations, losses);
-      boolean race = plan.profile().race().finalists() > 0 && rivals.peak().isPresent();
+      boolean race = plan.profile().finalists() > 0 && rivals.peak().isPresent();
       if (verbose || !race) { // a race has a row for each tuning under each load
         print((verbose ? table : table.brief()).render(terminal.style()));
       }
@@ -190,7 +191,9 @@ public class RunCommand extends RecordingCommand {
     if (!observations.isEmpty()) {
       compare(StoredRun.read(results), results);
     }
-    return report(results, observations, code(plan, losses, status));
+    return new Ending(
+        report(results, observations, code(plan, losses, status)),
+        status == RunStatus.INTERRUPTED ? Optional.empty() : RaceLoad.after(plan, rivals, results));
   }
 
   /** Only a run that tests guarantees fails for a broken one, and not for a foreign log. */

@@ -17,9 +17,9 @@ import org.ackmark.bench.replicas.ReplicaHosts;
 import org.ackmark.bench.run.Estimate.CostModel;
 import org.ackmark.bench.session.BlockProbe;
 import org.ackmark.bench.session.SessionOptions;
+import org.ackmark.bench.subject.LogFiles;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.bench.subject.Logs;
-import org.ackmark.bench.subject.SpaceNeed;
 import org.ackmark.results.answer.Finalists;
 import org.ackmark.results.summary.Groups;
 import org.ackmark.wal.spi.LogProvider;
@@ -64,7 +64,7 @@ record RunPlan(SessionOptions session, Profile profile, Schedule schedule, List<
     Map<String, LogProvider> foreign = providers(variants, foreignLogs, read);
     List<String> named = new ArrayList<>(variants); // none for all
     named.addAll(variants.isEmpty() ? List.of() : foreignLogs);
-    if (read.race().finalists() > 0) {
+    if (read.finalists() > 0) {
       List.copyOf(named).stream()
           .filter(foreign::containsKey)
           .flatMap(log -> foreign.get(log).tunings().stream())
@@ -117,7 +117,7 @@ record RunPlan(SessionOptions session, Profile profile, Schedule schedule, List<
   /** Returns a sentence for each part of the profile that is left out. */
   List<String> notes() {
     List<String> notes = new ArrayList<>(profile.notes());
-    if (profile.race().openLoadPercent() > 0 && rivals().isEmpty()) {
+    if (profile.openLoadPercent() > 0 && rivals().isEmpty()) {
       notes.add("the open load is left out: no other log is measured to set its rate");
     }
     return notes;
@@ -129,7 +129,7 @@ record RunPlan(SessionOptions session, Profile profile, Schedule schedule, List<
   }
 
   Finalists finalists() {
-    return new Finalists(profile.race().finalists(), rivals());
+    return new Finalists(profile.finalists(), rivals());
   }
 
   /** Returns the labels of the foreign logs, without those that only check the measurement. */
@@ -143,10 +143,11 @@ record RunPlan(SessionOptions session, Profile profile, Schedule schedule, List<
   /** Returns the schedule with as many foreign logs after the first block as will go on. */
   private Schedule expectedSchedule() {
     List<List<Point>> blocks = new ArrayList<>();
-    for (List<ObservedLog> block : Groups.by(subjects(), ObservedLog::block).values()) {
-      List<ObservedLog> kept =
-          blocks.isEmpty() ? block : finalists().expected(block, ObservedLog::resultPoint);
-      blocks.add(kept.stream().map(ObservedLog::point).toList());
+    for (List<PlannedObservation> block :
+        Groups.by(schedule.observations(), PlannedObservation::block).values()) {
+      List<PlannedObservation> kept =
+          blocks.isEmpty() ? block : finalists().expected(block, PlannedObservation::resultPoint);
+      blocks.add(kept.stream().map(PlannedObservation::point).toList());
     }
     return new Schedule(schedule.seed(), blocks, schedule.arms());
   }
@@ -154,10 +155,10 @@ record RunPlan(SessionOptions session, Profile profile, Schedule schedule, List<
   /** Returns the time for what follows the blocks: power cuts, and an open load. */
   long laterStagesNs() {
     int foreign = foreign().size();
-    int finalists = profile.race().finalists() > 0 ? profile.race().finalists() : foreign;
+    int finalists = profile.finalists() > 0 ? profile.finalists() : foreign;
     int logs = profile.labels().size() - foreign + Math.min(finalists, foreign);
     long eachNs = profile.limits().warmUpNs() + profile.limits().timeNs() + BESIDE_OPEN_LOAD_NS;
-    boolean loads = profile.race().openLoadPercent() > 0 && foreign > 0;
+    boolean loads = profile.openLoadPercent() > 0 && foreign > 0;
     return powerCutsNs() + (loads ? eachNs * logs * profile.blocks() : 0);
   }
 
@@ -184,19 +185,19 @@ record RunPlan(SessionOptions session, Profile profile, Schedule schedule, List<
         .toList();
   }
 
-  List<ObservedLog> subjects() {
-    return schedule.observations().stream().map(ObservedLog::new).toList();
-  }
-
   /** Returns the probe settings that yield the device floors of the commits. */
   List<Setting> floors() {
-    return subjects().stream().flatMap(subject -> subject.floor().stream()).distinct().toList();
+    return schedule.observations().stream()
+        .flatMap(subject -> subject.floor().stream())
+        .distinct()
+        .toList();
   }
 
   long neededBytes() {
-    SpaceNeed need = new SpaceNeed();
-    subjects().forEach(each -> ObservationRunner.addNeed(each, profile.limits(), need));
-    return need.bytes(new BlockProbe(session.directory(), floors()).occupiedBytes());
+    return LogFiles.totalBytes(
+        schedule.observations().stream()
+            .flatMap(each -> ObservationRunner.needs(each, profile.limits())),
+        new BlockProbe(session.directory(), floors()).occupiedBytes());
   }
 
   /**
@@ -213,7 +214,7 @@ record RunPlan(SessionOptions session, Profile profile, Schedule schedule, List<
     if (open && profile.takesForeignLogs()) {
       Logs.added().forEach(log -> found.put(log.name(), log));
     }
-    if (profile.race().finalists() > 0) {
+    if (profile.finalists() > 0) {
       List.copyOf(found.values()).stream()
           .flatMap(log -> log.tunings().stream())
           .forEach(tuning -> found.put(tuning.name(), tuning));

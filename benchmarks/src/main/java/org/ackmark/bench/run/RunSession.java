@@ -36,14 +36,14 @@ final class RunSession implements Experiment {
   private static final int METHOD_VERSION = 3;
 
   private final RunPlan plan;
-  private final List<ObservedLog> subjects;
+  private final List<PlannedObservation> subjects;
   private final BlockProbe probe;
   private ArmHosts hosts; // null until the doctor has accepted the machine
   private BlockRecord record; // null until the first observation can start
 
   RunSession(RunPlan plan) {
     this.plan = plan;
-    this.subjects = plan.subjects();
+    this.subjects = plan.schedule().observations();
     this.probe = new BlockProbe(plan.session().directory(), plan.floors());
   }
 
@@ -130,16 +130,18 @@ final class RunSession implements Experiment {
   }
 
   /** Returns how many observations these blocks will have; it is known only for the first. */
-  private int observationsLeft(List<List<ObservedLog>> blocks) {
+  private int observationsLeft(List<List<PlannedObservation>> blocks) {
     Finalists finalists = plan.finalists();
     int next =
         blocks.isEmpty()
             ? 0
-            : finalists.of(blocks.getFirst(), ObservedLog::resultPoint, observations()).size();
+            : finalists
+                .of(blocks.getFirst(), PlannedObservation::resultPoint, observations())
+                .size();
     return next
         + blocks.stream()
             .skip(1)
-            .mapToInt(later -> finalists.expected(later, ObservedLog::resultPoint).size())
+            .mapToInt(later -> finalists.expected(later, PlannedObservation::resultPoint).size())
             .sum();
   }
 
@@ -158,7 +160,7 @@ final class RunSession implements Experiment {
    * @throws InterruptedException if the run was stopped; completed observations are kept
    */
   private void measure(
-      List<List<ObservedLog>> blocks,
+      List<List<PlannedObservation>> blocks,
       int last,
       ObservationRunner runner,
       ProgressLine progress,
@@ -166,14 +168,14 @@ final class RunSession implements Experiment {
       throws IOException, InterruptedException {
     for (int i = 0; i < blocks.size(); i++) {
       int number = blocks.get(i).getFirst().block();
-      List<ObservedLog> block =
-          plan.finalists().of(blocks.get(i), ObservedLog::resultPoint, observations());
+      List<PlannedObservation> block =
+          plan.finalists().of(blocks.get(i), PlannedObservation::resultPoint, observations());
       progress.expect(observationsLeft(blocks.subList(i, blocks.size())));
       if (!probe.isFresh(number)) {
         progress.pause("probing the device");
         record.begin(recording.probe(probe, number));
       }
-      for (List<ObservedLog> arms : byPoint(block)) {
+      for (List<PlannedObservation> arms : byPoint(block)) {
         progress.begin(title(arms.getFirst(), last));
         List<ObservationAttempt> attempts = runner.run(arms, record.before());
         recording.throwIfStopped();
@@ -190,14 +192,14 @@ final class RunSession implements Experiment {
     progress.clear();
   }
 
-  private static String title(ObservedLog subject, int blocks) {
-    return subject.title() + " block " + subject.planned().block() + "/" + blocks;
+  private static String title(PlannedObservation subject, int blocks) {
+    return subject.title() + " block " + (subject.block() + 1) + "/" + blocks;
   }
 
   /** Groups the arms of each point, which are neighbours within a block. */
-  private static List<List<ObservedLog>> byPoint(List<ObservedLog> block) {
-    List<List<ObservedLog>> all = new ArrayList<>();
-    for (ObservedLog subject : block) {
+  private static List<List<PlannedObservation>> byPoint(List<PlannedObservation> block) {
+    List<List<PlannedObservation>> all = new ArrayList<>();
+    for (PlannedObservation subject : block) {
       boolean next = all.isEmpty() || !all.getLast().getLast().point().equals(subject.point());
       if (next || subject.arm() == null) {
         all.add(new ArrayList<>());

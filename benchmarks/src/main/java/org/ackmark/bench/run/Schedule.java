@@ -55,12 +55,11 @@ record Schedule(long seed, List<List<Point>> blocks, List<String> arms) {
 
   List<PlannedObservation> observations() {
     List<PlannedObservation> list = new ArrayList<>();
-    for (int block = 1; block <= blocks.size(); block++) {
-      List<Point> points = blocks.get(block - 1);
-      for (int position = 1; position <= points.size(); position++) {
+    for (int block = 0; block < blocks.size(); block++) {
+      List<Point> points = blocks.get(block);
+      for (int position = 0; position < points.size(); position++) {
         list.add(
-            new PlannedObservation(
-                block, position, points.get(position - 1), arm(block - 1, position - 1)));
+            new PlannedObservation(block, position, points.get(position), arm(block, position)));
       }
     }
     return Collections.unmodifiableList(list);

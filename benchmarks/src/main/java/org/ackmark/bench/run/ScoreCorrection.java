@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.node.DoubleNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Path;
-import org.ackmark.bench.jmh.Figure;
+import org.ackmark.bench.jmh.ForkMetric;
 import org.ackmark.results.jmh.JmhResults;
 
 /**
@@ -22,9 +22,9 @@ final class ScoreCorrection {
 
   /** Corrects the one result in JMH's file if the writers rested. */
   static void apply(Path file, ForkResult result, boolean inTurns) throws IOException {
-    double operations = result.count(Figure.COMMITS) + result.count(Figure.OPERATIONS);
-    double activeNs = result.count(Figure.ACTIVE_NS);
-    boolean rested = inTurns || result.count(Figure.ENDED_AT_BYTES) == 1;
+    double operations = result.count(ForkMetric.COMMITS) + result.count(ForkMetric.OPERATIONS);
+    double activeNs = result.count(ForkMetric.ACTIVE_NS);
+    boolean rested = inTurns || result.count(ForkMetric.ENDED_AT_BYTES) == 1;
     if (rested && activeNs > 0 && result.score() > 0) {
       double factor = operations * 1e9 / activeNs / result.score();
       ArrayNode all = JSON.createArrayNode();
@@ -41,9 +41,9 @@ final class ScoreCorrection {
       metric.replace(field, times(metric.get(field), factor));
     }
     ObjectNode secondary = (ObjectNode) result.get("secondaryMetrics");
-    ObjectNode correction = secondary.withObject(Figure.SCORE_CORRECTION.label());
-    correction.setAll((ObjectNode) secondary.get(Figure.ACTIVE_NS.label()).deepCopy());
-    correction.put("score", factor).put("scoreUnit", Figure.SCORE_CORRECTION.unit());
+    ObjectNode correction = secondary.withObject(ForkMetric.SCORE_CORRECTION.label());
+    correction.setAll((ObjectNode) secondary.get(ForkMetric.ACTIVE_NS.label()).deepCopy());
+    correction.put("score", factor).put("scoreUnit", ForkMetric.SCORE_CORRECTION.unit());
     correction.putObject("scorePercentiles").put("50.0", factor);
     correction.putArray("rawData").addArray().add(factor);
     return result;

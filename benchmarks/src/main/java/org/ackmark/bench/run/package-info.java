@@ -1,15 +1,16 @@
 /**
- * A run from its first check to its table.
+ * The command {@code ackmark run}, from its first check to its table, and the commands that plan a
+ * run too: {@code calibrate} and {@code doctor}.
  *
  * <pre>
  *   RunSession (an Experiment) ── RunPlan (profile, schedule, estimate, foreign logs)
  *      ├── BlockProbe (device floors before and after each block)
- *      ├── ObservationRunner ── SegmentStock, JmhFork (one JVM)
+ *      ├── ObservationRunner ── LogFiles, JmhFork (one JVM)
  *      ├── BlockRecord ── ObservationLog (appended as they end, judged when their block ends)
  *      └── ProgressLine
  * </pre>
  *
- * <p>A figure of the table comes about in these steps:
+ * <p>A value in the table is produced in these steps:
  *
  * <pre>
  *   in the fork   WriterOperation, CallbackLoad   time each commit

@@ -4,13 +4,43 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.ackmark.bench.process.Folders;
 import org.ackmark.bench.replicas.Placement;
 import org.ackmark.bench.replicas.Replicas;
+import org.ackmark.wal.Level;
+import org.ackmark.wal.Preallocation;
+import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
 
-/** The files of a log in the measured directory: their folder, their size and their preparation. */
+/**
+ * The files of a log in the measured directory: their folder, their size, their preparation, and
+ * how much they may write to the device.
+ */
 public record LogFiles(LogSpec log) {
+  /** A sync writes a page or two more than its records, and often some blocks of a journal. */
+  private static final double SYNC_OVERHEAD_BYTES = 32 << 10;
+
+  /** With this factor, the warm-up may write as much as the measurement. */
+  private static final double MAX_WARM_UP_FACTOR = 4;
+
+  private static final long MARGIN_BYTES = 64L << 20;
+
+  /** The disk space that one measurement needs in a folder. */
+  public record Need(String folder, long bytes) {}
+
+  /**
+   * Returns the disk space in bytes for successive measurements, the probe's files and a margin.
+   * The files of a measurement replace those of earlier ones in the same folder.
+   */
+  public static long totalBytes(Stream<Need> needs, long probeBytes) {
+    Map<String, Long> byFolder =
+        needs.collect(Collectors.toMap(Need::folder, Need::bytes, Math::max));
+    return byFolder.values().stream().mapToLong(Long::longValue).sum() + probeBytes + MARGIN_BYTES;
+  }
+
   /** Returns the name of a folder that is shared by logs that can recycle each other's files. */
   public String folderName() {
     String kind = log.recycles() ? "recycled-" + options().segmentBytes() : "fresh";
@@ -24,6 +54,34 @@ public record LogFiles(LogSpec log) {
     }
     long paddingBytes = log.provider().isPresent() ? logBytes / 4 : 0; // of preallocated files
     return log.hasFiles() ? replicasHere() * (logBytes + paddingBytes) : 0;
+  }
+
+  /**
+   * Returns how many bytes the device may write for each byte of an observation's size limit. A log
+   * that fills its segments with zeros writes everything twice, and one that opens its own files
+   * may do so.
+   */
+  public double deviceFactor() {
+    return log.options()
+            .map(WalOptions::preallocation)
+            .map(kind -> kind == Preallocation.ZERO_FILLED || kind == Preallocation.PREPARED)
+            .orElse(true)
+        ? 2
+        : 1;
+  }
+
+  /**
+   * Returns the {@link #deviceFactor} of the warm-up. The JIT compiler needs a number of commits,
+   * whatever they cost the device, so the warm-up gets room for what its syncs add.
+   */
+  public double warmUpDeviceFactor(long recordBytes, int writers) {
+    boolean syncsEach =
+        log.options().filter(it -> it.variant().policy() == Variant.Policy.PER_COMMIT).isPresent();
+    double overhead =
+        log.level() == Level.SYNCED
+            ? SYNC_OVERHEAD_BYTES / (recordBytes * (syncsEach ? 1 : writers))
+            : 0;
+    return deviceFactor() * Math.min(MAX_WARM_UP_FACTOR, 1 + overhead);
   }
 
   /**

@@ -2,6 +2,7 @@ package org.ackmark.bench.subject;
 
 import java.io.IOException;
 import java.util.concurrent.locks.LockSupport;
+import org.ackmark.bench.process.HelperThread;
 import org.ackmark.wal.Wal;
 
 /**
@@ -9,7 +10,7 @@ import org.ackmark.wal.Wal;
  * for every two filled segments, because each mark costs the log a sync.
  */
 public final class Recycler implements AutoCloseable {
-  private static final long LOOK_NS = 50_000_000; // each look allocates counters
+  private static final long POLL_INTERVAL_NS = 50_000_000; // each poll allocates counters
   private static final int SEGMENTS_PER_MARK = 2;
 
   private final Wal log;
@@ -24,7 +25,7 @@ public final class Recycler implements AutoCloseable {
     long marked = 0;
     boolean working = true;
     while (working && !self.stopped()) {
-      LockSupport.parkNanos(LOOK_NS);
+      LockSupport.parkNanos(POLL_INTERVAL_NS);
       long filled = log.counters().rolls();
       if (filled - marked >= SEGMENTS_PER_MARK && log.durableLsn() >= log.firstLsn()) {
         marked = filled;

@@ -18,7 +18,7 @@ import org.ackmark.wal.format.SegmentName;
  * spare, and there are enough spares for all that the observation may write. So even a log that
  * never syncs, whose low-water mark can't advance, fills no file with zeros while it is measured.
  */
-public final class SegmentStock {
+final class SegmentStock {
   /** The segment in use, the prepared one, one that is being recycled, and one in reserve. */
   private static final int SPARE_SEGMENTS = 4;
 
@@ -31,7 +31,7 @@ public final class SegmentStock {
   private final WalOptions options;
   private final int fileCount;
 
-  public SegmentStock(Path directory, WalOptions options, long logBytes) {
+  SegmentStock(Path directory, WalOptions options, long logBytes) {
     this.directory = directory;
     this.options = options;
     this.fileCount = fileCount(options, logBytes);
@@ -45,7 +45,7 @@ public final class SegmentStock {
   /**
    * Returns the disk space in bytes that a log with these options needs to write {@code logBytes}.
    */
-  public static long bytes(WalOptions options, long logBytes) {
+  static long bytes(WalOptions options, long logBytes) {
     // A prepared log keeps its spares beside the segments that it has filled.
     long files = fileCount(options, logBytes);
     boolean prepared = options.preallocation() == Preallocation.PREPARED;
@@ -54,7 +54,7 @@ public final class SegmentStock {
   }
 
   /** Returns the options with room for the spares; unchanged if the log keeps none. */
-  public WalOptions options() {
+  WalOptions options() {
     return recycles() || options.preallocation() == Preallocation.PREPARED
         ? options.withPreallocation(
             options.preallocation(), Math.max(options.spareSegments(), fileCount))
@@ -66,7 +66,7 @@ public final class SegmentStock {
   }
 
   /** Prepares the directory for a new log. Its files are synced when this returns. */
-  public void prepare() throws IOException {
+  void prepare() throws IOException {
     Files.createDirectories(directory);
     List<Path> usable = new ArrayList<>();
     for (Path file : files()) {
@@ -94,7 +94,7 @@ public final class SegmentStock {
   }
 
   /** Reads every file, so that no write to a page first waits for the device to read it. */
-  public void warmCache() throws IOException {
+  void warmCache() throws IOException {
     ByteBuffer chunk = ByteBuffer.allocateDirect(CHUNK_BYTES);
     for (Path file : files()) {
       try (FileChannel channel = FileChannel.open(file)) {

@@ -12,7 +12,7 @@ import org.ackmark.results.stats.SignedRank;
  * times spread by factors. Pure.
  */
 final class Blocks {
-  /** Both bounds hold with it, so that one of them holds in 95 of 100 cases. */
+  /** The two-sided confidence; each bound alone holds with 95 %. */
   static final double CONFIDENCE = 0.90;
 
   private static final double HALF = 0.5;
@@ -20,17 +20,17 @@ final class Blocks {
   private Blocks() {}
 
   /** Returns the centre of a metric; very large if most loads failed. */
-  static long centerNs(List<SettingLoad> blocks, Slo.Figure figure) {
-    return Math.round(Math.exp(SignedRank.center(logs(blocks, figure))));
+  static long centerNs(List<SettingLoad> blocks, Slo.Figure metric) {
+    return Math.round(Math.exp(SignedRank.center(logs(blocks, metric))));
   }
 
-  static Interval intervalNs(List<SettingLoad> blocks, Slo.Figure figure) {
-    Interval logs = SignedRank.centerInterval(logs(blocks, figure), CONFIDENCE);
+  static Interval intervalNs(List<SettingLoad> blocks, Slo.Figure metric) {
+    Interval logs = SignedRank.centerInterval(logs(blocks, metric), CONFIDENCE);
     return new Interval(Math.exp(logs.low()), Math.exp(logs.high()));
   }
 
-  private static double[] logs(List<SettingLoad> blocks, Slo.Figure figure) {
-    return values(blocks, block -> Math.log((double) Math.max(1, block.ns(figure))));
+  private static double[] logs(List<SettingLoad> blocks, Slo.Figure metric) {
+    return values(blocks, block -> Math.log((double) Math.max(1, block.ns(metric))));
   }
 
   /** Returns whether a bound holds; inconclusive if the interval includes it. */
@@ -42,7 +42,7 @@ final class Blocks {
     return ns.low() >= term.limitNs() ? Outcome.NOT_MET : Outcome.INCONCLUSIVE;
   }
 
-  /** Whether the rate is held; one load in many may miss it. */
+  /** Returns whether the rate is held. One load in many may miss it. */
   static Outcome held(List<SettingLoad> blocks) {
     Interval missed =
         SignedRank.centerInterval(values(blocks, block -> block.held() ? 0 : 1), CONFIDENCE);

@@ -23,7 +23,7 @@ import org.ackmark.wal.spi.LogProvider;
  *
  * @param tried foreign logs and the setting in use, then the variants, the likeliest first
  * @param ruledOut each with its reason
- * @param looser what a looser requirement would allow, to be measured beside them; empty if nothing
+ * @param looser a setting that a looser requirement would allow; empty if there is none
  * @param space the values that their knobs can take
  */
 record Candidates(
@@ -31,10 +31,13 @@ record Candidates(
   /** Beyond this share of the device's sync rate, commits that sync one by one queue up. */
   private static final double MAX_UTILIZATION = 0.8;
 
-  /** Never recommended: one has no file, the other only looks durable. */
+  /** These are never recommended: one has no file, and the other never syncs. */
   private static final List<Variant> CONTROLS = List.of(Variant.MEMORY, Variant.DIRECT_UNSYNCED);
 
-  /** The likeliest first: where some writes may be lost, variants that do not wait for a sync. */
+  /**
+   * The most promising first. If writes may be lost, these are the ones that do not sync each
+   * commit.
+   */
   private static final List<Variant> LIKELIEST =
       List.of(
           Variant.ASYNC,
@@ -69,33 +72,33 @@ record Candidates(
   }
 
   /**
-   * What is known of the device and the load before the first trial.
+   * The facts about the device and the load that are known before the first trial.
    *
    * @param syncNs time of one write and its sync; 0 if not known
    * @param directRefused why O_DIRECT can't be used; null if it can
-   * @param writers most records under way at a time
+   * @param writers largest number of records in flight
    * @param recovery recovery times; empty if they do not matter, or are not known
    * @param overwritesInPlace whether the file system is known not to copy on write
    */
-  record Ground(
+  record Facts(
       double syncNs,
       String directRefused,
       int writers,
       Optional<Recovery> recovery,
       boolean overwritesInPlace) {
-    /** Creates the ground for an unknown file system, where recovery times do not matter. */
-    Ground(double syncNs, String directRefused, int writers) {
+    /** Creates the facts for an unknown file system, where recovery times do not matter. */
+    Facts(double syncNs, String directRefused, int writers) {
       this(syncNs, directRefused, writers, Optional.empty(), false);
     }
   }
 
   /** Returns the time of one write and its sync; 0 if not known. */
   double syncNs() {
-    return space.ground().syncNs();
+    return space.facts().syncNs();
   }
 
   Optional<Recovery> recovery() {
-    return space.ground().recovery();
+    return space.facts().recovery();
   }
 
   /** Returns the setting whose knobs are swept first. */
@@ -120,71 +123,68 @@ record Candidates(
     return all.stream().distinct().toList();
   }
 
-  /** Those for a requirement, on that ground, with the setting in use if there is one. */
-  static Candidates of(Requirement requirement, Ground ground, Optional<WalOptions> inUse) {
-    return of(requirement, ground, inUse, List.of());
+  /** Returns the candidates for a requirement, including the setting in use if there is one. */
+  static Candidates of(Requirement requirement, Facts facts, Optional<WalOptions> inUse) {
+    return of(requirement, facts, inUse, List.of());
   }
 
-  /** Returns the same with foreign logs, which are tried first. */
+  /** Returns the candidates, including foreign logs, which are tried first. */
   static Candidates of(
-      Requirement requirement,
-      Ground ground,
-      Optional<WalOptions> inUse,
-      List<LogProvider> foreign) {
+      Requirement requirement, Facts facts, Optional<WalOptions> inUse, List<LogProvider> foreign) {
     List<Candidate> tried = new ArrayList<>();
     List<RuledOut> ruledOut = new ArrayList<>();
-    List<Candidate> ideas = new ArrayList<>(foreign.stream().map(Candidate::of).toList());
-    ideas.addAll(
+    List<Candidate> all = new ArrayList<>(foreign.stream().map(Candidate::of).toList());
+    all.addAll(
         requirement.replicas().isPresent()
             ? replicated(requirement.replicas().get(), inUse)
             : single(requirement, inUse));
-    for (Candidate idea : ideas) {
-      String reason = objection(idea, requirement, ground);
+    for (Candidate candidate : all) {
+      String reason = objection(candidate, requirement, facts);
       if (reason != null) {
-        ruledOut.add(RuledOut.untried(idea, reason));
-      } else if (tried.stream().noneMatch(idea::isSame)) {
-        tried.add(idea);
+        ruledOut.add(RuledOut.untried(candidate, reason));
+      } else if (tried.stream().noneMatch(candidate::isSame)) {
+        tried.add(candidate);
       }
     }
     Optional<Candidate> looser =
         requirement.replicas().isPresent() ? Optional.empty() : looser(requirement);
-    SearchSpace space = new SearchSpace(requirement, ground, List.copyOf(tried));
+    SearchSpace space = new SearchSpace(requirement, facts, List.copyOf(tried));
     return new Candidates(tried, ruledOut, looser, space);
   }
 
-  /** Each way to acknowledge with the logs that suit it: who need not sync at once does not. */
+  /** Combines each level of acknowledgement with the variants that suit it. */
   private static List<Candidate> replicated(ReplicaTerms terms, Optional<WalOptions> inUse) {
-    List<Candidate> ideas = new ArrayList<>();
+    List<Candidate> all = new ArrayList<>();
     inUse.ifPresent(options ->
-        ideas.add(
+        all.add(
             Candidate.of(
                 options, true, Optional.of(terms.replication(options.variant().level())))));
     for (Replication replication : terms.replications()) {
       boolean synced = replication.quorum().level() == Level.SYNCED;
       for (Variant variant : synced ? SYNCED_COPIES : LOOSE_COPIES) {
-        ideas.add(Candidate.of(WalOptions.of(variant), false, Optional.of(replication)));
+        all.add(Candidate.of(WalOptions.of(variant), false, Optional.of(replication)));
       }
     }
-    return ideas;
+    return all;
   }
 
   private static List<Candidate> single(Requirement requirement, Optional<WalOptions> inUse) {
-    List<Candidate> ideas = new ArrayList<>();
-    inUse.ifPresent(options -> ideas.add(Candidate.of(options, true, Optional.empty())));
+    List<Candidate> all = new ArrayList<>();
+    inUse.ifPresent(options -> all.add(Candidate.of(options, true, Optional.empty())));
     for (Variant variant : VARIANTS) {
-      ideas.add(Candidate.of(fitted(variant, requirement.mostLost())));
+      all.add(Candidate.of(fitted(variant, requirement.mostLost())));
     }
-    return ideas;
+    return all;
   }
 
-  /** The variant, if it syncs at intervals with the lag that may just be lost. */
-  private static WalOptions fitted(Variant variant, LossBound mostLost) {
+  /** Returns a variant's options, with its lag reduced to the allowed loss. */
+  private static WalOptions fitted(Variant variant, LossBound maxLoss) {
     WalOptions defaults = WalOptions.of(variant);
-    if (variant.policy() != Variant.Policy.INTERVAL || mostLost.equals(LossBound.NOTHING)) {
+    if (variant.policy() != Variant.Policy.INTERVAL || maxLoss.equals(LossBound.NOTHING)) {
       return defaults;
     }
-    long lagNs = Math.min(mostLost.ns(), defaults.lagNs());
-    long lagBytes = Math.min(mostLost.bytes(), defaults.lagBytes());
+    long lagNs = Math.min(maxLoss.ns(), defaults.lagNs());
+    long lagBytes = Math.min(maxLoss.bytes(), defaults.lagBytes());
     return defaults.withInterval(Math.max(1, lagNs / 2), lagNs, lagBytes);
   }
 
@@ -201,32 +201,32 @@ record Candidates(
     return !requirement.mostLost().equals(LossBound.NOTHING);
   }
 
-  /** Why no trial is needed; null if one is. */
-  private static String objection(Candidate idea, Requirement requirement, Ground ground) {
-    if (!idea.isForeign() && CONTROLS.contains(idea.options().variant())) {
-      return "never recommended: it is there to be compared with";
+  /** Returns why the setting needs no trial; null if it needs one. */
+  private static String objection(Candidate candidate, Requirement requirement, Facts facts) {
+    if (!candidate.isForeign() && CONTROLS.contains(candidate.options().variant())) {
+      return "never recommended: it exists only for comparison";
     }
-    LossBound promised = idea.promisedLoss(requirement);
+    LossBound promised = candidate.promisedLoss(requirement);
     if (!promised.within(requirement.mostLost())) {
       return "may lose " + promised.inWords() + " when " + requirement.happens();
     }
-    if (idea.isForeign()) {
-      return ground.recovery().isPresent() ? "nobody knows how long it takes to recover" : null;
+    if (candidate.isForeign()) {
+      return facts.recovery().isPresent() ? "its recovery time is not known" : null;
     }
-    WalOptions options = idea.options();
+    WalOptions options = candidate.options();
     Variant variant = options.variant();
     if (variant.fileMethod().missing().isPresent()) {
       return variant.fileMethod().missing().get();
     }
-    if (variant.fileMethod().direct() && ground.directRefused() != null) {
-      return ground.directRefused();
+    if (variant.fileMethod().direct() && facts.directRefused() != null) {
+      return facts.directRefused();
     }
-    String tooLong = ground.recovery().map(each -> each.objection(options)).orElse(null);
-    if (tooLong != null || ground.syncNs() == 0) {
+    String tooLong = facts.recovery().map(each -> each.objection(options)).orElse(null);
+    if (tooLong != null || facts.syncNs() == 0) {
       return tooLong;
     }
     long rate = requirement.ratePerSecond().orElse(0);
-    double perSecond = 1e9 / ground.syncNs();
+    double perSecond = 1e9 / facts.syncNs();
     if (variant.policy() == Variant.Policy.PER_COMMIT && rate > MAX_UTILIZATION * perSecond) {
       return String.format(
           Locale.ROOT,

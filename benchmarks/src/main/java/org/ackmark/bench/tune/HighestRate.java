@@ -2,12 +2,12 @@ package org.ackmark.bench.tune;
 
 import java.io.IOException;
 import java.util.OptionalLong;
-import org.ackmark.bench.load.Search;
+import org.ackmark.bench.load.LoadPlan;
 import org.ackmark.results.Objective.Outcome;
 
 /**
- * Without a rate: verifies the best setting at other rates too, higher ones as long as it meets the
- * bounds, lower ones as long as it does not, until the time is up. For one thread, once.
+ * Finds the highest verified rate if none was given. Raises the rate while the best setting meets
+ * the bounds and lowers it while it does not, until the time is up. For one thread, once.
  */
 final class HighestRate {
   private static final double UP = 1.2;
@@ -18,14 +18,14 @@ final class HighestRate {
 
   private static final double DOWN = 0.7;
 
-  /** Rates that are nearer to each other are one. */
+  /** Rates that differ by less than this factor count as equal. */
   private static final double RESOLUTION = 1.08;
 
   private static final int MAX_STEPS = 8;
 
   private VerifiedSetting found;
   private long met; // 0 for none
-  private long unmet; // the lowest that is not surely within the bounds; 0 for none
+  private long unmet; // lowest rate that is not verified to meet the bounds; 0 for none
 
   private int steps;
 
@@ -36,10 +36,10 @@ final class HighestRate {
 
   /** Verifies a setting at its rate. Blocks until it is done. */
   interface Verifier {
-    VerifiedSetting verify(Finalist entrant) throws IOException, InterruptedException;
+    VerifiedSetting verify(Finalist finalist) throws IOException, InterruptedException;
   }
 
-  /** One more rate; false if there is none worth a try. */
+  /** Verifies one more rate. Returns false if no rate is left to try. */
   boolean step(Verifier verifier) throws IOException, InterruptedException {
     if (found.brokenPromise() != null
         || found.failure().isPresent()
@@ -54,7 +54,7 @@ final class HighestRate {
   }
 
   private void note(VerifiedSetting verified) {
-    long rate = verified.entrant().ratePerSecond();
+    long rate = verified.finalist().ratePerSecond();
     if (verified.outcome() == Outcome.MET) {
       met = rate;
     } else {
@@ -68,9 +68,9 @@ final class HighestRate {
 
   private long rate() {
     if (met == 0) {
-      return Search.rounded(DOWN * unmet);
+      return LoadPlan.roundedRate(DOWN * unmet);
     }
-    return Search.rounded(unmet == 0 ? up() * met : Math.sqrt((double) met * unmet));
+    return LoadPlan.roundedRate(unmet == 0 ? up() * met : Math.sqrt((double) met * unmet));
   }
 
   private double up() {
@@ -79,13 +79,13 @@ final class HighestRate {
         : UP;
   }
 
-  /** The setting at the highest rate that it surely holds, or nearest to that. */
+  /** Returns the setting at the highest rate that it meets, or else its best result. */
   VerifiedSetting found() {
     return found;
   }
 
-  /** The lowest rate above it that was verified and is not surely held; empty for none. */
-  OptionalLong tooMany() {
+  /** Returns the lowest higher rate that was tried and not verified; empty if there is none. */
+  OptionalLong unverifiedRate() {
     return met == 0 || unmet == 0 ? OptionalLong.empty() : OptionalLong.of(unmet);
   }
 }

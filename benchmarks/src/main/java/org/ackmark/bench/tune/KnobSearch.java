@@ -113,7 +113,7 @@ final class KnobSearch {
     for (Candidate start : List.copyOf(others)) {
       Candidate other = space.like(start, model);
       if (losesToTheFloor(other)) {
-        String sync = Quantities.time(space.ground().syncNs());
+        String sync = Quantities.time(space.facts().syncNs());
         skipped.add(RuledOut.untried(start, "waits for a sync, which alone takes " + sync));
       } else if (tryOnce(other)) {
         followUp(other, swept);
@@ -142,13 +142,13 @@ final class KnobSearch {
     }
   }
 
-  /** Returns whether it waits for a sync, and a log that does not is faster than any sync. */
+  /** Returns whether the setting waits for a sync that takes longer than the leader's p99. */
   private boolean losesToTheFloor(Candidate candidate) {
     Candidate leader = leader();
     return candidate.log().level() == Level.SYNCED
         && leader.log().level() != Level.SYNCED
         && table.of(leader).stream().anyMatch(SettingLoad::held)
-        && table.ns(leader, Slo.Figure.P99) < space.ground().syncNs();
+        && table.ns(leader, Slo.Figure.P99) < space.facts().syncNs();
   }
 
   /** A delay that is longer than the leader's p99 can't lower it. */
@@ -201,7 +201,7 @@ final class KnobSearch {
     if (gap > knob.fineSteps()) {
       return rise < FLAT && gap <= NARROW_STEPS ? 0 : gap / 2;
     }
-    // One stalled trial must not pass for a cliff, and hide the values behind it.
+    // One stalled trial must not be mistaken for a cliff, and hide the values behind it.
     return knob.isNumeric() && rise > CLOSE && table.of(neighbour).size() == 1 ? gap : 0;
   }
 

@@ -7,7 +7,7 @@ import org.ackmark.results.Limit;
 import org.ackmark.results.Limit.Cause;
 import org.ackmark.results.Observation;
 
-/** Says what holds the best setting back, and whether the machine stalls with others. Pure. */
+/** Names the bottleneck of the best setting, and reports stalls in other loads. Pure. */
 final class LimitNotes {
   private LimitNotes() {}
 

@@ -14,7 +14,7 @@ import org.ackmark.results.Observation;
 final class LoadTrials implements SettingTrials {
   private final RateObserver observer;
   private final TimeBudget budget;
-  private long capacityPerSecond; // of the setting that was asked for it; 0 before
+  private long capacityPerSecond; // the last one measured; 0 before that
 
   LoadTrials(RateObserver observer, TimeBudget budget) {
     this.observer = observer;

@@ -24,11 +24,11 @@ import org.ackmark.results.crash.Losses;
 import org.ackmark.results.environment.Environment;
 
 /**
- * Holds what settings promise against what crashes took: those of the newest crash run that fits a
- * setting, else some that are simulated now. For one thread.
+ * Compares the guarantees of settings with their losses in crashes. Uses the newest crash run that
+ * matches a setting, and simulates crashes if there is none. For one thread.
  */
 final class LossCheck {
-  /** For each setting that no earlier run tells of. */
+  /** The time for simulating each setting that no earlier run has crashed. */
   static final long SIMULATED_NS = 4_000_000_000L;
 
   private static final String FAILED = "failed";
@@ -40,7 +40,7 @@ final class LossCheck {
     this.recording = recording;
   }
 
-  /** What is known of the settings that were judged, by their labels. */
+  /** Returns the known losses of the checked settings, by their labels. */
   Losses known() {
     return known;
   }
@@ -80,10 +80,10 @@ final class LossCheck {
   private CrashResult simulated(List<Candidate> candidates)
       throws IOException, InterruptedException {
     Path failed = recording.results().file(FAILED);
-    CrashNotes notebook =
+    CrashNotes findings =
         new CrashNotes(recording.console()::overwrite, recording.console()::overwrite);
     new SimulatedLab(recording.run().seed(), StateBudget.ofTime(SIMULATED_NS), failed)
-        .run(candidates.stream().map(each -> TestedLog.of(each.options())).toList(), notebook);
+        .run(candidates.stream().map(each -> TestedLog.of(each.options())).toList(), findings);
     recording.throwIfStopped();
     Environment environment = recording.environment();
     return CrashResult.of(
@@ -91,9 +91,9 @@ final class LossCheck {
         environment.kernel().name() + " " + environment.kernel().release(),
         Instant.now(),
         Parameters.none(),
-        notebook.rows(),
-        notebook.controls(),
-        notebook.failures(),
+        findings.rows(),
+        findings.controls(),
+        findings.failures(),
         List.of());
   }
 }

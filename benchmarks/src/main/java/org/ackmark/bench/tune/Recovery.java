@@ -9,12 +9,13 @@ import org.ackmark.wal.Wal;
 import org.ackmark.wal.WalOptions;
 
 /**
- * Recovery time. After a crash a log is replayed from the last snapshot on. Its user decides how
- * much that is; a setting only gives the size of the pieces in which the log is cleaned. Immutable.
+ * The speed of recovery on this machine. After a crash a log is replayed from the last snapshot.
+ * The application decides how much that is; a setting only fixes the size of the segments in which
+ * the log is truncated. Immutable.
  *
- * @param withinNs how long it may take
- * @param bytesPerSecond what this machine replays
- * @param recordBytes what a record takes in the log
+ * @param withinNs the longest allowed recovery
+ * @param bytesPerSecond the replay rate of this machine
+ * @param recordBytes size of a record in the log
  */
 record Recovery(long withinNs, double bytesPerSecond, int recordBytes) {
   private static final long SAMPLE_BYTES = 64L << 20;
@@ -22,8 +23,8 @@ record Recovery(long withinNs, double bytesPerSecond, int recordBytes) {
   private static final int BESIDE_RECORD_BYTES = 48;
 
   /**
-   * Writes a log to an empty folder and replays it. Blocks for all of it. The kernel still has the
-   * files in memory, because only root can take them out of it.
+   * Writes a log to an empty folder and replays it. Blocks meanwhile. The files are still in the
+   * page cache, because only root can drop it.
    */
   static Recovery measured(Path folder, long withinNs, int payloadBytes)
       throws IOException, InterruptedException {
@@ -48,7 +49,7 @@ record Recovery(long withinNs, double bytesPerSecond, int recordBytes) {
     return new Recovery(withinNs, records * recordBytes / seconds, recordBytes);
   }
 
-  /** Why a setting can't be back in time, however often its log is cleaned; null if it can. */
+  /** Returns why a setting can't recover in time, however often it is truncated; null if it can. */
   String objection(WalOptions options) {
     long ns = Math.round(options.segmentBytes() * 1e9 / bytesPerSecond);
     return ns <= withinNs

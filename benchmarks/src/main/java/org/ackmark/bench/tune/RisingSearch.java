@@ -5,15 +5,15 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
-import org.ackmark.bench.load.Search;
+import org.ackmark.bench.load.LoadPlan;
 import org.ackmark.bench.objective.Slo;
 import org.ackmark.results.Quantities;
 import org.ackmark.wal.Variant;
 
 /**
- * Without a rate: all settings begin far below what the device can do, go up as long as they stay
- * within the bounds, and the half that gets less far falls out, until two are left. For one thread,
- * once.
+ * Chooses the finalists if no rate is given. All settings start far below the device's capacity,
+ * and their rates rise while they meet the bounds. After each round the slower half drops out,
+ * until two are left. For one thread, once.
  */
 final class RisingSearch {
   /** The largest number of rates that are tried of each finalist. */
@@ -25,25 +25,25 @@ final class RisingSearch {
   /** A setting needs about this many trials until it drops out or is a finalist. */
   private static final int TRIALS_PER_SETTING = 3;
 
-  /** At the highest rate chance decides; this much below it does not. */
+  /** A finalist is verified at this share of its highest rate, at which noise would decide. */
   private static final double SAFE_SHARE = 0.9;
 
-  /** After few trials that is far below the rate that is held as likely as not. */
-  private static final double SURELY = 0.8;
+  /** The probability with which a finalist must hold that highest rate. */
+  private static final double FINALIST_PROBABILITY = 0.8;
 
-  /** A log may be as much faster than the one that was tried without a rate. */
+  /** A log may be this many times as fast as the one whose capacity was measured. */
   private static final int FASTER = 4;
 
-  /** With so small a part of the syncs that the device can do, no log is busy. */
+  /** The search starts at the device's sync rate divided by this, where no log is busy. */
   private static final int IDLE_SHARE = 4;
 
   private static final double SLOWEST_PER_SECOND = 10;
 
-  /** Response times of two short trials at one rate differ by about that factor, as a logarithm. */
+  /** The typical difference between two short trials, as the logarithm of their ratio. */
   private static final double SPREAD = 0.35;
 
-  /** No short trial is believed more than that. */
-  private static final double MAX_BELIEF = 0.95;
+  /** The highest probability that a single short trial can give. */
+  private static final double MAX_PROBABILITY = 0.95;
 
   private final TimedTrials trials;
   private final Slo slo;
@@ -69,24 +69,24 @@ final class RisingSearch {
     }
 
     void step() throws IOException, InterruptedException {
-      step(Search.rounded((double) reach()));
+      step(LoadPlan.roundedRate((double) reach()));
     }
 
-    /** A hiccup of the machine must not end the race for the best of all. */
+    /** Repeats a failed trial once, so that one stall does not eliminate the best setting. */
     void stepOrTwo() throws IOException, InterruptedException {
       step();
-      if (belief(last) < 0.5 && !isOver()) {
+      if (probability(last) < 0.5 && !isOver()) {
         step(last.ratePerSecond());
       }
     }
 
     private void step(long rate) throws IOException, InterruptedException {
       last = trials.load(candidate, rate, SettingTrials.Stage.SEARCH);
-      odds.tried(rate, belief(last));
+      odds.tried(rate, probability(last));
       steps++;
     }
 
-    /** The highest rate that it holds as likely as not. */
+    /** Returns the rate that the setting holds with a probability of 50 %. */
     long reach() {
       return odds.heldWith(0.5);
     }
@@ -95,70 +95,71 @@ final class RisingSearch {
       return last == null ? Long.MAX_VALUE : last.p99Ns();
     }
 
-    RuledOut fallen() {
+    RuledOut ruledOut() {
       if (last == null) {
         return RuledOut.untried(candidate, TimeBudget.NO_TIME);
       }
       return last.held()
           ? new RuledOut(
               candidate, "slower at " + Quantities.number(last.ratePerSecond()) + "/s", p99Ns())
-          : new RuledOut(candidate, last.trouble(), null);
+          : new RuledOut(candidate, last.problem(), null);
     }
   }
 
-  /** How likely the bounds hold at that rate, going by this one trial. */
-  private double belief(SettingLoad attempt) {
-    if (!attempt.held()) {
-      return 1 - MAX_BELIEF;
+  /** Returns the probability, from this trial alone, that the bounds hold at its rate. */
+  private double probability(SettingLoad trial) {
+    if (!trial.held()) {
+      return 1 - MAX_PROBABILITY;
     }
     double margin =
         slo.terms().stream()
-            .mapToDouble(term -> Math.log((double) term.limitNs() / attempt.ns(term.figure())))
+            .mapToDouble(term -> Math.log((double) term.limitNs() / trial.ns(term.figure())))
             .min()
             .orElseThrow();
-    return Math.clamp(1 / (1 + Math.exp(-margin / SPREAD)), 1 - MAX_BELIEF, MAX_BELIEF);
+    return Math.clamp(1 / (1 + Math.exp(-margin / SPREAD)), 1 - MAX_PROBABILITY, MAX_PROBABILITY);
   }
 
-  /** Returns the finalists, the best first. Adds every other setting to {@code fallen}. */
-  List<Finalist> among(List<Candidate> candidates, List<RuledOut> fallen)
+  /** Returns the finalists, the best first. Adds every other setting to {@code ruledOut}. */
+  List<Finalist> among(List<Candidate> candidates, List<RuledOut> ruledOut)
       throws IOException, InterruptedException {
-    long most = Math.max(1, trials.capacityPerSecond(candidates.getFirst()));
+    long capacity = Math.max(1, trials.capacityPerSecond(candidates.getFirst()));
     double idle = syncNs == 0 ? SLOWEST_PER_SECOND : 1e9 / syncNs / IDLE_SHARE;
-    double lowest = Math.min(idle, (double) most / IDLE_SHARE);
+    double lowest = Math.min(idle, (double) capacity / IDLE_SHARE);
     List<Climber> left = new ArrayList<>();
     long affordable = Math.max(TimeBudget.FINALISTS, trialsLeft() / TRIALS_PER_SETTING);
     for (Candidate each : candidates) {
       if (left.size() < affordable) {
-        left.add(new Climber(each, lowest, highest(each, most)));
+        left.add(new Climber(each, lowest, highest(each, capacity)));
       } else {
-        fallen.add(RuledOut.untried(each, TimeBudget.NO_TIME));
+        ruledOut.add(RuledOut.untried(each, TimeBudget.NO_TIME));
       }
     }
     while (left.size() > TimeBudget.FINALISTS) {
       round(left, Climber::stepOrTwo);
       int stay = isOver() ? TimeBudget.FINALISTS : (left.size() + 1) / 2;
       List<Climber> slower = left.subList(stay, left.size());
-      slower.forEach(climber -> fallen.add(climber.fallen()));
+      slower.forEach(climber -> ruledOut.add(climber.ruledOut()));
       slower.clear();
     }
     while (!isOver() && left.getLast().steps < MAX_RATES) {
       round(left, Climber::step);
     }
-    return left.stream().map(RisingSearch::entrant).toList();
+    return left.stream().map(RisingSearch::finalist).toList();
   }
 
   /** The device's sync rate limits a log that syncs each commit. */
-  private double highest(Candidate candidate, long most) {
+  private double highest(Candidate candidate, long capacity) {
     boolean alone =
         !candidate.isForeign()
             && candidate.options().variant().policy() == Variant.Policy.PER_COMMIT
             && syncNs > 0;
-    return alone ? 1e9 / syncNs : (double) most * FASTER;
+    return alone ? 1e9 / syncNs : (double) capacity * FASTER;
   }
 
-  private static Finalist entrant(Climber climber) {
+  private static Finalist finalist(Climber climber) {
     return new Finalist(
-        climber.candidate, Search.rounded(SAFE_SHARE * climber.odds.heldWith(SURELY)));
+        climber.candidate,
+        LoadPlan.roundedRate(SAFE_SHARE * climber.odds.heldWith(FINALIST_PROBABILITY)));
   }
 
   private interface Turn {
@@ -189,18 +190,17 @@ final class RisingSearch {
   }
 
   /**
-   * Where the highest rate lies that a setting holds, as far as its trials tell. A short trial errs
-   * now and then, so that none is taken for the truth: each shifts the odds, and the next is made
-   * where the rest is as likely above as below (Horstein 1963, Waeber et al. 2013: probabilistic
-   * bisection). For one thread.
+   * The probability distribution of the highest rate that a setting holds. A short trial can be
+   * wrong, so each only updates the distribution, and the next is made at its median (probabilistic
+   * bisection: Horstein 1963, Waeber et al. 2013). For one thread.
    */
   private static final class RateOdds {
     private static final double STEP = 1.02;
 
     private final double lowest;
-    private final double[] odds; // of each step above the lowest rate: that it is the highest held
+    private final double[] odds; // the probability of each step above the lowest rate
 
-    /** Before any trial: anywhere between those rates, each factor being as likely. */
+    /** Creates a distribution that is uniform on a logarithmic scale between these rates. */
     RateOdds(double lowestPerSecond, double highestPerSecond) {
       this.lowest = lowestPerSecond;
       double steps = Math.log(highestPerSecond / lowestPerSecond) / Math.log(STEP);

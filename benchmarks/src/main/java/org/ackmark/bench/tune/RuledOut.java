@@ -1,10 +1,10 @@
 package org.ackmark.bench.tune;
 
 /**
- * A setting that is not the answer.
+ * A setting that the search does not recommend.
  *
- * @param reason why, to follow a colon
- * @param p99Ns of its response time, where it was tried; null elsewhere
+ * @param reason the reason, worded to follow a colon
+ * @param p99Ns its 99th percentile of response time; null if it was not tried
  */
 record RuledOut(Candidate candidate, String reason, Long p99Ns) {
   static RuledOut untried(Candidate candidate, String reason) {

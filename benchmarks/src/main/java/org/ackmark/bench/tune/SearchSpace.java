@@ -21,7 +21,7 @@ import org.ackmark.wal.io.FileMethod;
  *
  * @param starts the settings from which the search starts
  */
-record SearchSpace(Requirement requirement, Candidates.Ground ground, List<Candidate> starts) {
+record SearchSpace(Requirement requirement, Candidates.Facts facts, List<Candidate> starts) {
   static final List<Preallocation> PREALLOCATIONS =
       List.of(
           Preallocation.APPEND,
@@ -102,7 +102,7 @@ record SearchSpace(Requirement requirement, Candidates.Ground ground, List<Candi
   }
 
   private LongStream range(WalOptions options, SearchKnob knob) {
-    long syncNs = ground.syncNs() == 0 ? ASSUMED_SYNC_NS : Math.round(ground.syncNs());
+    long syncNs = facts.syncNs() == 0 ? ASSUMED_SYNC_NS : Math.round(facts.syncNs());
     return switch (knob) {
       case DELAY ->
           LongStream.concat(
@@ -115,7 +115,7 @@ record SearchSpace(Requirement requirement, Candidates.Ground ground, List<Candi
     };
   }
 
-  /** Filling with zeros is recycling without its gain, and a mapped file can't grow. */
+  /** Zero-filling costs more than recycling and gains nothing, and a mapped file can't grow. */
   private static LongStream preallocations(WalOptions options) {
     boolean mapped = options.variant().fileMethod() == FileMethod.MAPPED;
     return Stream.of(Preallocation.APPEND, Preallocation.SPARSE, Preallocation.RECYCLED)
@@ -148,27 +148,27 @@ record SearchSpace(Requirement requirement, Candidates.Ground ground, List<Candi
   /** Returns why a knob can't matter here; empty if it can. */
   Optional<String> objection(SearchKnob knob) {
     int siblings = WalOptions.of(Variant.GROUP).groupSiblings();
-    if (knob == SearchKnob.DELAY && ground.writers() < siblings) {
+    if (knob == SearchKnob.DELAY && facts.writers() < siblings) {
       return Optional.of(
           "a group waits only while %s commits do, and there are at most %s"
-              .formatted(siblings, ground.writers()));
+              .formatted(siblings, facts.writers()));
     }
     if ((knob == SearchKnob.DELAY || knob == SearchKnob.IN_FLIGHT) && isSparse()) {
       return Optional.of(
-          "commits rarely overlap at this rate, with syncs of " + Quantities.time(ground.syncNs()));
+          "commits rarely overlap at this rate, with syncs of " + Quantities.time(facts.syncNs()));
     }
-    return knob == SearchKnob.PREALLOCATION && ground.overwritesInPlace()
+    return knob == SearchKnob.PREALLOCATION && facts.overwritesInPlace()
         ? Optional.of("recycled segments need no metadata on this file system")
         : Optional.empty();
   }
 
   private boolean isSparse() {
-    return ground.syncNs() > 0
+    return facts.syncNs() > 0
         && requirement.ratePerSecond().stream()
-            .anyMatch(rate -> rate * ground.syncNs() / 1e9 < MIN_COMMITS_PER_SYNC);
+            .anyMatch(rate -> rate * facts.syncNs() / 1e9 < MIN_COMMITS_PER_SYNC);
   }
 
-  /** Returns the knobs that a start has and that are not searched, with their reasons. */
+  /** Returns the knobs of the initial settings that are not searched, with their reasons. */
   List<String> skippedKnobs() {
     Map<String, String> byReason = new LinkedHashMap<>();
     for (SearchKnob knob : SearchKnob.values()) {

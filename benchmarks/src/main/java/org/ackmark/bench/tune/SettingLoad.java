@@ -13,14 +13,14 @@ import org.ackmark.results.Status;
  * One load on one setting, in a process of its own. Immutable.
  *
  * @param number its place among the observations of the run, counted from 0; -1 if it was stopped
- * @param response from when a record was due to its acknowledgement; none if the load failed
- * @param trouble why it did not hold the rate, or failed; null if it held it
+ * @param response times from when a record was due to its acknowledgement; none if the load failed
+ * @param problem why it did not hold the rate, or failed; null if it held it
  * @param disturbed whether conditions were unusual meanwhile
  */
 record SettingLoad(
-    int number, long ratePerSecond, Latency response, String trouble, boolean disturbed) {
-  /** Stands for the times of a failed load: longer than any that is recorded. */
-  static final long FOR_EVER_NS = 1_000_000_000_000_000L;
+    int number, long ratePerSecond, Latency response, String problem, boolean disturbed) {
+  /** The response time of a failed load; longer than any recorded time. */
+  static final long FAILED_NS = 1_000_000_000_000_000L;
 
   /** In an overloaded log the median is about half of the final backlog. */
   private static final int STALL_FACTOR = 4;
@@ -59,9 +59,9 @@ record SettingLoad(
     return number < 0;
   }
 
-  /** Returns a copy with another mark. */
+  /** Returns a copy that is marked as disturbed or undisturbed. */
   SettingLoad disturbed(boolean wasDisturbed) {
-    return new SettingLoad(number, ratePerSecond, response, trouble, wasDisturbed);
+    return new SettingLoad(number, ratePerSecond, response, problem, wasDisturbed);
   }
 
   /** Returns whether it has no response times. */
@@ -70,17 +70,17 @@ record SettingLoad(
   }
 
   boolean held() {
-    return trouble == null;
+    return problem == null;
   }
 
   /** Returns a percentile. With too few values for it, the maximum is its upper bound. */
-  long ns(Slo.Figure figure) {
+  long ns(Slo.Figure metric) {
     return Arrays.stream(Slo.Figure.values())
-        .filter(each -> each.compareTo(figure) >= 0)
+        .filter(each -> each.compareTo(metric) >= 0)
         .map(each -> each.of(response))
         .filter(Objects::nonNull)
         .findFirst()
-        .orElse(FOR_EVER_NS);
+        .orElse(FAILED_NS);
   }
 
   /** Returns the metric by which settings are ranked. */

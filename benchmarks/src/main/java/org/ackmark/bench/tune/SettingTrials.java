@@ -3,9 +3,9 @@ package org.ackmark.bench.tune;
 import java.io.IOException;
 import java.util.List;
 
-/** Puts settings to the test; each call blocks for a load. For one thread. */
+/** Runs loads on settings. Each call blocks until its load has ended. For one thread. */
 interface SettingTrials {
-  /** What a trial is for: how long it is, and whether its files are new. */
+  /** The purpose of a trial, which decides its length and whether its files are new. */
   enum Stage {
     SEARCH,
     VERIFICATION
@@ -14,15 +14,12 @@ interface SettingTrials {
   SettingLoad load(Candidate candidate, long ratePerSecond, Stage stage)
       throws IOException, InterruptedException;
 
-  /** Has the next load write to new files: those of the loads before may lie luckily. */
+  /** Makes the next load use new files, because the old ones may be on a fast part of the disk. */
   void renewFiles() throws IOException;
 
-  /**
-   * How many records a second it acknowledges in a short trial where each is followed by the next;
-   * 0 if it failed.
-   */
+  /** Returns the records per second of a short closed loop; 0 if it failed. */
   long capacityPerSecond(Candidate candidate) throws IOException, InterruptedException;
 
-  /** The same attempts, marked by what has turned out to be usual on this machine. */
-  List<SettingLoad> judged(List<SettingLoad> attempts);
+  /** Returns the loads, marked as disturbed if their conditions were unusual for the run. */
+  List<SettingLoad> judged(List<SettingLoad> loads);
 }

@@ -34,7 +34,7 @@ record TimeBudget(Requirement requirement, long budgetNs) {
   /** A load at a low rate may be this many times as long as others, to collect enough values. */
   private static final int MAX_STRETCH = 6;
 
-  /** The count of random arrivals falls this many deviations short once in 3 million loads. */
+  /** The margin for random arrivals in standard deviations; 1 load in 3 million exceeds it. */
   private static final int DEVIATIONS = 5;
 
   private static final long WARM_UP_NS = 1_000_000_000;

@@ -8,9 +8,8 @@ import java.util.function.LongSupplier;
 import org.ackmark.results.Quartiles;
 
 /**
- * Trials that keep a budget: learns from the clock how long a load takes on this machine, and says
- * whether another one fits. Work that would overrun the budget all the same is stopped. For one
- * thread.
+ * Keeps trials within a budget. Measures how long a load takes on this machine, and predicts
+ * whether another one fits. Work that still overruns the budget is stopped. For one thread.
  */
 final class TimedTrials implements SettingTrials {
   /** Loads of the verification also create new files. */

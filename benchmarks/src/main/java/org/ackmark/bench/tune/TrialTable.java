@@ -12,8 +12,9 @@ import org.ackmark.bench.objective.Slo;
 import org.ackmark.results.Quartiles;
 
 /**
- * The short trials at one rate, and what they say about each setting. A score is the logarithm of
- * the p99 plus penalties, so lower is better and a difference of 0.1 is about 10 %. For one thread.
+ * The short trials at one rate, and the resulting score of each setting. A score is the logarithm
+ * of the p99 plus penalties, so lower is better and a difference of 0.1 is about 10 %. For one
+ * thread.
  */
 final class TrialTable {
   /** Puts a setting that misses its rate, or a bound other than p99, behind those that don't. */
@@ -22,7 +23,7 @@ final class TrialTable {
   /** Each change from the defaults must gain this much. */
   private static final double CHANGE_PENALTY = 0.03;
 
-  /** The best of several single trials is lucky by about this much; repeats earn it back. */
+  /** Offsets the bias of picking the best of several single trials; shrinks with repeats. */
   private static final double LUCK_PENALTY = 0.1;
 
   /** The two adjacent values of a knob together count like this many trials. */
@@ -76,8 +77,8 @@ final class TrialTable {
     return of(candidate).stream().mapToDouble(this::score).min().orElseThrow();
   }
 
-  long ns(Candidate candidate, Slo.Figure figure) {
-    return Blocks.centerNs(of(candidate), figure);
+  long ns(Candidate candidate, Slo.Figure metric) {
+    return Blocks.centerNs(of(candidate), metric);
   }
 
   private double score(SettingLoad trial) {
@@ -141,11 +142,11 @@ final class TrialTable {
     return all;
   }
 
-  /** Says why a setting that was tried is no finalist. */
+  /** Returns why a setting that was tried is not a finalist. */
   RuledOut ruledOut(Candidate candidate) {
     List<SettingLoad> its = of(candidate);
     return its.stream().noneMatch(SettingLoad::held)
-        ? new RuledOut(candidate, its.getLast().trouble(), null)
+        ? new RuledOut(candidate, its.getLast().problem(), null)
         : new RuledOut(candidate, "slower in the search", ns(candidate, Slo.Figure.P99));
   }
 }

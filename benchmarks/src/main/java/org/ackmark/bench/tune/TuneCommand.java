@@ -14,7 +14,7 @@ import org.ackmark.bench.command.OptionValues;
 import org.ackmark.bench.command.RecordingCommand;
 import org.ackmark.bench.command.Within;
 import org.ackmark.bench.input.UsageException;
-import org.ackmark.bench.load.LoadCommand;
+import org.ackmark.bench.load.LoadPlan;
 import org.ackmark.bench.objective.CrashKind;
 import org.ackmark.bench.objective.ReplicaTerms;
 import org.ackmark.bench.objective.ReplicaTerms.Failures;
@@ -208,7 +208,7 @@ public final class TuneCommand extends RecordingCommand {
         budget,
         (int) recordBytes,
         threads,
-        LoadCommand.underWay("--writers", writers, threads),
+        LoadPlan.maxInFlight("--writers", writers, threads),
         Optional.ofNullable(current)
             .map(text -> OptionValues.read("--current", text, this::setting)),
         ownLogs(),

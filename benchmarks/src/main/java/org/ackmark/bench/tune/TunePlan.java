@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Optional;
 import org.ackmark.bench.input.Quantity;
 import org.ackmark.bench.input.UsageException;
-import org.ackmark.bench.load.Arrival;
 import org.ackmark.bench.load.LoadPlan;
 import org.ackmark.bench.objective.Requirement;
 import org.ackmark.bench.session.SessionOptions;
@@ -18,10 +17,9 @@ import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.spi.LogProvider;
 
 /**
- * What a search for a setting was asked for, and will do as far as it is known before the device
- * is. Immutable.
+ * The plan of a search for a setting, made before the device is probed. Immutable.
  *
- * @param writers most records under way at a time
+ * @param writers largest number of records in flight
  * @param inUse the setting in use today; empty if it was not named
  * @param seed seed of the arrivals
  */
@@ -46,26 +44,26 @@ record TunePlan(
           "there is nothing to be met: name a bound such as --slo 'p99<2ms', a rate such as --rate"
               + " 20k/s, or both");
     }
-    if (!timetable().fits()) {
+    if (!budget().fits()) {
       throw new UsageException(
           "--budget %s is too short: the search and %s blocks of two settings take about %s here"
               .formatted(
                   Quantity.ofNs(budgetNs),
                   TimeBudget.MIN_BLOCKS,
-                  Quantities.duration(timetable().minNs())));
+                  Quantities.duration(budget().minNs())));
     }
   }
 
   /** Returns the settings to try on a device of which nothing is known. */
   Candidates candidates() {
-    return candidates(new Candidates.Ground(0, null, writers));
+    return candidates(new Candidates.Facts(0, null, writers));
   }
 
-  Candidates candidates(Candidates.Ground ground) {
-    return Candidates.of(requirement, ground, inUse, foreign);
+  Candidates candidates(Candidates.Facts facts) {
+    return Candidates.of(requirement, facts, inUse, foreign);
   }
 
-  TimeBudget timetable() {
+  TimeBudget budget() {
     return new TimeBudget(requirement, budgetNs);
   }
 
@@ -73,12 +71,10 @@ record TunePlan(
     return new LoadPlan(
         session,
         candidates().tried().stream().map(Candidate::log).toList(),
-        List.of(),
-        Arrival.POISSON,
         requirement.ratePerSecond().stream().boxed().toList(),
         requirement.slo(),
-        timetable().blockWindowNs(),
-        timetable().warmUpNs(),
+        budget().blockWindowNs(),
+        budget().warmUpNs(),
         recordBytes,
         threads,
         writers,
@@ -86,7 +82,7 @@ record TunePlan(
         /* cleansAll= */ true);
   }
 
-  /** All of it, as maps, lists, texts and numbers, for storing with results. */
+  /** Returns the plan as maps, lists, texts and numbers, for storing with results. */
   Map<String, Object> tree() {
     Map<String, Object> tree = new LinkedHashMap<>();
     tree.put("requirement", requirement.toString());

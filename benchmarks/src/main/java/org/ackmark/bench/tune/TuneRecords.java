@@ -57,9 +57,9 @@ final class TuneRecords {
                 setting(
                     looser.candidate(),
                     Place.LOOSER,
-                    looser.attempt().trouble(),
-                    looser.attempt().ratePerSecond(),
-                    looser.attempt().response().p99Ns(),
+                    looser.trial().problem(),
+                    looser.trial().ratePerSecond(),
+                    looser.trial().response().p99Ns(),
                     null)));
     LossBound lost = requirement.mostLost();
     return new TuneResult(
@@ -81,14 +81,14 @@ final class TuneRecords {
   private List<String> notes(TuningResult tuning) {
     List<String> notes = new ArrayList<>();
     tuning
-        .tooMany()
+        .unverifiedRate()
         .ifPresent(rate ->
             notes.add(
-                "At %s/s it is no longer sure to stay within that."
+                "At %s/s it is no longer certain to meet the objective."
                     .formatted(Quantities.number(rate))));
     tuning
         .recovery()
-        .ifPresent(each -> notes.add(each.note(tuning.best().entrant().ratePerSecond())));
+        .ifPresent(each -> notes.add(each.note(tuning.best().finalist().ratePerSecond())));
     tuning
         .best()
         .candidate()
@@ -106,12 +106,12 @@ final class TuneRecords {
   }
 
   private TunedSetting verified(VerifiedSetting setting, Place place) {
-    long ratePerSecond = setting.entrant().ratePerSecond();
+    long ratePerSecond = setting.finalist().ratePerSecond();
     return setting(
-        setting.candidate(), place, trouble(setting), ratePerSecond, setting.p99Ns(), setting);
+        setting.candidate(), place, problem(setting), ratePerSecond, setting.p99Ns(), setting);
   }
 
-  private static String trouble(VerifiedSetting setting) {
+  private static String problem(VerifiedSetting setting) {
     if (setting.brokenPromise() != null) {
       return setting.brokenPromise();
     }
@@ -119,7 +119,7 @@ final class TuneRecords {
         ? null
         : setting.blocks().stream()
             .filter(block -> !block.held())
-            .map(SettingLoad::trouble)
+            .map(SettingLoad::problem)
             .findFirst()
             .orElse(null);
   }
@@ -165,14 +165,14 @@ final class TuneRecords {
         candidate.log().replication().map(Replication::label).orElse(null));
   }
 
-  /** How sure its losses are: a crash of few states proves no promise. */
+  /** Returns the evidence for a setting's losses. Too few crash states are no evidence. */
   private String lossKnown(Candidate candidate) {
     if (candidate.hasUnsyncedReplicas()) {
       return "promised by copies that are not synced";
     }
     return losses
         .of(candidate.log().name())
-        .filter(row -> row.broken() || tells(row))
+        .filter(row -> row.broken() || isEvidence(row))
         .map(row ->
             (row.crashClass() == CrashClass.SIMULATED
                     ? "simulated"
@@ -182,13 +182,13 @@ final class TuneRecords {
         .orElse("promised");
   }
 
-  /** A worse crash than the one asked about tells something only if it took nothing. */
-  private boolean tells(CrashRow row) {
+  /** Returns whether a row is evidence. A worse kind of crash counts only if it lost nothing. */
+  private boolean isEvidence(CrashRow row) {
     return row.outcome().isConclusive()
         && (row.outcome().lostNothing() || requirement.crash().includes(row.crashClass()));
   }
 
-  /** Says what would settle an answer that is open. */
+  /** Returns advice on how to decide an inconclusive result. */
   private String openAnswer(VerifiedSetting best) {
     int made = best.disturbed() + best.blocks().size();
     if (made < TimeBudget.MIN_BLOCKS) {

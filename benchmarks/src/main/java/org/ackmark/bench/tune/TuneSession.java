@@ -32,7 +32,7 @@ import org.ackmark.results.crash.LossBound;
 import org.ackmark.results.tune.TuneResult;
 import org.ackmark.results.tune.TuneWords;
 
-/** Seeks a setting on this machine, and keeps what it has seen. For one thread, once. */
+/** Searches for a setting on this machine, and records each load. For one thread, once. */
 final class TuneSession implements Experiment {
   private static final int METHOD_VERSION = 2;
   private static final String PROFILE = "tune";
@@ -54,7 +54,7 @@ final class TuneSession implements Experiment {
     this.probe = BlockProbe.ofReferences(plan.session().directory());
   }
 
-  /** Returns what the search has found; empty if it did not get so far. */
+  /** Returns the result; empty if the search has not finished. */
   Optional<TuneResult> result() {
     return Optional.ofNullable(result);
   }
@@ -96,13 +96,13 @@ final class TuneSession implements Experiment {
               recording,
               parts,
               new ProgressLine(recording.console(), 0, plan.budgetNs()));
-      Candidates candidates = plan.candidates(ground(recording));
-      if (candidates.tried().isEmpty()) { // only that time can rule out all of them
+      Candidates candidates = plan.candidates(facts(recording));
+      if (candidates.tried().isEmpty()) { // only the recovery time can rule out all of them
         throw new UsageException(
-            "no setting is back so soon after a crash here: %s; ask for a longer --recover-within"
+            "no setting recovers that quickly here: %s; ask for a longer --recover-within"
                 .formatted(candidates.ruledOut().getLast().reason()));
       }
-      TimeBudget budget = plan.timetable();
+      TimeBudget budget = plan.budget();
       LossCheck losses = new LossCheck(recording);
       TimedTrials trials = new TimedTrials(new LoadTrials(observer, budget), budget, elapsedNs);
       Tuner.LossJudge judge = finalists -> trials.inTime(() -> losses.broken(finalists));
@@ -126,7 +126,7 @@ final class TuneSession implements Experiment {
   }
 
   /**
-   * Checks that syncs are worth something, before anything is measured.
+   * Checks that syncs reach the device, before anything is measured.
    *
    * @throws UsageException if the power may fail and every setting would then lose more than is
    *     allowed
@@ -160,9 +160,9 @@ final class TuneSession implements Experiment {
     }
   }
 
-  private Candidates.Ground ground(Recording recording) throws IOException, InterruptedException {
+  private Candidates.Facts facts(Recording recording) throws IOException, InterruptedException {
     Floors floors = observer.firstFloors();
-    return new Candidates.Ground(
+    return new Candidates.Facts(
         floors.meanNs(ProbeMethod.FDATASYNC, GROUP_BYTES).orElse(0),
         floors.directRefused(),
         plan.writers(),

@@ -11,10 +11,10 @@ import org.ackmark.bench.tune.SettingTrials.Stage;
 
 /**
  * Finds the setting for a requirement: searches with short trials, then verifies the two best.
- * Knows no log, disk or clock but those of its trials. For one thread, once.
+ * Accesses logs, disk and clock only through its trials. For one thread, once.
  */
 final class Tuner {
-  /** Of settings that differ by less, the one nearest to the defaults is taken. */
+  /** Among settings that differ by less than this factor, the one nearest the defaults wins. */
   private static final double ALIKE = 1.05;
 
   private final Requirement requirement;
@@ -56,13 +56,19 @@ final class Tuner {
     VerifiedSetting best = best(verified);
     Optional<VerifiedSetting> other =
         verified.stream().filter(each -> !each.equals(best)).findFirst();
-    HighestRate heights = new HighestRate(best);
+    HighestRate rates = new HighestRate(best);
     boolean going = !rateIsGiven && broken.isPresent();
     while (going && trials.verificationLoads(ratePerSecond, 0) >= TimeBudget.MIN_BLOCKS) {
-      going = heights.step(this::verifiedAlone);
+      going = rates.step(this::verifiedAlone);
     }
     return new TuningResult(
-        heights.found(), other, ruledOut, looser, heights.tooMany(), candidates.recovery(), table);
+        rates.found(),
+        other,
+        ruledOut,
+        looser,
+        rates.unverifiedRate(),
+        candidates.recovery(),
+        table);
   }
 
   private List<Finalist> atGivenRate() throws IOException, InterruptedException {
@@ -71,7 +77,7 @@ final class Tuner {
         .among(candidates, ruledOut);
   }
 
-  /** Races the settings up the rates, then refines the winner's knobs at the rate it reached. */
+  /** Raises the rates of all settings, then refines the winner's knobs at the rate it reached. */
   private List<Finalist> atHighestRate() throws IOException, InterruptedException {
     List<Finalist> raced =
         new RisingSearch(trials, requirement.slo().orElseThrow(), candidates.syncNs())
@@ -150,12 +156,12 @@ final class Tuner {
   private static VerifiedSetting best(List<VerifiedSetting> verified) {
     Comparator<VerifiedSetting> standing =
         Comparator.comparing(VerifiedSetting::outcome)
-            .thenComparingDouble(each -> -each.entrant().ratePerSecond());
+            .thenComparingDouble(each -> -each.finalist().ratePerSecond());
     VerifiedSetting first =
         verified.stream().min(standing.thenComparingLong(VerifiedSetting::p99Ns)).orElseThrow();
     return verified.stream()
         .filter(each -> each.outcome() == first.outcome())
-        .filter(each -> ALIKE * each.entrant().ratePerSecond() >= first.entrant().ratePerSecond())
+        .filter(each -> ALIKE * each.finalist().ratePerSecond() >= first.finalist().ratePerSecond())
         .filter(each -> each.p99Ns() <= ALIKE * first.p99Ns())
         .min(
             Comparator.comparingInt((VerifiedSetting each) -> each.candidate().changes())

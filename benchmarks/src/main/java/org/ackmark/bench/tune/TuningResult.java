@@ -6,16 +6,16 @@ import java.util.OptionalLong;
 import org.ackmark.results.Objective.Outcome;
 
 /**
- * What a search for a setting came to. Immutable.
+ * The result of a search for a setting. Immutable.
  *
- * @param best the recommended setting; if none surely meets the requirement, the one that comes
- *     nearest
+ * @param best the recommended setting; the nearest one if none is verified to meet the requirement
  * @param runnerUp the one that was verified beside it; empty if there was no other
  * @param ruledOut every other setting, with its reason
- * @param looser what a looser requirement would allow, loaded once at the same rate; empty for none
- * @param tooMany the rate at which the best was verified too, and does not surely meet it; empty
- *     for none
- * @param recovery how long logs take to come back; empty if that was not asked
+ * @param looser a setting that a looser requirement would allow, loaded once at the same rate;
+ *     empty for none
+ * @param unverifiedRate a higher rate at which the best setting could not be verified; empty for
+ *     none
+ * @param recovery the speed of recovery; empty if the requirement does not limit it
  * @param trials the short trials at one rate
  */
 record TuningResult(
@@ -23,11 +23,11 @@ record TuningResult(
     Optional<VerifiedSetting> runnerUp,
     List<RuledOut> ruledOut,
     Optional<Looser> looser,
-    OptionalLong tooMany,
+    OptionalLong unverifiedRate,
     Optional<Recovery> recovery,
     TrialTable trials) {
-  /** A setting that may lose more, and what it did. */
-  record Looser(Candidate candidate, SettingLoad attempt) {}
+  /** A setting that may lose more, and its load. */
+  record Looser(Candidate candidate, SettingLoad trial) {}
 
   Outcome outcome() {
     return best.outcome();

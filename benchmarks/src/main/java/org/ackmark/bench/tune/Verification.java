@@ -24,7 +24,10 @@ final class Verification {
   /** Finalists that this many blocks don't separate are nearly equal. */
   private static final int MAX_PAIRED_BLOCKS = 7;
 
-  /** The finalists are ranked when the favourite is surely not slower by more than this factor. */
+  /**
+   * The finalists are ranked when the favourite is, with confidence, not slower by more than this
+   * factor.
+   */
   private static final double TOLERANCE = 1.15;
 
   private final TimedTrials trials;
@@ -41,7 +44,7 @@ final class Verification {
     this.reservedNs = reservedNs;
   }
 
-  /** Returns what the blocks say of each finalist, in the given order. Blocks until then. */
+  /** Returns the result of each finalist, in the given order. Blocks while it measures. */
   List<VerifiedSetting> run() throws IOException, InterruptedException {
     List<Finalist> next = finalists;
     while (!next.isEmpty() && blocks.size() < MAX_BLOCKS && measure(next)) {
@@ -81,17 +84,17 @@ final class Verification {
         verified.stream()
             .filter(each ->
                 blocks.size() > TimeBudget.MIN_BLOCKS
-                    || blocks.getLast().containsKey(each.entrant()))
+                    || blocks.getLast().containsKey(each.finalist()))
             .min(
                 Comparator.comparing((VerifiedSetting each) -> each.outcome() == Outcome.NOT_MET)
-                    .thenComparingLong(each -> -each.entrant().ratePerSecond())
+                    .thenComparingLong(each -> -each.finalist().ratePerSecond())
                     .thenComparingLong(VerifiedSetting::p99Ns))
             .orElseThrow();
     boolean paired = blocks.getLast().size() > 1;
     int missing = TimeBudget.MIN_BLOCKS - blocks.size();
     if (missing > 0) { // if the machine has become slower, only one can still be verified
       boolean fit = loadsLeft(0) >= (long) missing * finalists.size();
-      return paired && fit ? finalists : List.of(favourite.entrant());
+      return paired && fit ? finalists : List.of(favourite.finalist());
     }
     boolean mayPair =
         blocks.size() < MAX_PAIRED_BLOCKS
@@ -101,20 +104,20 @@ final class Verification {
     if (mayPair && verified.stream().anyMatch(rival -> mayBeFaster(rival, favourite))) {
       return finalists;
     }
-    return favourite.isClear() ? List.of() : List.of(favourite.entrant());
+    return favourite.isClear() ? List.of() : List.of(favourite.finalist());
   }
 
   private boolean mayBeFaster(VerifiedSetting rival, VerifiedSetting favourite) {
     if (rival.outcome() == Outcome.NOT_MET
-        || rival.entrant().ratePerSecond() != favourite.entrant().ratePerSecond()) {
+        || rival.finalist().ratePerSecond() != favourite.finalist().ratePerSecond()) {
       return false;
     }
     double[] logRatios =
         blocks.stream()
             .mapToDouble(block ->
                 Math.log(
-                    (double) block.get(favourite.entrant()).p99Ns()
-                        / block.get(rival.entrant()).p99Ns()))
+                    (double) block.get(favourite.finalist()).p99Ns()
+                        / block.get(rival.finalist()).p99Ns()))
             .toArray();
     return SignedRank.centerInterval(logRatios, Blocks.CONFIDENCE).high() > Math.log(TOLERANCE);
   }

@@ -9,15 +9,15 @@ import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.stats.Interval;
 
 /**
- * What the verification says of a setting. Immutable.
+ * The result of verifying a setting. Immutable.
  *
- * @param slo the bounds; empty for none but to hold the rate
- * @param blocks its loads that count
- * @param disturbed how many don't, as the machine was not as usual for it or for its rival
- * @param brokenPromise what crashes took beyond what it promises; null if nothing is known of that
+ * @param slo the bounds; empty if only the rate must be held
+ * @param blocks the loads that count
+ * @param disturbed number of loads that do not count because their block was disturbed
+ * @param brokenPromise how it broke its guarantee in a crash; null if it is not known to
  */
 record VerifiedSetting(
-    Finalist entrant,
+    Finalist finalist,
     Optional<Slo> slo,
     List<SettingLoad> blocks,
     int disturbed,
@@ -26,7 +26,7 @@ record VerifiedSetting(
   private static final double CLEAR = 1.25;
 
   Candidate candidate() {
-    return entrant.candidate();
+    return finalist.candidate();
   }
 
   Outcome outcome() {
@@ -61,10 +61,10 @@ record VerifiedSetting(
         : share > CLEAR || held() == Outcome.NOT_MET;
   }
 
-  /** Why every load failed, if so: then nothing is known of the setting. */
+  /** Returns the reason if every load failed, so that nothing is known about the setting. */
   Optional<String> failure() {
     return blocks.stream().allMatch(SettingLoad::failed)
-        ? blocks.stream().map(SettingLoad::trouble).findFirst()
+        ? blocks.stream().map(SettingLoad::problem).findFirst()
         : Optional.empty();
   }
 
@@ -72,17 +72,17 @@ record VerifiedSetting(
     return Blocks.held(blocks);
   }
 
-  /** Its 99th percentile, over the blocks; as long as can be if none counts. */
+  /** Returns the 99th percentile over the blocks; the largest long if no block counts. */
   long p99Ns() {
     return blocks.isEmpty() ? Long.MAX_VALUE : Blocks.centerNs(blocks, Slo.Figure.P99);
   }
 
-  /** Where that lies; unbounded if too few blocks count. */
+  /** Returns the confidence interval of the p99; unbounded if too few blocks count. */
   Interval p99RangeNs() {
     return blocks.isEmpty() ? Interval.unbounded() : Blocks.intervalNs(blocks, Slo.Figure.P99);
   }
 
-  /** The bound that comes nearest to being broken, or is broken most. */
+  /** Returns the bound with the smallest margin. */
   Optional<Slo.Term> tightest() {
     return slo.stream()
         .flatMap(s -> s.terms().stream())
@@ -90,7 +90,7 @@ record VerifiedSetting(
         .max(Comparator.comparingDouble(this::shareOfLimit));
   }
 
-  /** How much of a limit its upper bound takes: 0.8 leaves a margin of 20 %. */
+  /** Returns the upper confidence bound as a share of the limit: 0.8 is a margin of 20 %. */
   double shareOfLimit(Slo.Term term) {
     return Blocks.intervalNs(blocks, term.figure()).high() / term.limitNs();
   }

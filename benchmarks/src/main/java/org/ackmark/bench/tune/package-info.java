@@ -1,5 +1,5 @@
 /**
- * From an objective to a setting.
+ * The command {@code ackmark tune}, which finds a setting that meets an objective.
  *
  * <pre>
  *   Requirement (Slo, rate, LossBound, CrashKind, ReplicaTerms) ── Candidates: worth a trial, or ruled out
@@ -9,12 +9,12 @@
  *     ├── KnobSearch, with its TrialTable; after RisingSearch if no rate is given
  *     ├── LossJudge: finds settings that break their guarantee
  *     ├── Verification ── VerifiedSetting, by Blocks
- *     └── HighestRate: the best at other rates, where none was asked for
+ *     └── HighestRate: the best setting at other rates, if no rate is given
  *   TuneSession: all of that on this machine, with LoadTrials and LossCheck, as a recorded run
  * </pre>
  *
- * <p>What short trials find best is as likely lucky as good, so only the verification decides: new
- * processes, new files, mirrored order (TUNA, EuroSys 2025, tells how often tuners pick lucky
- * runs). The tuner itself knows no log, no disk and no clock, and is tested with simulated ones.
+ * <p>The winner of many short trials may have been lucky, so only the verification decides: new
+ * processes, new files, mirrored order (TUNA, EuroSys 2025, reports how often tuners pick lucky
+ * runs). The tuner accesses no log, disk or clock itself, and is tested with simulated ones.
  */
 package org.ackmark.bench.tune;

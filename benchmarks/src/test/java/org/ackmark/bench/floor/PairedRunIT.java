@@ -35,8 +35,8 @@ class PairedRunIT {
 
   private static final long SLICE_NS = 100_000_000;
 
-  private static final Contest SYNC =
-      new Contest(LogSpec.of(WalOptions.of(Variant.SYNC)), ThreadKind.PLATFORM, 1, 1024);
+  private static final PairedLoad SYNC =
+      new PairedLoad(LogSpec.of(WalOptions.of(Variant.SYNC)), ThreadKind.PLATFORM, 1, 1024);
 
   private final List<String> turns = Collections.synchronizedList(new ArrayList<>());
 
@@ -57,10 +57,10 @@ class PairedRunIT {
 
   @Test
   void groupThatSharesNoSyncOrIsComparedWithTheFloorOfOneRecord() throws Exception {
-    Contest contest =
-        new Contest(LogSpec.of(WalOptions.of(Variant.GROUP)), ThreadKind.CALLBACKS, 8, 1024);
-    assertEquals(8 * 1024, contest.groupBytes());
-    List<Pair> pairs = run(contest, done -> {}).pairs();
+    PairedLoad load =
+        new PairedLoad(LogSpec.of(WalOptions.of(Variant.GROUP)), ThreadKind.CALLBACKS, 8, 1024);
+    assertEquals(8 * 1024, load.groupBytes());
+    List<Pair> pairs = run(load, done -> {}).pairs();
     for (Pair pair : pairs) {
       assertTrue(pair.syncsPerCommit() > 0, pair::toString);
       assertEquals(pair.commitsPerSecond() * pair.floorNs() / 1e9 / 8, pair.efficiency(), 1e-9);
@@ -70,9 +70,9 @@ class PairedRunIT {
 
   @Test
   void virtualWritersThatCommitNothing() throws Exception {
-    Contest contest =
-        new Contest(LogSpec.of(WalOptions.of(Variant.MEMORY)), ThreadKind.VIRTUAL, 4, 100);
-    for (Pair pair : run(contest, done -> {}).pairs()) {
+    PairedLoad load =
+        new PairedLoad(LogSpec.of(WalOptions.of(Variant.MEMORY)), ThreadKind.VIRTUAL, 4, 100);
+    for (Pair pair : run(load, done -> {}).pairs()) {
       assertTrue(pair.commitsPerSecond() > 0, pair::toString);
       assertEquals(0, pair.syncsPerCommit(), pair::toString);
     }
@@ -80,15 +80,15 @@ class PairedRunIT {
 
   @Test
   void logThatNeverSyncsAndGrowsWithEachPair() throws Exception {
-    Contest contest =
-        new Contest(LogSpec.of(WalOptions.of(Variant.BUFFERED)), ThreadKind.PLATFORM, 1, 100);
+    PairedLoad load =
+        new PairedLoad(LogSpec.of(WalOptions.of(Variant.BUFFERED)), ThreadKind.PLATFORM, 1, 100);
     List<Long> keptRecords = new ArrayList<>();
     try (DiskFolder folder = new DiskFolder()) {
       PosixDisk disk = new PosixDisk(Files.createDirectory(folder.path().resolve("log")));
-      SingleLog sides = SingleLog.open(new PosixDisk(folder.path()), disk, contest);
+      SingleLog sides = SingleLog.open(new PosixDisk(folder.path()), disk, load);
       Wal log = sides.log();
       Pairing pairing =
-          new PairedRun(contest, _ -> sides)
+          new PairedRun(load, _ -> sides)
               .run(PAIRS, SLICE_NS, _ -> keptRecords.add(log.appendedLsn() + 1 - log.firstLsn()));
       for (Pair pair : pairing.pairs()) {
         assertTrue(pair.commitsPerSecond() > 0, pair::toString);
@@ -99,7 +99,7 @@ class PairedRunIT {
   }
 
   @Test
-  void interruptThatIsHeardOnlyAtTheEnd() {
+  void interruptThatIsNoticedOnlyAtTheEnd() {
     List<Integer> told = new ArrayList<>();
     assertThrows(
         InterruptedException.class,
@@ -120,13 +120,13 @@ class PairedRunIT {
     Replication written =
         new Replication(
             Protocol.LOG, quorum, Placement.PROCESSES, Link.PLAIN, Fault.NONE, null, null);
-    Contest contest =
-        new Contest(
+    PairedLoad load =
+        new PairedLoad(
             LogSpec.of(WalOptions.of(Variant.SYNC)).on(Optional.of(written)),
             ThreadKind.PLATFORM,
             1,
             1024);
-    assertFalse(contest.parted(), "there is no sync to take out");
+    assertFalse(load.hasParts(), "there is no sync to take out");
   }
 
   /** The floor of a replicated log is a sync on every replica and a round trip. */
@@ -136,15 +136,15 @@ class PairedRunIT {
     Replication replication =
         new Replication(
             Protocol.LOG, quorum, Placement.PROCESSES, Link.PLAIN, Fault.NONE, null, null);
-    Contest contest =
-        new Contest(
+    PairedLoad load =
+        new PairedLoad(
             LogSpec.of(WalOptions.of(Variant.GROUP)).on(Optional.of(replication)),
             ThreadKind.CALLBACKS,
             8,
             1024);
     try (DiskFolder folder = new DiskFolder()) {
       Pairing pairing =
-          new PairedRun(contest, each -> ReplicatedLog.open(folder.path(), each))
+          new PairedRun(load, each -> ReplicatedLog.open(folder.path(), each))
               .run(PAIRS, SLICE_NS, done -> {});
       for (Pair pair : pairing.pairs()) {
         assertTrue(pair.commitsPerSecond() > 0 && pair.floorNs() > 0, pair::toString);
@@ -160,13 +160,13 @@ class PairedRunIT {
     }
   }
 
-  private Pairing run(Contest contest, IntConsumer progress)
+  private Pairing run(PairedLoad load, IntConsumer progress)
       throws IOException, InterruptedException {
     try (DiskFolder folder = new DiskFolder()) {
       PosixDisk log = new PosixDisk(Files.createDirectory(folder.path().resolve("log")));
       WatchedDisk watchedFloor = new WatchedDisk(new PosixDisk(folder.path()), () -> turn("floor"));
       WatchedDisk watchedLog = new WatchedDisk(log, () -> turn("log"));
-      return new PairedRun(contest, each -> SingleLog.open(watchedFloor, watchedLog, each))
+      return new PairedRun(load, each -> SingleLog.open(watchedFloor, watchedLog, each))
           .run(PAIRS, SLICE_NS, progress);
     }
   }

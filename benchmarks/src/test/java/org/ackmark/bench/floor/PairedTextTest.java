@@ -28,9 +28,9 @@ class PairedTextTest {
           List.of());
 
   @Test
-  void textThatHidesWhatWasComparedOrHowSureItIs() {
-    Contest contest =
-        new Contest(LogSpec.of(WalOptions.of(Variant.GROUP)), ThreadKind.CALLBACKS, 8, 1024);
+  void textThatOmitsTheComparisonOrItsSpread() {
+    PairedLoad load =
+        new PairedLoad(LogSpec.of(WalOptions.of(Variant.GROUP)), ThreadKind.CALLBACKS, 8, 1024);
     assertEquals(
         """
         group against the device floor: 8 writers (callbacks), records of 1 KiB, 3 pairs of slices
@@ -44,14 +44,14 @@ class PairedTextTest {
 
         floor: a record of each writer in one write; efficiency: commits/s × floor ÷ writers, pair by pair
         """,
-        PairedText.render(contest, PAIRING, TableStyle.plain()));
+        PairedText.render(load, PAIRING, TableStyle.plain()));
   }
 
   @Test
   void linesThatANarrowTerminalBreaksInTheMiddleOfTheTable() {
-    Contest contest =
-        new Contest(LogSpec.of(WalOptions.of(Variant.GROUP)), ThreadKind.CALLBACKS, 8, 1024);
-    String text = PairedText.render(contest, PAIRING, TableStyle.plain().withWidth(80));
+    PairedLoad load =
+        new PairedLoad(LogSpec.of(WalOptions.of(Variant.GROUP)), ThreadKind.CALLBACKS, 8, 1024);
+    String text = PairedText.render(load, PAIRING, TableStyle.plain().withWidth(80));
     text.lines().forEach(line -> assertTrue(line.length() <= 80, line));
     String row =
         """
@@ -63,52 +63,52 @@ class PairedTextTest {
 
   @Test
   void logThatPromisesLessThanTheFloorYetIsCalledEfficient() {
-    Contest contest =
-        new Contest(LogSpec.of(WalOptions.of(Variant.BUFFERED)), ThreadKind.PLATFORM, 1, 1024);
-    String text = PairedText.render(contest, PAIRING, TableStyle.plain());
+    PairedLoad load =
+        new PairedLoad(LogSpec.of(WalOptions.of(Variant.BUFFERED)), ThreadKind.PLATFORM, 1, 1024);
+    String text = PairedText.render(load, PAIRING, TableStyle.plain());
     assertFalse(text.contains("efficiency  "), text);
     assertTrue(text.contains("survives: process crash"), text);
     assertTrue(text.contains("buffered acknowledges before a sync"), text);
   }
 
   @Test
-  void partsWhoseMeaningNobodyIsTold() throws IOException {
-    Contest contest =
-        new Contest(
+  void partsThatAreNotExplained() throws IOException {
+    PairedLoad load =
+        new PairedLoad(
             LogSpec.of(WalOptions.of(Variant.GROUP))
                 .on(Replication.labelled("log-3-2-2-synced-processes")),
             ThreadKind.CALLBACKS,
             8,
             1024);
     CommitParts parts = new CommitParts(900_000, 400_000, 150_000, 0.001);
-    Pairing parted = new Pairing(PAIRING.pairs(), List.of(parts, parts, parts));
-    String text = PairedText.render(contest, parted, TableStyle.plain());
+    Pairing hasParts = new Pairing(PAIRING.pairs(), List.of(parts, parts, parts));
+    String text = PairedText.render(load, hasParts, TableStyle.plain());
     assertTrue(
         text.contains(
             """
-            p50                 900 µs  900 µs to 900 µs      of a commit, all under way
+            p50                 900 µs  900 µs to 900 µs      of a commit, all in flight
               network           150 µs  150 µs to 150 µs      one alone, 0.001 syncs per commit
               sync              250 µs  250 µs to 250 µs      more when it is synced
-              queue             500 µs  500 µs to 500 µs      more when all are under way
+              queue             500 µs  500 µs to 500 µs      more when all are in flight
             """),
         text);
     assertTrue(
         text.contains("network: p50 of a commit alone where W replicas write it and none syncs"),
         text);
     assertTrue(text.lines().skip(7).allMatch(line -> line.length() <= 100), text);
-    JsonNode tree = new JsonMapper().readTree(PairedJson.render(contest, parted));
+    JsonNode tree = new JsonMapper().readTree(PairedJson.render(load, hasParts));
     assertEquals(250_000, tree.at("/syncNs/median").doubleValue(), 1e-9);
     assertEquals(3, tree.get("parts").size());
     assertFalse(
-        PairedText.render(contest, PAIRING, TableStyle.plain()).contains("network"),
+        PairedText.render(load, PAIRING, TableStyle.plain()).contains("network"),
         "none were measured");
   }
 
   @Test
   void jsonThatLacksThePairs() throws IOException {
-    Contest contest =
-        new Contest(LogSpec.of(WalOptions.of(Variant.SYNC)), ThreadKind.PLATFORM, 1, 1024);
-    JsonNode tree = new JsonMapper().readTree(PairedJson.render(contest, PAIRING));
+    PairedLoad load =
+        new PairedLoad(LogSpec.of(WalOptions.of(Variant.SYNC)), ThreadKind.PLATFORM, 1, 1024);
+    JsonNode tree = new JsonMapper().readTree(PairedJson.render(load, PAIRING));
     assertEquals("sync", tree.get("variant").textValue());
     assertEquals(3, tree.get("pairs").size());
     assertEquals(0.80, tree.at("/efficiency/median").doubleValue(), 1e-12);

@@ -33,7 +33,7 @@ class PairingTest {
   }
 
   @Test
-  void oneFigureThatIsSortedByAnother() {
+  void oneMetricThatIsSortedByAnother() {
     Pairing pairing = new Pairing(List.of(new Pair(1, 30, 7, 5), new Pair(3, 10, 9, 4)), List.of());
     assertEquals(2, pairing.commitsPerSecond().median(), EXACT);
     assertEquals(20, pairing.floorNs().median(), EXACT);
@@ -71,7 +71,7 @@ class PairingTest {
   }
 
   @Test
-  void pairingOfNothingThatHasAMedian() {
+  void emptyPairingThatHasAMedian() {
     assertThrows(IllegalArgumentException.class, () -> new Pairing(List.of(), List.of()));
   }
 

@@ -7,7 +7,7 @@ import org.ackmark.wal.io.ForwardingDisk;
 import org.ackmark.wal.io.ForwardingFile;
 import org.ackmark.wal.io.LogFile;
 
-/** A disk that tells of every sync of a file. */
+/** A disk that reports every sync of a file. */
 final class WatchedDisk extends ForwardingDisk {
   private final Runnable synced;
 

@@ -24,9 +24,9 @@ class HandicapIT {
   static final class SlowedStore {
     public static void main(String[] arguments) throws Exception {
       Assignment assignment = assignment("sync", arguments[0]);
-      try (Rig rig = Rig.ofStore(assignment)) {
+      try (Harness harness = Harness.ofStore(assignment)) {
         long startNs = System.nanoTime();
-        rig.put().once(rig.meter().writer());
+        harness.put().once(harness.meter().writer());
         System.out.println(System.nanoTime() - startNs);
       }
     }
@@ -36,9 +36,9 @@ class HandicapIT {
   static final class CopyingStore {
     public static void main(String[] arguments) throws Exception {
       Assignment assignment = assignment("memory", arguments[0]);
-      try (Rig rig = Rig.ofStore(assignment)) {
+      try (Harness harness = Harness.ofStore(assignment)) {
         Handicap.FROM[0] = 7;
-        rig.put().once(rig.meter().writer());
+        harness.put().once(harness.meter().writer());
         System.out.println(Handicap.TO[0]);
       }
     }

@@ -89,7 +89,7 @@ class TurnTableIT {
   }
 
   @Test
-  void shouldTellOfASliceThatFailed() throws Exception {
+  void shouldReportAFailedSlice() throws Exception {
     Future<TurnTaker> taker =
         seat(
             new Slices() {
@@ -109,7 +109,7 @@ class TurnTableIT {
   }
 
   @Test
-  void shouldGiveEachEveryPlaceEquallyOften() {
+  void shouldRotateTheOrderEvenly() {
     List<Integer> all = List.of(0, 1, 2, 3);
     int[][] times = new int[4][4];
     for (int round = 0; round < 2 * all.size(); round++) {

@@ -49,7 +49,7 @@ class ArrivalTest {
   }
 
   @Test
-  void shouldRefuseARateThatIsNone() {
+  void shouldRejectARateOfZero() {
     assertThrows(IllegalArgumentException.class, () -> Arrival.CONSTANT.at(0, 1));
     assertThrows(IllegalArgumentException.class, () -> Arrival.POISSON.at(-1, 1));
   }

@@ -23,7 +23,7 @@ class BlockedCallersTest {
 
   @ParameterizedTest
   @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "EVENT_LOOP")
-  void shouldTimeEveryRecordWhoeverWaitsForIt(ThreadKind kind) throws IOException {
+  void shouldTimeEveryRecordWithEachKindOfThread(ThreadKind kind) throws IOException {
     SystemTicker ticker = new SystemTicker();
     try (Wal log = Wal.open(new SimDisk("log"), GROUP);
         InFlight inFlight = new InFlight(log, ticker, 100, kind, CALLERS)) {
@@ -39,7 +39,7 @@ class BlockedCallersTest {
       assertEquals(RECORDS, log.durableLsn() - log.firstLsn() + 1);
       assertTrue(
           inFlight.slowest().spans().stream().allMatch(span -> span.note() < CALLERS),
-          "no more may be under way than there are callers");
+          "no more may be in flight than there are callers");
     }
   }
 

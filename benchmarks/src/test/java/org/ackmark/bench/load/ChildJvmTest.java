@@ -9,7 +9,7 @@ class ChildJvmTest {
   @Test
   void shouldNotStopALoadBeforeItCanSayWhatItWaitedFor() {
     long loadS = 30;
-    long waitS = TimeUnit.NANOSECONDS.toSeconds(InFlight.LONGEST_WAIT_NS);
+    long waitS = TimeUnit.NANOSECONDS.toSeconds(InFlight.ACK_TIMEOUT_NS);
     long limitS = ChildJvm.limitS(TimeUnit.SECONDS.toNanos(loadS));
     // warm-up and measurement each wait for room, and for their last records
     assertTrue(limitS > loadS + 4 * waitS, limitS + " s");

@@ -27,21 +27,21 @@ final class FakeLog implements Wal {
     this.serviceNs = serviceNs;
   }
 
-  /** The first append from then on takes so long: it blocks its caller. */
+  /** Makes the first append from that time on block its caller for this long. */
   FakeLog stallingAppendAt(long atNs, long lengthNs) {
     appendStallAtNs = atNs;
     stallNs = lengthNs;
     return this;
   }
 
-  /** Nothing is acknowledged for so long from then on: appends go on. */
+  /** Stops acknowledgements for this long from that time on; appends continue. */
   FakeLog stallingSyncAt(long atNs, long lengthNs) {
     syncStallAtNs = atNs;
     stallNs = lengthNs;
     return this;
   }
 
-  /** Whoever waits from now on is told of this. */
+  /** Fails every wait from now on with this cause. */
   void fail(IOException cause) {
     failure = cause;
   }

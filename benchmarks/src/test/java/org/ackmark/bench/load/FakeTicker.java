@@ -3,7 +3,7 @@ package org.ackmark.bench.load;
 import java.util.Comparator;
 import java.util.PriorityQueue;
 
-/** Time that passes only when somebody waits; what is due meanwhile happens in its order. */
+/** A clock that advances only during waits, and runs the actions that are due in order. */
 final class FakeTicker implements Ticker {
   private record Event(long atNs, Runnable what) {}
 
@@ -31,7 +31,7 @@ final class FakeTicker implements Ticker {
     awaitNs(nowNs + ns);
   }
 
-  /** Has something happen at a time. */
+  /** Schedules an action. */
   synchronized void at(long atNs, Runnable what) {
     events.add(new Event(atNs, what));
   }

@@ -72,7 +72,7 @@ class LoadCommandIT {
   }
 
   @Test
-  void shouldWarmProcessesUpForLongerUnlessTold() throws IOException {
+  void shouldWarmProcessesUpLongerByDefault() throws IOException {
     JsonNode tree = dryRun("--processes", "3", "--level", "written,synced");
     assertEquals(15_000_000_000L, tree.get("warmUpNs").longValue());
     assertEquals(6, tree.get("replications").size(), tree::toString); // W from 1 to 3, two levels

@@ -50,7 +50,7 @@ class LoadSessionIT {
   private static final long RATE = 40;
 
   @Test
-  void shouldLeaveARunThatEverythingElseCanRead() throws Exception {
+  void shouldStoreARunThatOtherCommandsCanRead() throws Exception {
     try (DiskFolder folder = new DiskFolder()) {
       Path data = Files.createDirectory(folder.path().resolve("data"));
       Path out = folder.path().resolve("out");
@@ -226,9 +226,9 @@ class LoadSessionIT {
                   0,
                   false));
       assertTrue(result.failure().contains("file"), result.failure());
-      LoadFigures figures =
-          new LoadFigures(plan, plan.subjects().getFirst(), 500, 0, 0, Instant.now(), result, null);
-      Observation observation = figures.observation(new Floors(List.of()), null);
+      LoadMetrics metrics =
+          new LoadMetrics(plan, plan.subjects().getFirst(), 500, 0, 0, Instant.now(), result, null);
+      Observation observation = metrics.observation(new Floors(List.of()), null);
       assertEquals(Status.FAILED, observation.status());
       assertEquals(result.failure(), observation.reason());
     }

@@ -91,9 +91,9 @@ class LoadTextTest {
             COUNTS,
             evidence(response));
     LogSpec group = plan.subjects().getFirst();
-    LoadFigures figures =
-        new LoadFigures(plan, group, rate, 0, 0, Instant.ofEpochMilli(0), result, null);
-    return new RateTrial(figures.observation(new Floors(List.of()), null), false);
+    LoadMetrics metrics =
+        new LoadMetrics(plan, group, rate, 0, 0, Instant.ofEpochMilli(0), result, null);
+    return new RateTrial(metrics.observation(new Floors(List.of()), null), false);
   }
 
   private String render(OptionalLong found, RateTrial... trials) {
@@ -150,7 +150,7 @@ class LoadTextTest {
   }
 
   @Test
-  void shouldMarkARateThatWasMissedAndLetItPassNothing() {
+  void shouldMarkAndFailAMissedRate() {
     String text = render(OptionalLong.empty(), trial(40_000, 150_000, RESPONSE, List.of()));
     assertTrue(text.contains("group 40,000/s  p99 1.41 ms < 2 ms  missed its rate  FAIL"), text);
     assertTrue(text.contains("<    40,000      30,000"), text);
@@ -159,7 +159,7 @@ class LoadTextTest {
   }
 
   @Test
-  void shouldTellOfTwoPlateausInsteadOfOneMean() {
+  void shouldReportTwoPlateausInsteadOfOneMean() {
     List<Double> series =
         IntStream.range(0, 60).mapToObj(i -> (i < 40 ? 20_000.0 : 3_000.0) + i % 3).toList();
     RateTrial trial = trial(20_000, 100_000, RESPONSE, series);
@@ -169,11 +169,12 @@ class LoadTextTest {
   }
 
   @Test
-  void shouldSayThatTooFewValuesWereTakenToKnow() {
+  void shouldBeInconclusiveWithTooFewValues() {
     Latency few = new Latency(612_000L, null, null, 700_000L, "p99 needs 1,000");
     String text = render(OptionalLong.empty(), trial(20_000, 100_000, few, List.of()));
-    assertTrue(text.contains("p99 needs 1,000 values  can't tell"), text);
-    assertTrue(text.contains("group: can't tell whether a rate meets p99<2ms: 1 of 1 gave"), text);
+    assertTrue(text.contains("p99 needs 1,000 values  inconclusive"), text);
+    assertTrue(
+        text.contains("group: inconclusive whether a rate meets p99<2ms: 1 of 1 gave"), text);
     assertTrue(text.contains("n/a"), text);
   }
 

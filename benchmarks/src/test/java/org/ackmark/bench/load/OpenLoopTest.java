@@ -68,7 +68,7 @@ class OpenLoopTest {
   }
 
   @Test
-  void shouldGiveUpWhatIsDueWhenItsPatienceIsOverAndSaySo() throws IOException {
+  void shouldCountRecordsThatAreUnsentAtTheTimeout() throws IOException {
     OpenLoop loop = loop(110, 50);
     loop.run(every(10), 100, 150, 5);
     assertEquals(List.of(100L, 110L), intended);

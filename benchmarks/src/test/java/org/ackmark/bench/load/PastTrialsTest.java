@@ -51,14 +51,14 @@ class PastTrialsTest {
 
   @Test
   void shouldKnowTheCapacityOfALogWhoseLoadFailed() {
-    assertEquals(CAPACITY, past(majority).next().metrics().get(LoadFigures.CAPACITY));
+    assertEquals(CAPACITY, past(majority).next().metrics().get(LoadMetrics.CAPACITY));
   }
 
   private PastTrials past(LogSpec subject) {
-    LoadFigures figures =
-        new LoadFigures(
+    LoadMetrics metrics =
+        new LoadMetrics(
             plan, subject, RATE, CAPACITY, 0, Instant.EPOCH, LoadResult.failed("stopped"), null);
-    Observation observation = figures.observation(new Floors(List.of()), null);
+    Observation observation = metrics.observation(new Floors(List.of()), null);
     return new PastTrials(plan, List.of(observation));
   }
 

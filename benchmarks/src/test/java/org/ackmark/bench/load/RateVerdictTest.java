@@ -13,21 +13,21 @@ class RateVerdictTest {
     "10000, 50000, 50000, false", // all in time
     "10000, 50000, 49500, false", // exactly 99 %
     "10000, 50000, 49499, true",
-    "10, 50, 40, false", // ten records are always under way
+    "10, 50, 40, false", // ten records are always in flight
     "10, 50, 39, true",
     "1000, 600000, 599000, false", // ten minutes: one second's records behind
     "1000, 600000, 598999, true", // more than 99 %, and yet more than a second behind
     "1, 600, 590, false",
-    "10000, 10000, 9500, false", // one second: 50 ms of records are under way
+    "10000, 10000, 9500, false", // one second: 50 ms of records are in flight
     "10000, 10000, 9499, true",
   })
-  void shouldMissWhatIsAHundredthOrASecondBehind(
+  void shouldMissARateThatIsOnePercentOrOneSecondBehind(
       long rate, long offered, long acknowledged, boolean missed) {
     assertEquals(missed, new RateVerdict(rate, offered, acknowledged).missed());
   }
 
   @Test
-  void shouldSayByHowMuch() {
+  void shouldReportTheBacklog() {
     String reason = new RateVerdict(10_000, 50_000, 45_000).reason();
     assertTrue(reason.contains("90.0 %") && reason.contains("5,000 records, or 0.50 s"), reason);
   }

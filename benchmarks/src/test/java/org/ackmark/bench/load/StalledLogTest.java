@@ -14,8 +14,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * A log that stalls for half a second under 10,000 records a second, in fake time. Every 5,000
- * records that fall due meanwhile wait from 500 ms down to nothing; who waits for the log before he
- * sends again sees the stall once.
+ * records that fall due meanwhile wait from 500 ms down to nothing; a closed loop sees the stall
+ * only once.
  */
 class StalledLogTest {
   private static final long MS = 1_000_000;
@@ -73,7 +73,7 @@ class StalledLogTest {
     assertEquals(0, slower(response, 2 * MS));
   }
 
-  /** The same stall, seen by one who sends the next record when the last is acknowledged. */
+  /** A closed loop sends the next record only when the last one is acknowledged. */
   @ParameterizedTest
   @EnumSource(Arrival.class)
   void shouldBeHiddenFromAClosedLoop(Arrival arrival) throws IOException {
@@ -117,7 +117,7 @@ class StalledLogTest {
     assertEquals(100_000, (double) loop.offered(), 1000);
   }
 
-  /** As many slow ones as were due in the stall, evenly from 500 ms down to nothing. */
+  /** Asserts that each record due in the stall is slow, evenly from 500 ms down to 0. */
   private static void assertSpread(LatencyHistogram times) {
     for (int tenths = 0; tenths < 10; tenths++) {
       long limitNs = SERVICE_NS + MS + STALL_NS * tenths / 10;

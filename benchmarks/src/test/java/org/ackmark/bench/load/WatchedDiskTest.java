@@ -29,7 +29,7 @@ class WatchedDiskTest {
   private static final long MS = 1_000_000;
   private static final int RECORD_BYTES = 1000;
 
-  /** Every sync, or write, takes 1 ms of fake time; when it is told to, one takes 60. */
+  /** Every sync, or write, takes 1 ms of fake time; on request, one takes 60 ms. */
   private static final class SlowDisk extends ForwardingDisk {
     private final FakeTicker ticker;
     private volatile boolean stall;
@@ -47,7 +47,7 @@ class WatchedDiskTest {
     @Override
     protected LogFile wrap(LogFile file, String name, FileMethod method) {
       if (SegmentName.segmentNumber(name).isEmpty()) {
-        return file; // in the making
+        return file; // still being prepared
       }
       return new ForwardingFile(file) {
         @Override

@@ -8,7 +8,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A profile whose keys and lists are not those of one. */
+/** Profiles with invalid keys and lists. */
 class BadKeyTest {
   @TempDir Path directory;
 

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Words of the command line that no profile has room for. */
+/** Invalid overrides and filters on the command line. */
 class BadOverrideTest {
   static Stream<Arguments> overrides() {
     return Stream.of(

@@ -12,7 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Files that are no profiles, and profiles that rest on none. */
+/** Files that are not profiles, and profiles with an invalid base. */
 class BadProfileTest {
   private static final String CHOICE =
       "name a YAML file, or one of smoke, quick, quorum, quorum-ratis, quorum-faults,"

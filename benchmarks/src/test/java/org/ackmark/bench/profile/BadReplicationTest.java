@@ -8,7 +8,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A profile that asks for replicas that can not be. */
+/** Profiles with impossible replications. */
 class BadReplicationTest {
   @TempDir Path directory;
 

@@ -8,7 +8,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A profile whose keys have values that can not be. */
+/** Profiles with invalid values. */
 class BadValueTest {
   @TempDir Path directory;
 

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The page for people who write profiles, against what the readers take. */
+/** Compares the manual's page on profiles with what the readers accept. */
 class ProfilePageTest {
   private static final Pattern ROW = Pattern.compile("(?m)^\\| `([\\w.]+)` \\|(.*)$");
 

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import org.ackmark.bench.input.ProfileException;
 import org.junit.jupiter.params.provider.Arguments;
 
-/** What a person reads who made a mistake: the whole sentence, with the place. */
+/** Asserts the whole error message for an invalid profile, including its place. */
 final class Refusals {
   private Refusals() {}
 
@@ -18,7 +18,7 @@ final class Refusals {
     return Arguments.of(fault, text, message);
   }
 
-  /** Of a profile with that text; the sentence begins with the file. */
+  /** Asserts the message for a profile with that text; it begins with the file. */
   static void assertRefused(Path directory, String text, String message) throws IOException {
     Path file = Files.writeString(directory.resolve("bad.yaml"), text);
     assertMessage(file + ":" + message, file);

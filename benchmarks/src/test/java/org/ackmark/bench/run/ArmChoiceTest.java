@@ -28,7 +28,7 @@ class ArmChoiceTest {
   }
 
   @Test
-  void shouldHoldHandicapsAgainstThisBuild() {
+  void shouldCompareHandicapsWithThisBuild() {
     ArmChoice choice =
         new ArmChoice(
             Optional.empty(), List.of("slow:syncDelay=40us", "heavy:appendCopy=4KiB"), false);

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import org.ackmark.bench.jmh.Figure;
+import org.ackmark.bench.jmh.ForkMetric;
 import org.ackmark.bench.machine.WriteCaps;
 import org.ackmark.bench.profile.Profile;
 import org.ackmark.bench.profile.ProfileReader;
@@ -28,9 +28,9 @@ class BlockRecordTest {
 
   @TempDir Path directory;
 
-  /** Somebody else wrote during the observation of {@code group} with one writer in block 1. */
+  /** Another process wrote during the observation of {@code group} with one writer in block 1. */
   @Test
-  void shouldMarkThatRowOnlyWhichSomebodyElseDisturbed() {
+  void shouldMarkOnlyTheDisturbedRow() {
     String table = table(1);
     List<String> marked = table.lines().filter(line -> line.startsWith("~ ")).toList();
     assertEquals(2, marked.size(), table); // the row, and why
@@ -40,7 +40,7 @@ class BlockRecordTest {
   }
 
   @Test
-  void shouldSayOnHowManyBlocksARowRestsWhoseDisturbedBlockWasLeftOut() {
+  void shouldShowTheBlockCountOfARowWithADisturbedBlock() {
     String table = table(2);
     assertEquals(0, table.lines().filter(line -> line.startsWith("~ ")).count(), table);
     assertTrue(
@@ -54,11 +54,11 @@ class BlockRecordTest {
     RunDirectory results = RunDirectory.createAt(directory.resolve("run"), Redactor.none());
     BlockRecord record = new BlockRecord(results.observationLog(), List.of());
     List<PlannedObservation> planned = Schedule.of(profile, 1).observations();
-    for (int block = 1; block <= blocks; block++) {
+    for (int block = 0; block < blocks; block++) {
       record.begin(FLOORS);
       for (PlannedObservation each : planned) {
         if (each.block() == block) {
-          record.add(attempt(new ObservedLog(each)));
+          record.add(attempt(each));
         }
       }
       record.end(FLOORS);
@@ -66,24 +66,24 @@ class BlockRecordTest {
     return ResultTable.of(record.observations()).render(TableStyle.plain().withWidth(120));
   }
 
-  private static ObservationAttempt attempt(ObservedLog subject) {
+  private static ObservationAttempt attempt(PlannedObservation subject) {
     boolean disturbed =
         subject.fileName().startsWith("group_commit_platform-1_") && subject.block() == 0;
     boolean syncs = subject.log().syncs();
-    Map<Figure, Double> figures =
+    Map<ForkMetric, Double> metrics =
         Map.of(
-            Figure.STARTED_AT_MS, 1e12,
-            Figure.ACTIVE_NS, 1e9,
-            Figure.COMMITS, 5_000.0,
-            Figure.WRITES, 5_000.0,
-            Figure.SYNCS, syncs ? 5_000.0 : 0,
-            Figure.WRITTEN_BYTES, 5e6);
+            ForkMetric.STARTED_AT_MS, 1e12,
+            ForkMetric.ACTIVE_NS, 1e9,
+            ForkMetric.COMMITS, 5_000.0,
+            ForkMetric.WRITES, 5_000.0,
+            ForkMetric.SYNCS, syncs ? 5_000.0 : 0,
+            ForkMetric.WRITTEN_BYTES, 5e6);
     return new ObservationAttempt(
             subject,
             subject.log(),
             Instant.EPOCH,
             null,
-            new ForkResult(figures, 1, null, null),
+            new ForkResult(metrics, 1, null, null),
             Latency.none(),
             Conditions.unknown(),
             new ClosedLoopLimit(2, null, new WriteCaps(null, null), false))

@@ -6,7 +6,7 @@ import org.ackmark.wal.Guarantee;
 import org.ackmark.wal.spi.ForeignLog;
 import org.ackmark.wal.spi.LogProvider;
 
-/** A log that can't be opened: what becomes of the run? */
+/** Provides a log that can't be opened. */
 public final class BrokenProvider implements LogProvider {
   static final String NAME = "broken";
   static final String REASON = "this log never opens";

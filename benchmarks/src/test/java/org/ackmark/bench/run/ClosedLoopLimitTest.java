@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.ackmark.bench.jmh.Figure;
+import org.ackmark.bench.jmh.ForkMetric;
 import org.ackmark.bench.load.LoadPlan;
 import org.ackmark.bench.machine.WriteCaps;
 import org.ackmark.bench.subject.LogSpec;
@@ -38,15 +38,15 @@ class ClosedLoopLimitTest {
     LogSpec log =
         LoadPlan.subjects(List.of(variant), List.of(), List.of(), List.of(), Optional.empty())
             .getFirst();
-    Map<Figure, Double> figures =
+    Map<ForkMetric, Double> metrics =
         Map.of(
-            Figure.ACTIVE_NS,
+            ForkMetric.ACTIVE_NS,
             1e9,
-            Figure.LOST_CPU_PERCENT,
+            ForkMetric.LOST_CPU_PERCENT,
             lostPercent,
-            Figure.THROTTLED_NS,
+            ForkMetric.THROTTLED_NS,
             throttledNs);
-    return limit.of(log, cost, new ForkResult(figures, 1, null, null), syncNs, 50_000L).cause();
+    return limit.of(log, cost, new ForkResult(metrics, 1, null, null), syncNs, 50_000L).cause();
   }
 
   @Test

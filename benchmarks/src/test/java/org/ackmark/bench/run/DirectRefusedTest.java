@@ -17,8 +17,7 @@ class DirectRefusedTest {
   @Test
   void directVariantThatIsStartedWhereODirectIsRefused() throws Exception {
     Profile profile = ProfileReader.read("smoke").onlyVariants(List.of("group-direct"));
-    ObservedLog subject =
-        new ObservedLog(new PlannedObservation(1, 1, profile.points().getFirst(), null));
+    PlannedObservation subject = new PlannedObservation(0, 0, profile.points().getFirst(), null);
     Floors floors = new Floors(List.of(ProbePoint.skipped("direct-dsync", 4096, 1, REASON)));
     ObservationRunner runner =
         new ObservationRunner(null, null, null, null, profile.limits(), null);

@@ -11,13 +11,13 @@ import java.util.stream.Stream;
 public final class DiskFolder implements AutoCloseable {
   private final Path path;
 
-  /** Makes one. */
+  /** Creates the folder. */
   public DiskFolder() throws IOException {
     Path target = Files.createDirectories(Path.of("target").toAbsolutePath());
     path = Files.createTempDirectory(target, "folder-");
   }
 
-  /** Where it is. */
+  /** Returns the path of the folder. */
   public Path path() {
     return path;
   }

@@ -73,8 +73,8 @@ class EmbeddedProfileTest {
 
   @ParameterizedTest
   @MethodSource("names")
-  void onlySmokeClaimsNoFigures(String name) {
-    assertEquals(!name.equals("smoke"), ProfileReader.read(name).claimsFigures());
+  void onlySmokeShowsNoResults(String name) {
+    assertEquals(!name.equals("smoke"), ProfileReader.read(name).showsResults());
   }
 
   @Test

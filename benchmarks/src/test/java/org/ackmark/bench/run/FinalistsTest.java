@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 /** Three variants stand for foreign logs here, and {@code group} for Ackmark's own. */
 class FinalistsTest {
   private static final Finalists ONE = new Finalists(1, Set.of("sync", "dsync", "direct"));
-  private static final List<ObservedLog> PLANNED =
+  private static final List<PlannedObservation> PLANNED =
       Schedule.of(
               ProfileReader.read(
                   "standard",
@@ -28,10 +28,7 @@ class FinalistsTest {
                       "workloads.recordBytes=1KiB",
                       "workloads.writers=1,64")),
               1)
-          .observations()
-          .stream()
-          .map(ObservedLog::new)
-          .toList();
+          .observations();
   private static final Map<String, Integer> RATES =
       Map.of(
           "group 1",
@@ -51,41 +48,42 @@ class FinalistsTest {
           "direct 64",
           30);
 
-  private static String name(ObservedLog subject) {
+  private static String name(PlannedObservation subject) {
     return subject.point().log().name() + " " + subject.point().writers();
   }
 
-  private static List<ObservedLog> block(int number) {
+  private static List<PlannedObservation> block(int number) {
     return PLANNED.stream().filter(subject -> subject.block() == number).toList();
   }
 
-  private static Observation measured(ObservedLog subject) {
+  private static Observation measured(PlannedObservation subject) {
     Cost cost = Cost.of(RATES.get(name(subject)), 1_000_000_000, 1, 1, 1);
     return subject.observation(subject.log()).time(Instant.EPOCH, 1).cost(cost).ok();
   }
 
-  private static List<Observation> measured(List<ObservedLog> subjects) {
+  private static List<Observation> measured(List<PlannedObservation> subjects) {
     return new ArrayList<>(subjects.stream().map(FinalistsTest::measured).toList());
   }
 
-  private static Set<String> names(List<ObservedLog> subjects) {
+  private static Set<String> names(List<PlannedObservation> subjects) {
     return subjects.stream().map(FinalistsTest::name).collect(Collectors.toSet());
   }
 
   @Test
   void shouldKeepTheFastestOtherLogOfEachLoadAndEveryOwnOne() {
-    assertEquals(block(0), ONE.of(block(0), ObservedLog::resultPoint, List.of()));
+    assertEquals(block(0), ONE.of(block(0), PlannedObservation::resultPoint, List.of()));
     assertEquals(
         Set.of("group 1", "sync 1", "group 64", "direct 64"),
-        names(ONE.of(block(1), ObservedLog::resultPoint, measured(block(0)))));
-    assertEquals(4, ONE.expected(block(1), ObservedLog::resultPoint).size());
+        names(ONE.of(block(1), PlannedObservation::resultPoint, measured(block(0)))));
+    assertEquals(4, ONE.expected(block(1), PlannedObservation::resultPoint).size());
   }
 
   @Test
-  void shouldDropNobodyUnlessAsked() {
+  void shouldDropNoLogUnlessAsked() {
     assertEquals(
         block(1),
-        new Finalists(0, ONE.foreign()).of(block(1), ObservedLog::resultPoint, measured(block(0))));
+        new Finalists(0, ONE.foreign())
+            .of(block(1), PlannedObservation::resultPoint, measured(block(0))));
   }
 
   @Test
@@ -93,17 +91,17 @@ class FinalistsTest {
     List<Observation> observed = measured(block(0));
     observed.replaceAll(o -> o.point().variant().equals("dsync") ? o.disturbed("busy") : o);
 
-    List<ObservedLog> second = ONE.of(block(1), ObservedLog::resultPoint, observed);
+    List<PlannedObservation> second = ONE.of(block(1), PlannedObservation::resultPoint, observed);
     observed.addAll(measured(second).stream().map(o -> o.disturbed("busy")).toList());
 
     assertEquals(6, second.size());
-    assertEquals(4, ONE.of(block(2), ObservedLog::resultPoint, observed).size());
+    assertEquals(4, ONE.of(block(2), PlannedObservation::resultPoint, observed).size());
   }
 
   @Test
   void shouldNotTakeABlockOfFinalistsForAStoppedOne() {
     List<Observation> observed = measured(block(0));
-    observed.addAll(measured(ONE.of(block(1), ObservedLog::resultPoint, observed)));
+    observed.addAll(measured(ONE.of(block(1), PlannedObservation::resultPoint, observed)));
 
     assertEquals(
         List.of(block(2)), RemainingBlocks.rest(PLANNED, observed, Set.of(0, 1, 2), ONE).blocks());

@@ -11,7 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.ackmark.bench.jmh.Assignment;
-import org.ackmark.bench.jmh.Figure;
+import org.ackmark.bench.jmh.ForkMetric;
 import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.machine.UsageCounter;
 import org.ackmark.bench.profile.Benchmark;
@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class JmhForkIT {
-  /** One for all, as in a run. */
+  /** All tests share one host, as the observations of a run do. */
   private static final ArmHost HOST = ArmHost.own(List.of());
 
   private static final Limits LIMITS = new Limits(300_000_000L, 64L << 20, 100_000_000L);
@@ -48,8 +48,8 @@ class JmhForkIT {
   @Test
   void syncThatDoesNotSyncOncePerCommit() throws IOException {
     ForkResult result = run(point(Variant.SYNC, Benchmark.COMMIT, ThreadKind.PLATFORM, 1), LIMITS);
-    long commits = result.count(Figure.COMMITS);
-    long syncs = result.count(Figure.SYNCS);
+    long commits = result.count(ForkMetric.COMMITS);
+    long syncs = result.count(ForkMetric.SYNCS);
     assertTrue(commits > 0, result::toString);
     assertTrue(syncs >= commits, result::toString);
     // a mark that recycles segments takes a sync of its own
@@ -60,9 +60,9 @@ class JmhForkIT {
   void closingOfTheLogThatIsChargedToItsCommits() throws IOException {
     ForkResult result =
         run(point(Variant.BUFFERED, Benchmark.COMMIT, ThreadKind.PLATFORM, 1), TINY);
-    assertEquals(0, result.count(Figure.SYNCS), result::toString);
+    assertEquals(0, result.count(ForkMetric.SYNCS), result::toString);
     // It never syncs, yet its records reach the device. Other processes can only add to that.
-    Double deviceBytes = result.figures().get(Figure.DEVICE_BYTES_PER_COMMIT);
+    Double deviceBytes = result.metrics().get(ForkMetric.DEVICE_BYTES_PER_COMMIT);
     try (DiskFolder folder = new DiskFolder()) {
       if (UsageCounter.of(MeasuredDirectory.of(folder.path())).deviceBytes().isPresent()) {
         assertTrue(deviceBytes != null && deviceBytes >= 1024, result::toString);
@@ -89,15 +89,15 @@ class JmhForkIT {
   @Test
   void groupThatDoesNotShareItsSyncs() throws IOException {
     ForkResult result = run(point(Variant.GROUP, Benchmark.COMMIT, ThreadKind.CALLBACKS, 8), LONG);
-    assertTrue(result.figures().get(Figure.SYNCS_PER_COMMIT) < 0.9, result::toString);
-    assertTrue(result.count(Figure.COMMITS) >= 8, result::toString);
+    assertTrue(result.metrics().get(ForkMetric.SYNCS_PER_COMMIT) < 0.9, result::toString);
+    assertTrue(result.count(ForkMetric.COMMITS) >= 8, result::toString);
   }
 
   @Test
   void eventLoopThatLosesWritersOrSharesNoSyncs() throws IOException {
     ForkResult result =
         run(point(Variant.GROUP, Benchmark.COMMIT, ThreadKind.EVENT_LOOP, 8), LIMITS);
-    double syncsPerCommit = result.figures().get(Figure.SYNCS_PER_COMMIT);
+    double syncsPerCommit = result.metrics().get(ForkMetric.SYNCS_PER_COMMIT);
     assertTrue(syncsPerCommit >= 1 / 8.0 && syncsPerCommit < 0.9, result::toString);
   }
 
@@ -111,10 +111,10 @@ class JmhForkIT {
               json,
               point(Variant.BUFFERED, Benchmark.COMMIT, ThreadKind.PLATFORM, 2),
               TINY);
-      assertEquals(1, result.count(Figure.ENDED_AT_BYTES), result::toString);
+      assertEquals(1, result.count(ForkMetric.ENDED_AT_BYTES), result::toString);
       ScoreCorrection.apply(json, result, false);
       JsonNode one = new JsonMapper().readTree(json.toFile()).get(0);
-      double rate = result.count(Figure.COMMITS) * 1e9 / result.count(Figure.ACTIVE_NS);
+      double rate = result.count(ForkMetric.COMMITS) * 1e9 / result.count(ForkMetric.ACTIVE_NS);
       assertEquals(rate, one.at("/primaryMetric/score").doubleValue(), rate / 1e6);
       assertTrue(one.at("/secondaryMetrics/scoreCorrection/score").doubleValue() > 0);
     }
@@ -124,18 +124,18 @@ class JmhForkIT {
   void virtualThreadsOnTheStoreThatPutNothing() throws IOException {
     ForkResult result =
         run(point(Variant.MEMORY, Benchmark.STORE_PUT, ThreadKind.VIRTUAL, 4), LIMITS);
-    assertTrue(result.count(Figure.COMMITS) > 0, result::toString);
+    assertTrue(result.count(ForkMetric.COMMITS) > 0, result::toString);
   }
 
-  /** Each replica must sync what the group of the slowest of W syncs; all are counted. */
+  /** The syncs of all replicas are counted. */
   @Test
   void replicasThatDoNotSync() throws IOException {
     Point one = replicated("log-1-1-1-synced", Benchmark.COMMIT, ThreadKind.CALLBACKS);
     Point three = replicated("log-3-1-3-synced", Benchmark.COMMIT, ThreadKind.CALLBACKS);
-    double bytesOfOne = run(one, LONG).figures().get(Figure.BYTES_PER_COMMIT);
+    double bytesOfOne = run(one, LONG).metrics().get(ForkMetric.BYTES_PER_COMMIT);
     ForkResult ofThree = run(three, LONG);
-    assertEquals(3, ofThree.figures().get(Figure.BYTES_PER_COMMIT) / bytesOfOne, 0.3);
-    assertTrue(ofThree.count(Figure.SYNCS) > 0, ofThree::toString);
+    assertEquals(3, ofThree.metrics().get(ForkMetric.BYTES_PER_COMMIT) / bytesOfOne, 0.3);
+    assertTrue(ofThree.count(ForkMetric.SYNCS) > 0, ofThree::toString);
   }
 
   @ParameterizedTest
@@ -143,7 +143,7 @@ class JmhForkIT {
   void replicatedStoreThatPutsNothing(String replication) throws IOException {
     Point point = replicated(replication, Benchmark.STORE_PUT, ThreadKind.VIRTUAL);
     ForkResult result = run(point, LIMITS);
-    assertTrue(result.count(Figure.COMMITS) > 0, result::toString);
+    assertTrue(result.count(ForkMetric.COMMITS) > 0, result::toString);
   }
 
   /** A majority of three has synced what is acknowledged, and all of them sync in the end. */
@@ -151,17 +151,17 @@ class JmhForkIT {
   void ratisThatAcknowledgesWhatItHasNotSynced() throws IOException {
     Point point = ofRatis("ratis-3-2-2-synced-forced", Benchmark.STORE_PUT, 1);
     ForkResult result = run(point, LIMITS);
-    assertTrue(result.count(Figure.COMMITS) > 0, result::toString);
-    assertTrue(result.figures().get(Figure.SYNCS_PER_COMMIT) >= 2, result::toString);
+    assertTrue(result.count(ForkMetric.COMMITS) > 0, result::toString);
+    assertTrue(result.metrics().get(ForkMetric.SYNCS_PER_COMMIT) >= 2, result::toString);
   }
 
   /** The negative control of the count of syncs. */
   @Test
   void ratisInMemoryThatCountsSyncs() throws IOException {
     ForkResult result = run(ofRatis("ratis-3-2-2-received", Benchmark.STORE_MIX, 4), LONG);
-    assertTrue(result.count(Figure.COMMITS) > 0, result::toString);
-    assertTrue(result.count(Figure.OPERATIONS) > 0, result::toString);
-    assertEquals(0, result.count(Figure.SYNCS), result::toString);
+    assertTrue(result.count(ForkMetric.COMMITS) > 0, result::toString);
+    assertTrue(result.count(ForkMetric.OPERATIONS) > 0, result::toString);
+    assertEquals(0, result.count(ForkMetric.SYNCS), result::toString);
   }
 
   private static Point ofRatis(String replication, Benchmark benchmark, int writers) {
@@ -176,16 +176,16 @@ class JmhForkIT {
   void replicatedStoreThatGetsNothing() throws IOException {
     Point point = replicated("abd-3-2-2-synced", Benchmark.STORE_GET, ThreadKind.PLATFORM);
     ForkResult result = run(point, LIMITS);
-    assertTrue(result.count(Figure.OPERATIONS) > 0, result::toString);
+    assertTrue(result.count(ForkMetric.OPERATIONS) > 0, result::toString);
   }
 
-  /** With all three within reach, and nobody slow. */
+  /** All three replicas are reachable, and none is slow. */
   @ParameterizedTest
   @CsvSource({"abd-3-2-2-synced, 3", "abd-3-2-2-synced-hedged-10s, 2"})
   void hedgingThatChangesNothingOnTheNetwork(String replication, double asked) throws IOException {
     ForkResult result = run(replicated(replication, Benchmark.STORE_GET, ThreadKind.VIRTUAL), LONG);
-    assertTrue(result.count(Figure.OPERATIONS) > 0, result::toString);
-    assertEquals(asked, result.figures().get(Figure.REQUESTS_PER_OPERATION), 0.45);
+    assertTrue(result.count(ForkMetric.OPERATIONS) > 0, result::toString);
+    assertEquals(asked, result.metrics().get(ForkMetric.REQUESTS_PER_OPERATION), 0.45);
   }
 
   private static Point replicated(String replication, Benchmark benchmark, ThreadKind kind) {

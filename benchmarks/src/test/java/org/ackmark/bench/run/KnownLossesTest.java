@@ -88,7 +88,7 @@ class KnownLossesTest {
   }
 
   @Test
-  void shouldNotTellAnythingOfOtherSettingsBuildsOrVariants() {
+  void shouldNotApplyToOtherSettingsBuildsOrVariants() {
     assertTrue(losses(null, "async.maxLag=50ms").of("async").isEmpty());
     assertTrue(losses("base").of("async").isEmpty());
     assertTrue(losses(null).of("buffered").isEmpty());

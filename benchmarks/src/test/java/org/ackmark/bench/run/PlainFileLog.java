@@ -9,8 +9,8 @@ import org.ackmark.wal.RecordVisitor;
 import org.ackmark.wal.spi.ForeignLog;
 
 /**
- * The simplest log that keeps its word, as an example of one that is not Ackmark's: each record is
- * its length and its bytes at the end of a file, and who waits syncs for all before it.
+ * The simplest log that keeps its guarantee, as an example of a foreign log: each record is its
+ * length and its bytes at the end of a file, and a waiting thread syncs all earlier records.
  */
 final class PlainFileLog implements ForeignLog {
   private final FileChannel file;

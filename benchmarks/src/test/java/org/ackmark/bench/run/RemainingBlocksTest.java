@@ -17,8 +17,7 @@ import org.junit.jupiter.api.Test;
 class RemainingBlocksTest {
   private static final Profile PROFILE =
       ProfileReader.read("gate", List.of("blocks=4", "variants=sync,group"));
-  private static final List<ObservedLog> PLANNED =
-      Schedule.of(PROFILE, 1).observations().stream().map(ObservedLog::new).toList();
+  private static final List<PlannedObservation> PLANNED = Schedule.of(PROFILE, 1).observations();
 
   @Test
   void shouldDoAllOfARunThatNeverBegan() {
@@ -30,8 +29,8 @@ class RemainingBlocksTest {
     RemainingBlocks rest = rest(observed(PLANNED.subList(0, 3)), Set.of(0, 1));
     assertEquals(List.of(2, 3, 4), numbers(rest));
     assertEquals(
-        PLANNED.subList(2, 4).stream().map(ObservedLog::point).toList(),
-        rest.blocks().getLast().stream().map(ObservedLog::point).toList());
+        PLANNED.subList(2, 4).stream().map(PlannedObservation::point).toList(),
+        rest.blocks().getLast().stream().map(PlannedObservation::point).toList());
     assertEquals(
         List.of(Status.OK, Status.OK, Status.DISTURBED),
         rest.past().stream().map(Observation::status).toList());
@@ -65,7 +64,7 @@ class RemainingBlocksTest {
     return agenda.blocks().stream().map(block -> block.getFirst().block()).toList();
   }
 
-  private static List<Observation> observed(List<ObservedLog> subjects) {
+  private static List<Observation> observed(List<PlannedObservation> subjects) {
     return subjects.stream()
         .map(s -> s.observation(s.log()).time(Instant.EPOCH, 1).cost(Cost.of(1, 1, 1, 1, 1)).ok())
         .toList();

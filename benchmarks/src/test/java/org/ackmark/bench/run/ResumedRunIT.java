@@ -31,7 +31,7 @@ class ResumedRunIT {
       """;
 
   @Test
-  void killedRunThatLosesWhatItFinishedOrCantGoOnOrGoesOnAsAnother() throws Exception {
+  void shouldResumeAKilledRunWithItsResultsAndItsPlan() throws Exception {
     try (DiskFolder folder = new DiskFolder()) {
       String profile = folder.profile("group", WORKLOAD);
       Files.writeString(Path.of(profile), "powerCuts: 1ms\n", StandardOpenOption.APPEND);

@@ -78,13 +78,13 @@ class ScheduleTest {
   }
 
   @Test
-  void runListCountsBlocksAndPositionsFromOne() {
+  void runListCountsBlocksAndPositionsFromZero() {
     List<PlannedObservation> list = Schedule.of(POINTS, 2, 3).observations();
     assertEquals(2 * POINTS.size(), list.size());
-    assertEquals(1, list.getFirst().block());
-    assertEquals(1, list.getFirst().position());
-    assertEquals(2, list.getLast().block());
-    assertEquals(POINTS.size(), list.getLast().position());
+    assertEquals(0, list.getFirst().block());
+    assertEquals(0, list.getFirst().position());
+    assertEquals(1, list.getLast().block());
+    assertEquals(POINTS.size() - 1, list.getLast().position());
   }
 
   @Test
@@ -107,7 +107,7 @@ class ScheduleTest {
     List<PlannedObservation> list =
         Schedule.of(POINTS.subList(0, 1), 12, 3).withArms(arms).observations();
     for (String arm : arms) {
-      long first = list.stream().filter(o -> o.position() == 1 && o.arm().equals(arm)).count();
+      long first = list.stream().filter(o -> o.position() == 0 && o.arm().equals(arm)).count();
       assertEquals(4, first, arm);
     }
     List<String> one = list.subList(0, 3).stream().map(PlannedObservation::arm).toList();

@@ -6,28 +6,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.ackmark.bench.session.SessionOptions;
-import org.ackmark.bench.subject.SegmentStock;
-import org.ackmark.bench.subject.SpaceNeed;
-import org.ackmark.wal.Variant;
-import org.ackmark.wal.WalOptions;
 import org.junit.jupiter.api.Test;
 
 class SpaceNeedTest {
   private static final long MIB = 1 << 20;
-  private static final WalOptions OPTIONS = WalOptions.of(Variant.GROUP).withSegmentBytes(MIB);
-
-  @Test
-  void shouldCountOnceWhatLogsReuse() {
-    SpaceNeed need = new SpaceNeed();
-    long none = need.bytes(0);
-    long logBytes = SegmentStock.bytes(OPTIONS, 8 * MIB);
-    need.add("recycled", logBytes);
-    need.add("recycled", 3 * logBytes);
-    need.add("fresh", logBytes);
-    need.add("beside", 2 * MIB);
-    need.add("beside", MIB);
-    assertEquals(4 * logBytes + 2 * MIB, need.bytes(0) - none);
-  }
 
   /** It keeps all its records, so it needs what the observation may write. */
   @Test

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.ackmark.bench.replicas.Replication;
 import org.ackmark.bench.run.PlainFileProvider;
 import org.ackmark.wal.Variant;
@@ -34,6 +35,19 @@ class LogFilesTest {
     }
     new LogFiles(group()).prepare(folder, MIB);
     assertTrue(Files.exists(folder.resolve("log")));
+  }
+
+  @Test
+  void shouldCountOnceWhatLogsReuse() {
+    Stream<LogFiles.Need> needs =
+        Stream.of(
+            new LogFiles.Need("recycled", MIB),
+            new LogFiles.Need("recycled", 30 * MIB),
+            new LogFiles.Need("fresh", 10 * MIB),
+            new LogFiles.Need("beside", 2 * MIB),
+            new LogFiles.Need("beside", MIB));
+    assertEquals(
+        42 * MIB + 7, LogFiles.totalBytes(needs, 7) - LogFiles.totalBytes(Stream.empty(), 0));
   }
 
   private static long neededBytes(String replication) {

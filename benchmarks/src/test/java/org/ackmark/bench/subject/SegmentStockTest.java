@@ -49,7 +49,7 @@ class SegmentStockTest {
   }
 
   @Test
-  void filesThatAreNoStockThatStay() throws Exception {
+  void shouldDeleteFilesThatAreNotSpares() throws Exception {
     Files.writeString(directory.resolve("snapshot-00000000000000000042"), "x");
     Files.writeString(directory.resolve("spare-000000000001"), "of another size");
     stock(WalOptions.of(Variant.SYNC)).prepare();
@@ -59,7 +59,7 @@ class SegmentStockTest {
   }
 
   @Test
-  void stockForALogThatIsNotToRecycle() throws Exception {
+  void shouldStockNothingForALogThatDoesNotRecycle() throws Exception {
     WalOptions options =
         WalOptions.of(Variant.SYNC).withPreallocation(Preallocation.ZERO_FILLED, 0);
     SegmentStock stock = stock(options);

@@ -27,12 +27,12 @@ class CandidatesTest {
   private static final double SYNC_NS = 200_000; // 5,000 syncs a second
 
   private static Candidates of(String requirement) {
-    return of(requirement, new Candidates.Ground(SYNC_NS, null, 4096), Optional.empty());
+    return of(requirement, new Candidates.Facts(SYNC_NS, null, 4096), Optional.empty());
   }
 
   private static Candidates of(
-      String requirement, Candidates.Ground ground, Optional<WalOptions> inUse) {
-    return Candidates.of(Requirement.parse(requirement), ground, inUse);
+      String requirement, Candidates.Facts facts, Optional<WalOptions> inUse) {
+    return Candidates.of(Requirement.parse(requirement), facts, inUse);
   }
 
   private static List<String> tried(Candidates candidates) {
@@ -61,7 +61,7 @@ class CandidatesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"lose 24h", "survive process", "survive kernel", "lose 1MiB"})
-  void shouldNeverTryWhatOnlyLooksDurable(String requirement) {
+  void shouldNeverTryTheControls(String requirement) {
     Candidates all = of(requirement + ",1k/s");
     assertTrue(
         Stream.concat(all.tried().stream(), all.looser().stream())
@@ -71,9 +71,9 @@ class CandidatesTest {
 
   @Test
   void shouldRefuseNoVariantButTheControlsAsNeverRecommended() {
-    Candidates.Ground ground = new Candidates.Ground(SYNC_NS, null, 9);
+    Candidates.Facts facts = new Candidates.Facts(SYNC_NS, null, 9);
     for (Variant variant : Variant.values()) {
-      Candidates inUse = of("survive process", ground, Optional.of(WalOptions.of(variant)));
+      Candidates inUse = of("survive process", facts, Optional.of(WalOptions.of(variant)));
       String reason = reason(inUse, variant.label());
       boolean control = List.of(Variant.MEMORY, Variant.DIRECT_UNSYNCED).contains(variant);
       assertEquals(control, reason.startsWith("never recommended"), variant + ": " + reason);
@@ -83,12 +83,12 @@ class CandidatesTest {
   @Test
   void shouldTryForeignLogsByWhatTheyPromise() {
     List<LogProvider> foreign = List.of(new PlainFileProvider(), new HastyProvider());
-    Candidates.Ground ground = new Candidates.Ground(SYNC_NS, null, 4096);
-    Candidates power = Candidates.of(Requirement.parse("1k/s"), ground, Optional.empty(), foreign);
+    Candidates.Facts facts = new Candidates.Facts(SYNC_NS, null, 4096);
+    Candidates power = Candidates.of(Requirement.parse("1k/s"), facts, Optional.empty(), foreign);
     assertEquals("plain-file", tried(power).getFirst());
     assertEquals("may lose any number of writes when the power fails", reason(power, "hasty"));
     Candidates process =
-        Candidates.of(Requirement.parse("1k/s,survive process"), ground, Optional.empty(), foreign);
+        Candidates.of(Requirement.parse("1k/s,survive process"), facts, Optional.empty(), foreign);
     assertEquals(List.of("plain-file", "hasty"), tried(process).subList(0, 2));
   }
 
@@ -102,11 +102,11 @@ class CandidatesTest {
             one.crash(),
             Optional.of(ReplicaTerms.parse("3", failures, Placement.ONE_PROCESS)),
             OptionalLong.empty());
-    return Candidates.of(three, new Candidates.Ground(SYNC_NS, null, 4096), Optional.empty());
+    return Candidates.of(three, new Candidates.Facts(SYNC_NS, null, 4096), Optional.empty());
   }
 
   @Test
-  void shouldNotTakeCopiesThatAllMachinesLoseAtOnce() {
+  void shouldRejectUnsyncedReplicasIfAllMachinesFail() {
     Candidates all = replicated(ReplicaTerms.Failures.ALL);
     assertTrue(tried(all).contains("group on 3/2/2 synced"), tried(all)::toString);
     assertTrue(tried(all).stream().allMatch(title -> title.endsWith("synced")));
@@ -134,11 +134,11 @@ class CandidatesTest {
   }
 
   @Test
-  void shouldRuleOutWhatCantBeBackInTime() {
+  void shouldRuleOutSettingsThatRecoverTooSlowly() {
     Recovery slow = new Recovery(100_000_000, 100 << 20, 1072); // 10 MiB in 100 ms
-    Candidates.Ground ground = new Candidates.Ground(SYNC_NS, null, 4096, Optional.of(slow), true);
+    Candidates.Facts facts = new Candidates.Facts(SYNC_NS, null, 4096, Optional.of(slow), true);
     WalOptions small = WalOptions.of(Variant.GROUP).withSegmentBytes(8 << 20);
-    Candidates left = of("1k/s", ground, Optional.of(small));
+    Candidates left = of("1k/s", facts, Optional.of(small));
     assertEquals(List.of("group (segmentBytes 8MiB)"), tried(left));
     assertEquals(
         "a segment of 64 MiB alone takes about 640 ms to replay", reason(left, "group-direct"));
@@ -149,8 +149,8 @@ class CandidatesTest {
   }
 
   @Test
-  void shouldSaveTheTrialsOfDelaysForWhichTooFewCommitsWait() {
-    Candidates few = of("p99<2ms,9k/s", new Candidates.Ground(SYNC_NS, null, 4), Optional.empty());
+  void shouldSkipDelaysIfTooFewCommitsWait() {
+    Candidates few = of("p99<2ms,9k/s", new Candidates.Facts(SYNC_NS, null, 4), Optional.empty());
     assertEquals(
         Optional.of("a group waits only while 5 commits do, and there are at most 4"),
         few.space().objection(SearchKnob.DELAY));
@@ -158,7 +158,7 @@ class CandidatesTest {
   }
 
   @Test
-  void shouldSaveTheTrialsOfLogsThatSyncForEachCommitWhereTheRateIsBeyond() {
+  void shouldSkipPerCommitSyncAboveTheDevicesSyncRate() {
     assertTrue(tried(of("3900/s")).contains("sync"));
     assertEquals(
         "syncs for each commit, and this device does about 5,000 syncs a second",
@@ -168,7 +168,7 @@ class CandidatesTest {
   @Test
   void shouldNotTryDirectWritesWhereTheyAreRefused() {
     Candidates without =
-        of("1k/s", new Candidates.Ground(SYNC_NS, "O_DIRECT is refused", 9), Optional.empty());
+        of("1k/s", new Candidates.Facts(SYNC_NS, "O_DIRECT is refused", 9), Optional.empty());
     assertEquals("O_DIRECT is refused", reason(without, "group-direct"));
     assertFalse(tried(without).contains("direct"));
   }
@@ -178,7 +178,7 @@ class CandidatesTest {
     Candidates candidates =
         of(
             "1k/s",
-            new Candidates.Ground(SYNC_NS, null, 9),
+            new Candidates.Facts(SYNC_NS, null, 9),
             Optional.of(WalOptions.of(Variant.SYNC)));
     assertTrue(candidates.tried().getFirst().inUse());
     assertEquals(1, tried(candidates).stream().filter("sync"::equals).count());
@@ -191,7 +191,7 @@ class CandidatesTest {
   }
 
   @Test
-  void shouldShowWhatTheNextLooserRequirementBuys() {
+  void shouldOfferASettingForALooserRequirement() {
     assertEquals(Variant.ASYNC, of("1k/s").looser().orElseThrow().options().variant());
     assertEquals(Variant.BUFFERED, of("1k/s,lose 20ms").looser().orElseThrow().options().variant());
     assertTrue(of("1k/s,survive process").looser().isEmpty());

@@ -31,26 +31,26 @@ class HighestRateTest {
   }
 
   private HighestRate from(long rate) throws Exception {
-    HighestRate heights = new HighestRate(verify(rate));
-    while (heights.step(entrant -> verify(entrant.ratePerSecond()))) {
+    HighestRate rates = new HighestRate(verify(rate));
+    while (rates.step(finalist -> verify(finalist.ratePerSecond()))) {
       assertTrue(tried.size() < 20, tried::toString);
     }
-    return heights;
+    return rates;
   }
 
   @Test
-  void shouldNotStayBelowWhatIsHeld() throws Exception {
-    HighestRate heights = from(30_000);
-    assertEquals(Outcome.MET, heights.found().outcome());
-    long rate = heights.found().entrant().ratePerSecond();
+  void shouldRaiseTheRateWhileItIsHeld() throws Exception {
+    HighestRate rates = from(30_000);
+    assertEquals(Outcome.MET, rates.found().outcome());
+    long rate = rates.found().finalist().ratePerSecond();
     assertTrue(rate > 45_000 && rate <= HELD, tried::toString);
-    assertTrue(heights.tooMany().orElseThrow() > HELD, tried::toString);
+    assertTrue(rates.unverifiedRate().orElseThrow() > HELD, tried::toString);
   }
 
   @Test
   void shouldNotEndWithARateThatIsNotHeldWhereALowerOneIs() throws Exception {
-    HighestRate heights = from(80_000);
-    assertEquals(Outcome.MET, heights.found().outcome());
-    assertTrue(heights.found().entrant().ratePerSecond() <= HELD, tried::toString);
+    HighestRate rates = from(80_000);
+    assertEquals(Outcome.MET, rates.found().outcome());
+    assertTrue(rates.found().finalist().ratePerSecond() <= HELD, tried::toString);
   }
 }

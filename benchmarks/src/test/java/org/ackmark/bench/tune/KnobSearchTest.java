@@ -23,8 +23,8 @@ class KnobSearchTest {
   private static final long BUDGET_NS = 180 * SECOND_NS;
   private static final int SEEDS = 50;
   private static final double TOLERANCE = 1.15;
-  private static final Candidates.Ground EXT4 =
-      new Candidates.Ground(130_000, null, 4096, Optional.empty(), true);
+  private static final Candidates.Facts EXT4 =
+      new Candidates.Facts(130_000, null, 4096, Optional.empty(), true);
 
   /** A host that pauses for 14 ms when it syncs too often, which a long enough delay avoids. */
   private static ToDoubleFunction<WalOptions> pausingHost(double enoughNs) {
@@ -118,7 +118,7 @@ class KnobSearchTest {
   void shouldSearchPreallocationOnlyWhereOverwritingMayCostMore() {
     ToDoubleFunction<WalOptions> model =
         options -> options.preallocation() == Preallocation.APPEND ? 1e6 : 2e6;
-    Candidates.Ground btrfs = new Candidates.Ground(130_000, null, 4096);
+    Candidates.Facts btrfs = new Candidates.Facts(130_000, null, 4096);
     SimulatedTrials copying = new SimulatedTrials(3, 0.05).model(model);
     assertEquals(
         Preallocation.APPEND, choice(copying.tune("2k/s", btrfs, BUDGET_NS)).preallocation());
@@ -156,7 +156,7 @@ class KnobSearchTest {
   }
 
   @Test
-  void shouldNotBuyTheTailWithAMedianThatIsBounded() {
+  void shouldNotBreakTheMedianBoundForALowerTail() {
     SimulatedTrials machine =
         new SimulatedTrials(5, 0.02)
             .model(pausingHost(700_000))
@@ -171,7 +171,7 @@ class KnobSearchTest {
     SimulatedTrials machine = new SimulatedTrials(6, 0.05).model(pausingHost(700_000));
     TuningResult result = machine.tune("p99<5ms", EXT4, 300 * SECOND_NS);
     assertEquals(Outcome.MET, result.outcome());
-    assertTrue(result.best().entrant().ratePerSecond() > 60_000, result.best()::toString);
+    assertTrue(result.best().finalist().ratePerSecond() > 60_000, result.best()::toString);
   }
 
   @ParameterizedTest
@@ -208,7 +208,7 @@ class KnobSearchTest {
   }
 
   @Test
-  void shouldDoubtALuckyTrialThatItsNeighboursContradict() {
+  void shouldDiscountAnOutlierThatItsNeighboursContradict() {
     Candidates candidates = Candidates.of(Requirement.parse("20k/s"), EXT4, Optional.empty());
     List<Candidate> curve = candidates.space().curve(candidates.likeliest(), SearchKnob.DELAY);
     TrialTable table = new TrialTable(candidates.space());

@@ -28,15 +28,15 @@ final class SimulatedTrials implements SettingTrials {
   private final double noise;
   private LongPredicate disturbs = _ -> false;
 
-  /** Each trial of the verification, in order. */
+  /** The variant of each trial of the verification, in order. */
   final List<Variant> verified = new ArrayList<>();
 
-  /** Of each load, in order. */
+  /** The rate of each load, in order. */
   final List<Long> rates = new ArrayList<>();
 
-  private final Map<Variant, Long> most = new HashMap<>();
+  private final Map<Variant, Long> maxRate = new HashMap<>();
 
-  /** How many loads there were. */
+  /** The number of loads. */
   int loads;
 
   /** The setting of each load, in order. */
@@ -92,8 +92,8 @@ final class SimulatedTrials implements SettingTrials {
     return new TimedTrials(this, budget, () -> elapsedNs);
   }
 
-  TuningResult tune(String requirement, Candidates.Ground ground, long budgetNs) {
-    Candidates all = Candidates.of(Requirement.parse(requirement), ground, Optional.empty());
+  TuningResult tune(String requirement, Candidates.Facts facts, long budgetNs) {
+    Candidates all = Candidates.of(Requirement.parse(requirement), facts, Optional.empty());
     return tune(all, budgetNs, Map.of());
   }
 
@@ -120,30 +120,30 @@ final class SimulatedTrials implements SettingTrials {
     return new SettingLoad(0, 20_000, response(p99Ns / 2, p99Ns), null, false);
   }
 
-  /** A log that looks like this in every short trial. */
+  /** Sets the p99 that a log shows in short trials only. */
   SimulatedTrials lucky(Variant variant, long p99Ns) {
     luckyP99Ns.put(variant, p99Ns);
     return this;
   }
 
-  /** A log whose response times explode above that rate. */
+  /** Sets the rate above which a log's response times explode. */
   SimulatedTrials capacity(Variant variant, long perSecond) {
     capacity.put(variant, perSecond);
     return this;
   }
 
-  /** That load, counted from 1, misses its rate, whatever that is. */
+  /** Makes that load, counted from 1, miss its rate. */
   SimulatedTrials hiccup(int load) {
     hiccups.add(load);
     return this;
   }
 
-  /** The highest rate with which a log was loaded; 0 for none. */
-  long most(Variant variant) {
-    return most.getOrDefault(variant, 0L);
+  /** Returns the highest rate with which a log was loaded; 0 for none. */
+  long maxRate(Variant variant) {
+    return maxRate.getOrDefault(variant, 0L);
   }
 
-  /** During which loads of the verification, counted from 0, the machine is not as usual. */
+  /** Marks loads of the verification, counted from 0, as disturbed. */
   SimulatedTrials disturbed(LongPredicate which) {
     disturbs = which;
     return this;
@@ -160,7 +160,7 @@ final class SimulatedTrials implements SettingTrials {
     WalOptions options = candidate.options();
     loaded.add(options);
     rates.add(ratePerSecond);
-    most.merge(candidate.options().variant(), ratePerSecond, Math::max);
+    maxRate.merge(candidate.options().variant(), ratePerSecond, Math::max);
     Variant variant = candidate.options().variant();
     long ns =
         model != null
@@ -202,7 +202,7 @@ final class SimulatedTrials implements SettingTrials {
   }
 
   @Override
-  public List<SettingLoad> judged(List<SettingLoad> attempts) {
-    return attempts;
+  public List<SettingLoad> judged(List<SettingLoad> loads) {
+    return loads;
   }
 }

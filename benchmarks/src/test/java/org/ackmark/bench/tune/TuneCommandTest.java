@@ -54,7 +54,7 @@ class TuneCommandTest {
         "--rate 1k/s --log-path a.jar  | --log-path a.jar: there is no such jar or folder",
         "--rate 1k/s --log plain-file --replicas 3 | --log can't be replicated",
       })
-  void shouldSayWhatIsWrongAndWhatWouldDo(String words, String sentence) {
+  void shouldNameTheErrorAndItsFix(String words, String sentence) {
     Invocation invocation = Invocation.of(("tune " + words.strip()).split("\\s+"));
     assertEquals(ExitCode.USAGE.code(), invocation.code(), invocation.err());
     assertTrue(invocation.err().contains(sentence), invocation.err());
@@ -96,7 +96,7 @@ class TuneCommandTest {
   }
 
   @Test
-  void shouldReplicateAsTheFileSaysAndLetThoseReadItWhoOpenOneLog() throws IOException {
+  void shouldKeepAReplicatedFileReadableForASingleLog() throws IOException {
     Path file =
         Files.writeString(
             folder.resolve("tuned.yaml"), "# replication: log-3-2-2-received\nvariant: async\n");

@@ -32,7 +32,7 @@ import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
 import org.junit.jupiter.api.Test;
 
-/** From an objective to the words of its answer, over logs whose response times are known. */
+/** Checks the text of the answer for logs whose response times are known. */
 class TuneRecordsTest {
   private static final long BUDGET_NS = 300_000_000_000L;
 
@@ -48,8 +48,8 @@ class TuneRecordsTest {
   private static TuneResult tune(
       String requirement, SimulatedTrials trials, Optional<WalOptions> inUse, Losses losses) {
     Requirement asked = Requirement.parse(requirement);
-    Candidates.Ground ground = new Candidates.Ground(200_000, null, 4096, Optional.empty(), true);
-    Candidates candidates = Candidates.of(asked, ground, inUse);
+    Candidates.Facts facts = new Candidates.Facts(200_000, null, 4096, Optional.empty(), true);
+    Candidates candidates = Candidates.of(asked, facts, inUse);
     return new TuneRecords(candidates.space(), new TimeBudget(asked, BUDGET_NS), losses)
         .of(trials.tune(candidates, BUDGET_NS, Map.of()));
   }
@@ -94,7 +94,7 @@ class TuneRecordsTest {
     assertTrue(cut.startsWith("simulated: lost up to"), cut);
   }
 
-  /** What simulated losses of power took from a variant. */
+  /** Returns the losses of a variant in simulated power cuts. */
   private static Losses losses(Variant variant, Spread lost) {
     Instant now = Instant.parse("2026-01-31T12:00:00Z");
     CrashOutcome outcome =
@@ -184,7 +184,7 @@ class TuneRecordsTest {
   }
 
   @Test
-  void shouldSayHowManyBlocksWouldTell() {
+  void shouldSayHowManyBlocksWouldDecide() {
     SimulatedTrials trials = new SimulatedTrials(3, 0.3).log(Variant.GROUP, 1_950_000);
     TuneResult result = tune("p99<2ms,20k/s", trials);
     assertEquals(Outcome.INCONCLUSIVE, result.outcome());

@@ -38,7 +38,7 @@ class TuneSessionIT {
   }
 
   @Test
-  void shouldKeepWhatItHasSeenAndClaimNoMore() throws Exception {
+  void shouldStoreItsLoadsAndClaimNoUnverifiedResult() throws Exception {
     try (DiskFolder folder = new DiskFolder()) {
       Path out = folder.path().resolve("out");
       SessionOptions session =

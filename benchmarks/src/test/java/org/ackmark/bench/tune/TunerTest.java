@@ -17,8 +17,8 @@ class TunerTest {
   private static final long MINUTE_NS = 60_000_000_000L;
   private static final double SYNC_NS = 200_000;
   private static final double NOISE = 0.1;
-  private static final Candidates.Ground GROUND =
-      new Candidates.Ground(SYNC_NS, null, 4096, Optional.empty(), true);
+  private static final Candidates.Facts FACTS =
+      new Candidates.Facts(SYNC_NS, null, 4096, Optional.empty(), true);
 
   private static TuningResult tune(String requirement, SimulatedTrials trials) {
     return tune(requirement, trials, Optional.empty());
@@ -26,7 +26,7 @@ class TunerTest {
 
   private static TuningResult tune(
       String requirement, SimulatedTrials trials, Optional<WalOptions> inUse) {
-    Candidates candidates = Candidates.of(Requirement.parse(requirement), GROUND, inUse);
+    Candidates candidates = Candidates.of(Requirement.parse(requirement), FACTS, inUse);
     return trials.tune(candidates, 5 * MINUTE_NS, Map.of());
   }
 
@@ -55,13 +55,13 @@ class TunerTest {
   }
 
   @Test
-  void shouldNotTellWhereTheIntervalStraddlesTheLimit() {
+  void shouldBeInconclusiveIfTheIntervalIncludesTheLimit() {
     SimulatedTrials trials = new SimulatedTrials(3, 0.3).log(Variant.GROUP, 2_000_000);
     assertEquals(Outcome.INCONCLUSIVE, tune("p99<2ms,20k/s", trials).outcome());
   }
 
   @Test
-  void shouldHardlyEverSayMetOfWhatIsNot() {
+  void shouldRarelyAcceptASettingThatMissesTheObjective() {
     int wrong = 0;
     for (int seed = 0; seed < 200; seed++) {
       SimulatedTrials trials = new SimulatedTrials(seed, 0.2).log(Variant.MMAP_GROUP, 2_000_001);
@@ -82,7 +82,7 @@ class TunerTest {
     assertEquals(Outcome.NOT_MET, tuning.outcome());
     assertEquals(Variant.DIRECT, tuning.best().candidate().options().variant());
     assertEquals(Variant.ASYNC, tuning.looser().orElseThrow().candidate().options().variant());
-    assertTrue(tuning.looser().orElseThrow().attempt().p99Ns() < 100_000);
+    assertTrue(tuning.looser().orElseThrow().trial().p99Ns() < 100_000);
   }
 
   @Test
@@ -119,7 +119,7 @@ class TunerTest {
     TuningResult tuning = tune("p99<2ms", trials);
     assertEquals(Outcome.MET, tuning.outcome());
     assertEquals(Variant.GROUP_DIRECT, tuning.best().candidate().options().variant());
-    long rate = tuning.best().entrant().ratePerSecond();
+    long rate = tuning.best().finalist().ratePerSecond();
     assertTrue(rate > 160_000 && rate <= 200_000, "rate=" + rate);
   }
 
@@ -128,29 +128,30 @@ class TunerTest {
     SimulatedTrials trials =
         new SimulatedTrials(13, 0.02).log(Variant.GROUP, 1_000_000).capacity(Variant.GROUP, 60_000);
     TuningResult tuning = tune("p99<2ms", trials);
-    assertTrue(tuning.best().entrant().ratePerSecond() > 50_000, tuning.best()::toString);
+    assertTrue(tuning.best().finalist().ratePerSecond() > 50_000, tuning.best()::toString);
     assertTrue(trials.rates.getFirst() < 30_000, trials.rates::toString);
     long beyond = trials.rates.stream().filter(rate -> rate > 120_000).count();
     assertTrue(beyond <= 2, trials.rates::toString);
   }
 
   @Test
-  void shouldNotLeapToARateThatNothingSpeaksFor() {
+  void shouldNotJumpToARateWithoutEvidence() {
     SimulatedTrials trials =
         new SimulatedTrials(15, 0.02).log(Variant.GROUP, 1_000_000).capacity(Variant.GROUP, 60_000);
-    trials.tune("p99<2ms", GROUND, 5 * MINUTE_NS / 2);
+    trials.tune("p99<2ms", FACTS, 5 * MINUTE_NS / 2);
     long tried = trials.rates.subList(0, 4).stream().mapToLong(Long::longValue).max().orElse(0);
     assertTrue(trials.rates.get(4) < 2 * tried, trials.rates::toString);
   }
 
   @Test
-  void shouldNotLoadWhoSyncsForEachCommitWithMoreThanTheDeviceDoes() {
+  void shouldNotLoadPerCommitSyncAboveTheDevicesSyncRate() {
     SimulatedTrials trials = new SimulatedTrials(16, 0.02).log(Variant.GROUP, 1_000_000);
     trials.capacity(Variant.SYNC, 5_000);
-    trials.tune("p99<2ms", GROUND, 10 * MINUTE_NS);
+    trials.tune("p99<2ms", FACTS, 10 * MINUTE_NS);
     assertTrue(
-        trials.most(Variant.SYNC) <= 1.05 * 1e9 / SYNC_NS, "rate=" + trials.most(Variant.SYNC));
-    assertTrue(trials.most(Variant.SYNC) > 0, "it was not tried");
+        trials.maxRate(Variant.SYNC) <= 1.05 * 1e9 / SYNC_NS,
+        "rate=" + trials.maxRate(Variant.SYNC));
+    assertTrue(trials.maxRate(Variant.SYNC) > 0, "it was not tried");
   }
 
   @Test
@@ -161,13 +162,13 @@ class TunerTest {
               .log(Variant.GROUP, 1_000_000)
               .capacity(Variant.GROUP, 60_000)
               .hiccup(hiccup);
-      long rate = tune("p99<2ms", trials).best().entrant().ratePerSecond();
+      long rate = tune("p99<2ms", trials).best().finalist().ratePerSecond();
       assertTrue(rate > 45_000 && rate <= 60_000, "hiccup=" + hiccup + " rate=" + rate);
     }
   }
 
   @Test
-  void shouldMeetNothingWithARateThatIsNotHeld() {
+  void shouldNotMeetTheObjectiveIfTheRateIsMissed() {
     SimulatedTrials trials =
         new SimulatedTrials(9, 0).log(Variant.GROUP, 1_000_000).capacity(Variant.GROUP, 10_000);
     trials.capacity(Variant.GROUP_DIRECT, 10_000).capacity(Variant.MMAP_GROUP, 10_000);
@@ -185,7 +186,7 @@ class TunerTest {
   }
 
   @Test
-  void shouldGiveUpWhereLoadsTakeForEver() {
+  void shouldGiveUpIfLoadsNeverEnd() {
     SimulatedTrials trials = new SimulatedTrials(11, 0).log(Variant.GROUP, 1_000_000);
     TuningResult tuning = tune("p99<2ms,5k/s", trials.overheadS(60));
     assertTrue(trials.loads < 6, "loads=" + trials.loads);
@@ -198,7 +199,7 @@ class TunerTest {
     SimulatedTrials trials =
         new SimulatedTrials(12, 0).log(Variant.GROUP, 1_500_000).log(Variant.MMAP_GROUP, 900_000);
     Requirement asked = Requirement.parse("p99<2ms,2k/s");
-    Candidates candidates = Candidates.of(asked, GROUND, Optional.empty());
+    Candidates candidates = Candidates.of(asked, FACTS, Optional.empty());
     Candidate broken = Candidate.of(WalOptions.of(Variant.MMAP_GROUP));
     TuningResult tuning = trials.tune(candidates, 5 * MINUTE_NS, Map.of(broken, "lost 3 records"));
     assertEquals(Variant.GROUP, tuning.best().candidate().options().variant());

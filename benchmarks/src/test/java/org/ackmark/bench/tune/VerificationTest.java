@@ -68,7 +68,7 @@ class VerificationTest {
   }
 
   @Test
-  void shouldTellAStallAtTheEndOfTheWindowFromAnOverload() {
+  void shouldDistinguishAFinalStallFromAnOverload() {
     Latency stalled = new Latency(MS / 5, 55 * MS, null, 60 * MS, "too few values");
     Latency overloaded = new Latency(30 * MS, 59 * MS, null, 60 * MS, "too few values");
     assertTrue(SettingLoad.isAllowedStall(60 * MS, stalled, EASY.slo()));
@@ -81,6 +81,6 @@ class VerificationTest {
   void shouldNotTakeTooFewValuesForAnEndlessWait() {
     Latency few = new Latency(MS, null, null, 3 * MS, "too few values");
     assertEquals(3 * MS, new SettingLoad(0, 500, few, null, false).ns(Slo.Figure.P99));
-    assertEquals(SettingLoad.FOR_EVER_NS, SettingLoad.stopped(500).ns(Slo.Figure.P99));
+    assertEquals(SettingLoad.FAILED_NS, SettingLoad.stopped(500).ns(Slo.Figure.P99));
   }
 }

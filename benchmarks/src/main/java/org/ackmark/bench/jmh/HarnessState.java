@@ -12,22 +12,22 @@ import org.openjdk.jmh.infra.IterationParams;
 import org.openjdk.jmh.runner.IterationType;
 
 /**
- * The common part of the benchmarks' states. Opens the rig from the JVM's assignment, or from the
- * state's own parameters if started by hand. Runs each iteration as a whole, or in turns with the
- * logs of other JVMs.
+ * The common part of the benchmarks' states. Opens the harness from the JVM's assignment, or from
+ * the state's own parameters if started by hand. Runs each iteration as a whole, or in turns with
+ * the logs of other JVMs.
  */
-class RigState {
+class HarnessState {
   /** The folder for benchmarks that are started by hand; default is the current directory. */
   private static final String DIRECTORY_PROPERTY = "ackmark.dir";
 
   private Path workspace; // null unless started by hand
   private Path table; // socket of the turn table; null if there are no turns
-  private Rig rig;
+  private Harness harness;
   private TurnTaker turns; // null unless the next or current iteration runs in turns
   private boolean warmingUp;
 
   interface Opener {
-    Rig open(Assignment assignment) throws Exception;
+    Harness open(Assignment assignment) throws Exception;
   }
 
   final Assignment assignment(Function<String, Assignment> byHand) throws Exception {
@@ -40,19 +40,19 @@ class RigState {
     return byHand.apply(workspace.toString());
   }
 
-  final void openRig(Function<String, Assignment> byHand, Opener opener) throws Exception {
+  final void openHarness(Function<String, Assignment> byHand, Opener opener) throws Exception {
     Assignment assignment = assignment(byHand);
     table = assignment.turns() == null ? null : Path.of(assignment.turns());
-    rig = opener.open(assignment);
+    harness = opener.open(assignment);
   }
 
-  final Rig rig() {
-    return rig;
+  final Harness harness() {
+    return harness;
   }
 
-  final void closeRig() throws Exception {
-    try (Rig _ = rig) {
-      rig = null;
+  final void closeHarness() throws Exception {
+    try (Harness _ = harness) {
+      harness = null;
     } finally {
       if (workspace != null) {
         Folders.delete(workspace);
@@ -61,10 +61,10 @@ class RigState {
   }
 
   final void begin(IterationParams params, ClosedLoad load) throws IOException {
-    rig.begin(params);
+    harness.begin(params);
     warmingUp = params.getType() == IterationType.WARMUP;
     if (turns == null) {
-      rig.meter().resume();
+      harness.meter().resume();
       load.start();
     } else {
       turns.start(slicesOf(load));
@@ -72,7 +72,7 @@ class RigState {
   }
 
   private Slices slicesOf(ClosedLoad load) {
-    Meter meter = rig.meter();
+    Meter meter = harness.meter();
     return new Slices() {
       @Override
       public void begin() throws IOException {
@@ -98,16 +98,16 @@ class RigState {
   final void end(ClosedLoad load) throws IOException, InterruptedException {
     load.leave();
     if (turns == null) {
-      rig.meter().close();
-      rig.restore();
+      harness.meter().close();
+      harness.restore();
       load.drain();
     } else {
       turns.close();
       turns = null;
     }
-    rig.meter().finish();
+    harness.meter().finish();
     if (warmingUp) {
-      rig.foresee();
+      harness.forecast();
     }
     if (warmingUp && table != null) {
       turns = TurnTaker.join(table);

@@ -22,14 +22,14 @@ import org.ackmark.wal.io.FileMethod;
 
 /**
  * The measurement of one rate as an observation. The point's number of writers is the largest
- * number of records under way. Immutable.
+ * number of records in flight. Immutable.
  *
  * @param subject the log with the options that took effect
  * @param capacityPerSecond capacity of the log; 0 if not measured
  * @param number place in the run, counted from 0: each observation is a block of its own
  * @param lostCpuPercent share of the processor time that other processes used; null if not known
  */
-record LoadFigures(
+record LoadMetrics(
     LoadPlan plan,
     LogSpec subject,
     long ratePerSecond,

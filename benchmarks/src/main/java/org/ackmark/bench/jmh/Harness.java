@@ -13,12 +13,12 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.ackmark.bench.machine.MeasuredDirectory;
+import org.ackmark.bench.process.HelperThread;
 import org.ackmark.bench.replicas.Fault;
 import org.ackmark.bench.replicas.Outage;
 import org.ackmark.bench.replicas.Replicas;
 import org.ackmark.bench.replicas.Replication;
 import org.ackmark.bench.subject.Handicap;
-import org.ackmark.bench.subject.HelperThread;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.bench.subject.MeasuredLog;
 import org.ackmark.bench.subject.OpenedLog;
@@ -34,7 +34,7 @@ import org.openjdk.jmh.runner.IterationType;
  * A log under load, or a store on top of one, and everything that measuring it needs: its meter,
  * the thread that recycles its segments, and the background writer. For one thread.
  */
-final class Rig implements AutoCloseable {
+final class Harness implements AutoCloseable {
   private static final int MAX_PROBED_BYTES = 1 << 20;
   private static final long INTERVAL_NS = 1_000_000_000;
 
@@ -55,7 +55,7 @@ final class Rig implements AutoCloseable {
   private final BackgroundWriter backgroundWriter; // null for none
   private Outage outage; // null if no fault is planned
 
-  private Rig(Assignment assignment, OpenedLog opened) {
+  private Harness(Assignment assignment, OpenedLog opened) {
     MeasuredLog measured = assignment.log();
     Path directory = Path.of(measured.directory());
     Replicas replicas = opened.replicas();
@@ -113,17 +113,20 @@ final class Rig implements AutoCloseable {
     }
   }
 
-  static Rig ofLog(Assignment assignment) throws IOException, InterruptedException {
-    long mostBytes = assignment.warmUpBytes() + assignment.bytes();
-    System.setProperty("ackmark.expectedBytes", Long.toString(mostBytes)); // see LogProvider.open
-    return new Rig(assignment, OpenedLog.log(assignment.log(), Handicap.GIVEN::disk));
+  static Harness ofLog(Assignment assignment) throws IOException, InterruptedException {
+    long maxBytes = assignment.warmUpBytes() + assignment.bytes();
+    System.setProperty("ackmark.expectedBytes", Long.toString(maxBytes)); // see LogProvider.open
+    return new Harness(assignment, OpenedLog.log(assignment.log(), Handicap.GIVEN::disk));
   }
 
   /** Opens a store, and puts a value under each key. */
-  static Rig ofStore(Assignment assignment) throws Exception {
-    Rig rig = new Rig(assignment, OpenedLog.store(assignment.log(), Handicap.GIVEN::disk));
-    rig.keys().fill(rig.opened.store(), new Writer(assignment.log().recordBytes(), 0).value());
-    return rig;
+  static Harness ofStore(Assignment assignment) throws Exception {
+    Harness harness =
+        new Harness(assignment, OpenedLog.store(assignment.log(), Handicap.GIVEN::disk));
+    harness
+        .keys()
+        .fill(harness.opened.store(), new Writer(assignment.log().recordBytes(), 0).value());
+    return harness;
   }
 
   private static Supplier<OptionalLong> flushes(Path directory) {
@@ -190,10 +193,10 @@ final class Rig implements AutoCloseable {
   }
 
   /**
-   * Lets the replicas of a log predict the time of a commit, for all bytes under way in a single
+   * Lets the replicas of a log predict the time of a commit, for all bytes in flight in a single
    * write. The writers must be at rest.
    */
-  void foresee() throws IOException, InterruptedException {
+  void forecast() throws IOException, InterruptedException {
     if (opened.replicas() != null && opened.log() != null) {
       long bytes = (long) assignment.log().recordBytes() * assignment.writers();
       opened
@@ -220,7 +223,7 @@ final class Rig implements AutoCloseable {
   private static final class BackgroundWriter implements AutoCloseable {
     private static final int CHUNK_BYTES = 64 << 10;
     private static final long FILE_BYTES = 256L << 20;
-    private static final long LOOK_NS = 2_000_000;
+    private static final long POLL_INTERVAL_NS = 2_000_000;
     private static final long SYNC_EVERY_NS = 1_000_000_000;
 
     private final Path file;
@@ -253,7 +256,7 @@ final class Rig implements AutoCloseable {
       long dueNs = syncedNs;
       for (long at = 0; !self.stopped(); at = (at + CHUNK_BYTES) % FILE_BYTES) {
         while (!busy.getAsBoolean() && !self.stopped()) {
-          LockSupport.parkNanos(LOOK_NS);
+          LockSupport.parkNanos(POLL_INTERVAL_NS);
           dueNs = System.nanoTime();
         }
         channel.write(chunk.flip(), at);

@@ -1,4 +1,4 @@
-package org.ackmark.bench.subject;
+package org.ackmark.bench.process;
 
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;

@@ -11,12 +11,12 @@ import org.ackmark.wal.io.FileMethod;
  * The log that is compared with the floor. Immutable.
  *
  * @param log a built-in log
- * @param writers number of commits under way at the same time
+ * @param writers number of commits in flight at the same time
  */
-record Contest(LogSpec log, ThreadKind kind, int writers, int recordBytes) {
+record PairedLoad(LogSpec log, ThreadKind kind, int writers, int recordBytes) {
 
-  /** Whether a commit's time can be split: only if replicas acknowledge after a sync. */
-  boolean parted() {
+  /** Returns whether a commit's time can be split, which needs replicas that sync. */
+  boolean hasParts() {
     return log.replication().isPresent() && log.level() == Level.SYNCED;
   }
 

@@ -3,8 +3,8 @@ package org.ackmark.bench.jmh;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** The figures of a measured iteration besides JMH's score; they are JMH's secondary results. */
-public enum Figure {
+/** The metrics of a measured iteration besides JMH's score; they are JMH's secondary results. */
+public enum ForkMetric {
   COMMITS("commits", "commits"),
   /** Operations without a commit: gets, and appends without waiting for the acknowledgement. */
   OPERATIONS("operations", "operations"),
@@ -59,7 +59,7 @@ public enum Figure {
   private final String label;
   private final String unit;
 
-  Figure(String label, String unit) {
+  ForkMetric(String label, String unit) {
     this.label = label;
     this.unit = unit;
   }
@@ -72,7 +72,7 @@ public enum Figure {
     return unit;
   }
 
-  public static Optional<Figure> labelled(String label) {
+  public static Optional<ForkMetric> labelled(String label) {
     return Arrays.stream(values()).filter(f -> f.label.equals(label)).findFirst();
   }
 }
