@@ -50,8 +50,7 @@ record FioReport(String unavailable, List<FioComparison> comparisons) {
     }
     return comparisons.stream().anyMatch(c -> c.differs(AGREEMENT_PERCENT))
         ? "NOT verified: the probe and fio differ by more than %.0f %%%n"
-        : "inconclusive: the disk's speed changed by more than %.0f %% meanwhile; try when it is"
-            + " quiet%n";
+        : "inconclusive: the disk's speed changed by more than %.0f %%; retry when it is quiet%n";
   }
 
   /**

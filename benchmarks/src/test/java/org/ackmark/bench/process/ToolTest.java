@@ -104,6 +104,13 @@ class ToolTest {
     assertEquals(1_000_000, shell("head -c 1000000 /dev/zero " + stream, LONG).run().length());
   }
 
+  /** The child ends by SIGPIPE once the pipe is closed. */
+  @Test
+  void shouldNotWaitForAChildThatWritesWithoutEnd() throws Exception {
+    assertTrue(
+        shell("echo first; while echo more; do :; done &", LONG).run().startsWith("first\n"));
+  }
+
   @Test
   void shouldNotBlockOnDiscardedErrors() throws Exception {
     Tool tool = shell("head -c 1000000 /dev/zero >&2; echo end", LONG).discardingErrors();
