@@ -141,9 +141,9 @@ public final class CrashCommand extends RecordingCommand {
             .filter(each -> !each.isOurs())
             .flatMap(each -> Logs.foreign(each.foreignLog()).stream())
             .toList());
-    CrashNotes notebook = new CrashNotes(this::begin, this::progress);
+    CrashNotes notes = new CrashNotes(this::begin, this::progress);
     try (Interruption interruption = new Interruption()) {
-      return CrashSession.run(options, notebook, terminal.console(), interruption)
+      return CrashSession.run(options, notes, terminal.console(), interruption)
           .map(this::show)
           .orElse(ExitCode.REFUSED);
     }
@@ -163,7 +163,9 @@ public final class CrashCommand extends RecordingCommand {
     terminal.err().println(doing);
   }
 
-  /** Shows the progress; without a terminal as one line a minute, because a night is long. */
+  /**
+   * Shows the progress. Without a terminal it prints one line a minute, to keep long runs short.
+   */
   private synchronized void progress(String soFar) {
     terminal.overwrite(soFar);
     if (!terminal.interactive() && System.nanoTime() - lastPrintedNs >= MINUTE_NS) {

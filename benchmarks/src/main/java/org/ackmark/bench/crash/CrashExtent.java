@@ -7,9 +7,9 @@ import org.ackmark.bench.crash.lab.StateBudget;
 import org.ackmark.results.crash.CrashClass;
 
 enum CrashExtent {
-  /** Takes minutes. */
+  /** A short test that takes minutes. */
   QUICK,
-  /** Takes a night, to find rare losses. */
+  /** A test that takes a night, to find rare losses. */
   NIGHT;
 
   private static final long SECOND_NS = 1_000_000_000;
@@ -19,11 +19,11 @@ enum CrashExtent {
   }
 
   /**
-   * Returns the effort for each log in a class of crashes, on each real file system.
+   * Returns the budget for each log in a class of crashes, on each real file system.
    *
    * @param logs number of logs; fewer logs are tested longer
    */
-  StateBudget effort(CrashClass crashClass, int logs) {
+  StateBudget budget(CrashClass crashClass, int logs) {
     return switch (this) {
       case QUICK ->
           switch (crashClass) {
@@ -41,14 +41,14 @@ enum CrashExtent {
   }
 
   /**
-   * Returns the effort if there is a time limit for the whole run. The controls take some
+   * Returns the budget if there is a time limit for the whole run. The controls take some
    * additional time.
    *
+   * @param fileSystemCount number of real file systems
    * @param classes classes that share the time
-   * @param grounds number of real file systems
    */
-  static StateBudget effort(
-      CrashClass crashClass, int logs, int grounds, Set<CrashClass> classes, long totalNs) {
+  static StateBudget budget(
+      CrashClass crashClass, int logs, int fileSystemCount, Set<CrashClass> classes, long totalNs) {
     Set<CrashClass> sharing = EnumSet.noneOf(CrashClass.class);
     sharing.addAll(classes);
     if (sharing.contains(CrashClass.POWER)) {
@@ -60,7 +60,7 @@ enum CrashExtent {
         switch (crashClass) {
           case KILL -> 1; // all logs are killed together
           case SIMULATED -> logs;
-          case KERNEL, POWER -> (long) logs * Math.max(1, grounds);
+          case KERNEL, POWER -> (long) logs * Math.max(1, fileSystemCount);
         };
     return StateBudget.ofTime(Math.max(1, ns / parts));
   }

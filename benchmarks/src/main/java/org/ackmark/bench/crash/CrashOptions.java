@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.ackmark.bench.crash.driver.Driver;
-import org.ackmark.bench.crash.lab.CrashSubject;
+import org.ackmark.bench.crash.lab.Lab;
 import org.ackmark.bench.crash.lab.StateBudget;
 import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.session.SessionOptions;
@@ -24,8 +24,8 @@ import org.ackmark.results.crash.CrashClass;
  *     are available
  * @param like a directory whose file system to imitate
  * @param diskBytes size of the disk for each file system; empty for the smallest
- * @param states number of states for each log and class, instead of the extent's effort
- * @param timeNs approximate time for the whole run, instead of the extent's effort
+ * @param states number of states for each log and class, instead of the extent's budget
+ * @param timeNs approximate time for the whole run, instead of the extent's budget
  */
 record CrashOptions(
     SessionOptions session,
@@ -46,20 +46,22 @@ record CrashOptions(
     fileSystems = List.copyOf(fileSystems);
   }
 
-  List<? extends CrashSubject> anySubjects() {
+  List<? extends Lab.Subject> anySubjects() {
     return driver.isPresent() ? List.of(driver.get()) : subjects;
   }
 
   /**
-   * Returns the effort for each log in a class, on each of the real file systems.
+   * Returns the budget for each log in a class, on each of the real file systems.
    *
    * @param tried the classes that share the time
    */
-  StateBudget effort(CrashClass crashClass, int grounds, Set<CrashClass> tried) {
+  StateBudget budget(CrashClass crashClass, int fileSystemCount, Set<CrashClass> tried) {
     int logs = Math.max(1, subjects.size());
     return states
         .map(StateBudget::ofStates)
-        .or(() -> timeNs.map(total -> CrashExtent.effort(crashClass, logs, grounds, tried, total)))
-        .orElseGet(() -> extent.effort(crashClass, logs));
+        .or(() ->
+            timeNs.map(
+                total -> CrashExtent.budget(crashClass, logs, fileSystemCount, tried, total)))
+        .orElseGet(() -> extent.budget(crashClass, logs));
   }
 }

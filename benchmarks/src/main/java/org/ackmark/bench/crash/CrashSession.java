@@ -22,24 +22,24 @@ import org.ackmark.results.crash.CrashRow;
 import org.ackmark.results.environment.Kernel;
 import org.ackmark.results.files.RunDirectory;
 
-/** Runs one crash lab after another. For one thread, once. */
+/** Runs the labs one after another, and stores their results. For one thread, once. */
 final class CrashSession implements Experiment {
   private static final int METHOD_VERSION = 1;
   private static final String FAILED = "failed";
 
-  /** Lists the rows that were cut short, which a continued run repeats. */
+  /** The file that lists interrupted rows, which a resumed run repeats. */
   private static final String CUT_SHORT = "cut-short.json";
 
   private final CrashOptions options;
-  private final CrashNotes notebook;
+  private final CrashNotes notes;
   private Recording recording; // null until the first lab can start
 
   /** The outcome of a run: its folder, its status and its results. */
   record Ended(Path results, RunStatus status, CrashResult result) {}
 
-  private CrashSession(CrashOptions options, CrashNotes notebook) {
+  private CrashSession(CrashOptions options, CrashNotes notes) {
     this.options = options;
-    this.notebook = notebook;
+    this.notes = notes;
   }
 
   /**
@@ -49,10 +49,10 @@ final class CrashSession implements Experiment {
    * @return the outcome; empty if the doctor refused to time commits, and nothing was recorded
    */
   static Optional<Ended> run(
-      CrashOptions options, CrashNotes notebook, RunConsole console, Interruption interruption)
+      CrashOptions options, CrashNotes notes, RunConsole console, Interruption interruption)
       throws IOException, InterruptedException {
     Labs.require(options);
-    CrashSession session = new CrashSession(options, notebook);
+    CrashSession session = new CrashSession(options, notes);
     try {
       return RecordedSession.run(options.session(), session, console, interruption)
           .map(recorded -> session.ended(recorded.run()));
@@ -82,7 +82,10 @@ final class CrashSession implements Experiment {
     return 0; // depends on the duration; a lab reports a full disk
   }
 
-  /** The loss of data does not depend on how busy the machine is, but the cost of commits does. */
+  /**
+   * Returns whether commits are timed. Their cost depends on how busy the machine is; losses do
+   * not.
+   */
   @Override
   public boolean isTimed() {
     return options.costNs() > 0;
@@ -93,12 +96,12 @@ final class CrashSession implements Experiment {
     this.recording = recording;
     List<LabWork<?>> labs = Labs.of(options, recording.work(), recording.results().file(FAILED));
     recall(recording.results());
-    List<CrashRow> earlier = notebook.rows();
-    notebook.keptBy(this::keepSoFar);
+    List<CrashRow> earlier = notes.rows();
+    notes.onChange(this::keepSoFar);
     keepSoFar();
     Files.deleteIfExists(recording.results().file(CUT_SHORT));
     for (LabWork<?> work : labs) {
-      work.run(earlier, notebook);
+      work.run(earlier, notes);
     }
     return ExperimentEnd.COMPLETE;
   }
@@ -112,13 +115,13 @@ final class CrashSession implements Experiment {
           earlier.rows().stream()
               .filter(row -> cutShort.stream().noneMatch(row::isSameCase))
               .toList();
-      rows.forEach(notebook::add);
+      rows.forEach(notes::add);
       earlier.failures().stream()
           .filter(failure -> rows.stream().anyMatch(failure::of))
-          .forEach(notebook::add);
-      earlier.controls().forEach(notebook::add);
+          .forEach(notes::add);
+      earlier.controls().forEach(notes::add);
     }
-    notebook.confirm();
+    notes.confirm();
   }
 
   /** Stores the findings so far, so that a crash of this process loses at most one row. */
@@ -134,17 +137,17 @@ final class CrashSession implements Experiment {
             kernel.name() + " " + kernel.release(),
             run.endedAt(),
             Parameters.none(),
-            notebook.rows(),
-            notebook.controls(),
-            notebook.failures(),
-            notebook.costs());
+            notes.rows(),
+            notes.controls(),
+            notes.failures(),
+            notes.costs());
     CrashResult.write(recording.results(), List.of(result));
     return result;
   }
 
   private void keepCutShort() {
-    if (recording != null && !notebook.cutShort().isEmpty()) {
-      recording.results().write(CUT_SHORT, notebook.cutShort());
+    if (recording != null && !notes.cutShort().isEmpty()) {
+      recording.results().write(CUT_SHORT, notes.cutShort());
     }
   }
 }

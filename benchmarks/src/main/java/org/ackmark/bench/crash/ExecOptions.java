@@ -65,12 +65,12 @@ final class ExecOptions {
 
   @Mixin private DoctorStrictness doctor;
 
-  /** Returns for how long to time commits; 0 for not at all. */
+  /** Returns how long to time commits; 0 if they are not timed. */
   long costNs() {
     return cost ? COST_NS : 0;
   }
 
-  /** Returns when not to time commits. */
+  /** Returns the options that decide when the doctor refuses to time commits. */
   DoctorStrictness doctor() {
     if (!cost) {
       requireWith("--cost", "--strict", "--allow-busy");

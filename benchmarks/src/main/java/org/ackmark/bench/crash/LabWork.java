@@ -4,27 +4,25 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Set;
 import org.ackmark.bench.crash.lab.CrashNotes;
-import org.ackmark.bench.crash.lab.CrashSubject;
 import org.ackmark.bench.crash.lab.Lab;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashRow;
 
 /**
- * The task of a lab in a run.
+ * One lab with the subjects that it crashes in a run.
  *
- * @param classes the classes for which it adds a row for each subject; none if it is not possible
- *     here
+ * @param classes the classes for which it adds a row for each subject; empty if it adds none
  * @param fileSystem name of the file system in its rows
  */
-record LabWork<S extends CrashSubject>(
+record LabWork<S extends Lab.Subject>(
     String title, Lab<S> lab, List<S> subjects, Set<CrashClass> classes, String fileSystem) {
   /** Crashes the subjects for which a row is missing. Blocks until all are done. */
-  void run(List<CrashRow> rows, CrashNotes notebook) throws IOException, InterruptedException {
+  void run(List<CrashRow> rows, CrashNotes notes) throws IOException, InterruptedException {
     List<S> rest = subjects.stream().filter(subject -> !isDone(subject, rows)).toList();
     if (!rest.isEmpty()) {
-      notebook.begin(title);
-      lab.run(rest, notebook);
-      notebook.confirm();
+      notes.begin(title);
+      lab.run(rest, notes);
+      notes.confirm();
     }
   }
 

@@ -8,13 +8,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import org.ackmark.bench.crash.driver.Driver;
-import org.ackmark.bench.crash.driver.DriverCosts;
 import org.ackmark.bench.crash.driver.DriverKills;
 import org.ackmark.bench.crash.killed.KillLab;
 import org.ackmark.bench.crash.lab.Lab;
 import org.ackmark.bench.crash.lab.StateBudget;
 import org.ackmark.bench.crash.lab.TestedLog;
-import org.ackmark.bench.crash.simulated.FaultLab;
 import org.ackmark.bench.crash.simulated.SimulatedLab;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.machine.KernelFiles;
@@ -51,25 +49,24 @@ final class Labs {
     Set<CrashClass> tried = tried(options);
     List<LabWork<?>> labs = new ArrayList<>();
     if (options.costNs() > 0) {
+      Path folder = work.folder("cost").resolve("files");
       labs.add(
           new LabWork<>(
               "commits are timed in " + work.path(),
-              new DriverCosts(work.folder("cost").resolve("files"), options.costNs()),
+              (drivers, notes) ->
+                  notes.add(drivers.getFirst().measureCost(folder, options.costNs())),
               options.driver().stream().toList(),
               Set.of(), // it adds no row
               ""));
     }
     if (wants(options, CrashClass.KILL)) {
-      labs.add(killed(options, work, options.effort(CrashClass.KILL, 0, tried), failed));
+      labs.add(killed(options, work, options.budget(CrashClass.KILL, 0, tried), failed));
     }
     if (wants(options, CrashClass.SIMULATED)) {
-      labs.add(simulated(options, "simulated disks fail", new FaultLab(options.seed())));
-      labs.add(
-          simulated(
-              options,
-              "power is cut on simulated disks",
-              new SimulatedLab(
-                  options.seed(), options.effort(CrashClass.SIMULATED, 0, tried), failed)));
+      SimulatedLab lab =
+          new SimulatedLab(options.seed(), options.budget(CrashClass.SIMULATED, 0, tried), failed);
+      labs.add(simulated(options, "simulated disks fail", lab.ofFaults()));
+      labs.add(simulated(options, "power is cut on simulated disks", lab));
     }
     if (wants(options, CrashClass.KERNEL) || wants(options, CrashClass.POWER)) {
       RealFileSystems.add(options, tried, work, failed, labs);
@@ -78,7 +75,7 @@ final class Labs {
   }
 
   private static LabWork<?> killed(
-      CrashOptions options, WorkDirectory work, StateBudget effort, Path failed)
+      CrashOptions options, WorkDirectory work, StateBudget budget, Path failed)
       throws IOException {
     String title = "processes are killed";
     String fileSystem = MeasuredDirectory.of(work.path(), KernelFiles.live()).fileSystem();
@@ -86,17 +83,17 @@ final class Labs {
     Set<CrashClass> kill = Set.of(CrashClass.KILL);
     if (options.driver().isPresent()) {
       Driver driver = options.driver().get();
-      String missing = driver.isolation().missing();
+      String missing = driver.missingIsolation();
       return new LabWork<>(
           missing.isEmpty() ? title : title + "; " + missing,
-          new DriverKills(folder, fileSystem, options.seed(), effort),
+          new DriverKills(folder, fileSystem, options.seed(), budget),
           List.of(driver),
           kill,
           fileSystem);
     }
     SplittableRandom random = new SplittableRandom(options.seed());
-    Lab<TestedLog> deaths = new KillLab(folder, fileSystem, random, effort, failed);
-    return new LabWork<>(title, deaths, options.subjects(), kill, fileSystem);
+    Lab<TestedLog> kills = new KillLab(folder, fileSystem, random, budget, failed);
+    return new LabWork<>(title, kills, options.subjects(), kill, fileSystem);
   }
 
   private static LabWork<?> simulated(CrashOptions options, String title, Lab<TestedLog> lab) {

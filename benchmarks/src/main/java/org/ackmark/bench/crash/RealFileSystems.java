@@ -6,7 +6,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.ackmark.bench.crash.lab.CrashSubject;
 import org.ackmark.bench.crash.lab.Lab;
 import org.ackmark.bench.crash.lab.StateBudget;
 import org.ackmark.bench.crash.power.PowerLab;
@@ -26,11 +25,11 @@ final class RealFileSystems {
 
   /** Returns what is missing to test the named file systems here; empty if nothing is. */
   static Optional<String> missing(CrashOptions options) {
-    return missing(grounds(options));
+    return missing(specs(options));
   }
 
-  private static Optional<String> missing(List<FileSystemLike> grounds) {
-    List<FileSystemType> types = grounds.stream().map(FileSystemLike::type).toList();
+  private static Optional<String> missing(List<FileSystemLike> specs) {
+    List<FileSystemType> types = specs.stream().map(FileSystemLike::type).toList();
     return LabRequirements.missing(types.isEmpty() ? List.of(FileSystemType.EXT4) : types);
   }
 
@@ -42,43 +41,42 @@ final class RealFileSystems {
       Path failed,
       List<LabWork<?>> labs)
       throws IOException {
-    List<FileSystemLike> grounds = grounds(options);
-    Optional<String> missing = missing(grounds);
+    List<FileSystemLike> specs = specs(options);
+    Optional<String> missing = missing(specs);
     if (missing.isPresent()) {
       String title = "power is not cut on real file systems: " + missing.get();
-      labs.add(
-          new LabWork<>(title, (subjects, notebook) -> {}, options.anySubjects(), Set.of(), ""));
+      labs.add(new LabWork<>(title, (subjects, notes) -> {}, options.anySubjects(), Set.of(), ""));
       return;
     }
     Path folder = work.folder("power").resolve("lab");
-    StateBudget effort = options.effort(CrashClass.POWER, grounds.size(), tried);
-    for (FileSystemLike ground : grounds) {
-      PowerLab lab = new PowerLab(options.seed(), effort, ground, folder, failed);
+    StateBudget budget = options.budget(CrashClass.POWER, specs.size(), tried);
+    for (FileSystemLike spec : specs) {
+      PowerLab lab = new PowerLab(options.seed(), budget, spec, folder, failed);
       labs.add(
           options.driver().isPresent()
-              ? work(ground, lab.ofDrivers(), List.of(options.driver().get()))
-              : work(ground, lab, options.subjects()));
+              ? work(spec, lab.ofDrivers(), List.of(options.driver().get()))
+              : work(spec, lab, options.subjects()));
     }
   }
 
-  private static <S extends CrashSubject> LabWork<S> work(
-      FileSystemLike ground, Lab<S> lab, List<S> subjects) {
+  private static <S extends Lab.Subject> LabWork<S> work(
+      FileSystemLike spec, Lab<S> lab, List<S> subjects) {
     return new LabWork<>(
-        "power is cut on " + text(ground),
+        "power is cut on " + text(spec),
         lab,
         subjects,
         Set.of(CrashClass.KERNEL, CrashClass.POWER),
-        ground.type().text());
+        spec.type().text());
   }
 
-  private static String text(FileSystemLike ground) {
-    return ground.type().text()
-        + (ground.differences().isEmpty()
+  private static String text(FileSystemLike spec) {
+    return spec.type().text()
+        + (spec.differences().isEmpty()
             ? ""
-            : " (but not " + String.join(", ", ground.differences()) + ")");
+            : " (but not " + String.join(", ", spec.differences()) + ")");
   }
 
-  private static List<FileSystemLike> grounds(CrashOptions options) {
+  private static List<FileSystemLike> specs(CrashOptions options) {
     List<FileSystemLike> smallest =
         options.like().isPresent()
             ? List.of(FileSystemLike.of(options.like().get()))
@@ -87,19 +85,17 @@ final class RealFileSystems {
                 .toList();
     return options.diskBytes().isEmpty()
         ? smallest
-        : smallest.stream().map(ground -> sized(ground, options.diskBytes().get())).toList();
+        : smallest.stream().map(spec -> sized(spec, options.diskBytes().get())).toList();
   }
 
-  private static FileSystemLike sized(FileSystemLike ground, long bytes) {
-    if (bytes < ground.sizeBytes()) {
+  private static FileSystemLike sized(FileSystemLike spec, long bytes) {
+    if (bytes < spec.sizeBytes()) {
       throw new UsageException(
           "--size is %s, must be at least %s for %s"
               .formatted(
-                  Quantity.ofBytes(bytes),
-                  Quantity.ofBytes(ground.sizeBytes()),
-                  ground.type().text()));
+                  Quantity.ofBytes(bytes), Quantity.ofBytes(spec.sizeBytes()), spec.type().text()));
     }
-    return ground.ofSize(bytes / BLOCK_BYTES * BLOCK_BYTES);
+    return spec.ofSize(bytes / BLOCK_BYTES * BLOCK_BYTES);
   }
 
   private static List<FileSystemType> types(List<String> names) {

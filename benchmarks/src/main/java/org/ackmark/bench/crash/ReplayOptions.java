@@ -93,7 +93,9 @@ final class ReplayOptions {
         return ExitCode.OK;
       }
       if (stored.isOfDriver()) {
-        stored.driver().tryOut(folder.resolve("tried")); // else a missing driver looks like a loss
+        stored
+            .driver()
+            .tryOut(folder.resolve("tried")); // otherwise a missing driver would look like a loss
       }
       return report(stored.note().found(), stored.again(folder.resolve("state")), terminal);
     }
@@ -164,7 +166,10 @@ final class ReplayOptions {
     }
   }
 
-  /** {@code then} is what was found in the stored state, not in another one of its run. */
+  /**
+   * Prints the stored finding and the new one. The stored one is omitted if another state of the
+   * run was chosen.
+   */
   private ExitCode report(String then, RecoveryFinding now, Terminal terminal) {
     String text =
         now.detail().isEmpty() ? "every record is there, up to lsn=" + now.lsn() : now.detail();
@@ -172,6 +177,6 @@ final class ReplayOptions {
       terminal.out().println("then: " + then);
     }
     terminal.out().println("now:  " + text);
-    return now.sound() ? ExitCode.OK : ExitCode.DATA_LOST;
+    return now.valid() ? ExitCode.OK : ExitCode.DATA_LOST;
   }
 }

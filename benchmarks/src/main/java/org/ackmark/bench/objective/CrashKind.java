@@ -4,13 +4,13 @@ import org.ackmark.bench.input.Label;
 import org.ackmark.bench.input.Rule;
 import org.ackmark.results.crash.CrashClass;
 
-/** What may happen while writes are acknowledged. Each takes all that those before it do. */
+/** The kind of crash that a requirement names. Each loses at least as much as those before it. */
 public enum CrashKind implements Label {
-  /** The process is killed; the kernel goes on. */
+  /** The process is killed; the kernel keeps running. */
   PROCESS(CrashClass.KILL, "the process is killed"),
-  /** The kernel dies; the device keeps what it was given. */
+  /** The kernel crashes; the device keeps all writes that it had received. */
   KERNEL(CrashClass.KERNEL, "the kernel dies"),
-  /** The power fails, and the device's volatile cache is gone too. */
+  /** The power fails, and the device's volatile cache is lost too. */
   POWER(CrashClass.POWER, "the power fails");
 
   private final CrashClass crashClass;
@@ -31,13 +31,13 @@ public enum CrashKind implements Label {
     return this == POWER || other.compareTo(crashClass) <= 0;
   }
 
-  /** What happens, to follow "when". */
+  /** Describes the crash as a clause, to follow "when". */
   public String happens() {
     return happens;
   }
 
   /**
-   * The crash of that {@link #label}.
+   * Parses a {@link #label}, in any case.
    *
    * @throws IllegalArgumentException whose message completes a sentence that begins with the
    *     option's name

@@ -15,11 +15,11 @@ import org.ackmark.quorum.Quorum;
 import org.ackmark.wal.Level;
 
 /**
- * On how many machines the log is to be kept, and how many of them fail together. Immutable.
+ * The number of replicas of a log, and how many of them fail together. Immutable.
  *
  * @param w how many must acknowledge a record; empty for a majority
  * @param failures how many fail at once
- * @param placement where they are while settings are measured
+ * @param placement where the replicas run while settings are measured
  */
 public record ReplicaTerms(int n, OptionalInt w, Failures failures, Placement placement) {
   private static final int MIN_REPLICAS = 2;
@@ -28,7 +28,7 @@ public record ReplicaTerms(int n, OptionalInt w, Failures failures, Placement pl
 
   public enum Failures {
     ONE,
-    /** All of them, as when a data centre loses its power. */
+    /** All replicas fail, as when a data centre loses its power. */
     ALL
   }
 
@@ -67,7 +67,7 @@ public record ReplicaTerms(int n, OptionalInt w, Failures failures, Placement pl
     return new ReplicaTerms(n, OptionalInt.of(w), failures, placement);
   }
 
-  /** The ways to acknowledge that are looked at, the cheapest first. */
+  /** Returns a replication for each acknowledgement level, the cheapest first. */
   public List<Replication> replications() {
     List<Replication> all = new ArrayList<>();
     for (Level level : Level.values()) {
@@ -83,15 +83,15 @@ public record ReplicaTerms(int n, OptionalInt w, Failures failures, Placement pl
   }
 
   /**
-   * Whether an acknowledged record is there after that crash: on the machines that failed, as it
-   * was synced far enough, or on another that has it.
+   * Returns whether an acknowledged record survives the crash: on the failed machines, because it
+   * was synced, or on another replica.
    */
   public boolean keeps(LogSpec log, CrashKind crash) {
     return crash.crashClass().coveredBy(log.guarantee())
         || failures == Failures.ONE && log.replication().orElseThrow().quorum().w() > 1;
   }
 
-  /** What happens, to follow "when". */
+  /** Describes the crash as a clause, to follow "when". */
   String happens(CrashKind crash) {
     String whose = failures == Failures.ONE ? "one machine" : "all " + n + " machines";
     return switch (crash) {
@@ -101,7 +101,7 @@ public record ReplicaTerms(int n, OptionalInt w, Failures failures, Placement pl
     };
   }
 
-  /** What a reader must know of an answer, a sentence each. */
+  /** Returns the caveats of an answer, one sentence each. */
   public List<String> notes(Replication replication) {
     List<String> notes = new ArrayList<>();
     if (placement != Placement.HOSTS) {
@@ -118,7 +118,7 @@ public record ReplicaTerms(int n, OptionalInt w, Failures failures, Placement pl
     return notes;
   }
 
-  /** To follow "on". */
+  /** Describes the replicas, to follow "on". */
   String inWords() {
     return "%s replicas, of which %s"
         .formatted(this, failures == Failures.ONE ? "one fails" : "all fail");

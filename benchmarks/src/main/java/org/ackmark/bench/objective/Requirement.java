@@ -18,14 +18,14 @@ import org.ackmark.results.crash.LossBound;
 import org.ackmark.wal.WalOptions;
 
 /**
- * What somebody demands of a log: response times, a rate, and what may be lost in which crash.
- * Immutable.
+ * A user's requirement for a log: response times, a rate, and the tolerated loss in a kind of
+ * crash. Immutable.
  *
- * @param ratePerSecond what has to be held; empty for as much as the bounds allow
- * @param mostLost of acknowledged writes, in such a crash
- * @param crash the worst that is to be reckoned with
- * @param replicas on how many machines the log is kept; empty for one
- * @param recoverWithinNs how long the log may take to come back after a crash; empty for any time
+ * @param ratePerSecond the rate to sustain; empty for the highest that the bounds allow
+ * @param mostLost the tolerated loss of acknowledged writes in such a crash
+ * @param crash the worst crash to consider
+ * @param replicas the machines on which the log is kept; empty for one
+ * @param recoverWithinNs the longest recovery time; empty for no limit
  */
 public record Requirement(
     Optional<Slo> slo,
@@ -40,9 +40,8 @@ public record Requirement(
   private static final Pattern BARE_RATE = Pattern.compile("\\s*-?[0-9.]+\\s*[kM]?/s\\s*");
 
   /**
-   * Reads all of it from one text: parts separated by commas, in any order, such as {@code
-   * p99<2ms,max<50ms,20k/s,lose 10ms,survive kernel}. What isn't said is: lose nothing, survive
-   * power.
+   * Parses parts separated by commas, in any order, such as {@code p99<2ms,max<50ms,20k/s,lose
+   * 10ms,survive kernel}. The defaults are {@code lose nothing} and {@code survive power}.
    *
    * @throws IllegalArgumentException whose message completes a sentence that begins with the
    *     option's name
@@ -125,12 +124,15 @@ public record Requirement(
     return LogSpec.of(options).mayLose(crash.crashClass()).within(mostLost);
   }
 
-  /** What happens in that crash, to follow "when". */
+  /** Describes the crash as a clause, to follow "when". */
   public String happens() {
     return replicas.map(terms -> terms.happens(crash)).orElse(crash.happens());
   }
 
-  /** As {@link #parse} reads it, but for recovery and replicas, which it does not know. */
+  /**
+   * Returns the text that {@link #parse} reads, followed by the recovery time and the replicas,
+   * which it does not read.
+   */
   @Override
   public String toString() {
     List<String> parts = new ArrayList<>();

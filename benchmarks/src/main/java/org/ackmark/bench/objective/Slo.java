@@ -23,7 +23,7 @@ import org.ackmark.results.latency.Quantile;
 public record Slo(List<Term> terms) {
   private static final Pattern TERM = Pattern.compile("\\s*([A-Za-z0-9.]*)\\s*<(=?)\\s*(.*?)\\s*");
 
-  /** The figure of a latency distribution that a term bounds. */
+  /** The statistic of a latency distribution that a term bounds. */
   public enum Figure {
     P50("p50", Quantile.P50),
     P99("p99", Quantile.P99),
@@ -46,7 +46,7 @@ public record Slo(List<Term> terms) {
       return quantile == null ? 1 : quantile.minCount();
     }
 
-    /** Returns the figure's value; null if there were too few values. */
+    /** Returns the value of this statistic; null if there were too few samples. */
     public Long of(Latency latency) {
       return switch (this) {
         case P50 -> latency.p50Ns();
@@ -68,8 +68,8 @@ public record Slo(List<Term> terms) {
   /** An upper bound, which is itself allowed if {@code inclusive}. */
   public record Term(Figure figure, long limitNs, boolean inclusive) {
     /**
-     * Returns whether the bound holds. If there are too few values for the figure, a lower figure
-     * that is already too long decides.
+     * Returns whether the bound holds. If there are too few samples for the statistic, a lower one
+     * that already exceeds the bound decides.
      */
     public Outcome outcome(Latency response) {
       Long ns = figure.of(response);

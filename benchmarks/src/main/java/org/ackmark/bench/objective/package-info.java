@@ -1,4 +1,5 @@
 /**
- * What a user requires of a log: response times, a rate, and how much may be lost in which crash.
+ * The user's requirements for a log: response times, a rate, and the tolerated loss in a kind of
+ * crash. The loss is a {@link org.ackmark.results.crash.LossBound}.
  */
 package org.ackmark.bench.objective;

@@ -28,12 +28,12 @@ record Advice(StorageSystem system, List<Judged> judged, int left) {
    *
    * @param load the measured load that decided; absent if none was needed or measured
    */
-  record Judged(Setting setting, Outcome outcome, Load load) {}
+  record Judged(DurabilitySetting setting, Outcome outcome, Load load) {}
 
   static Advice of(StorageSystem system, Requirement asked, Map<String, MeasuredVariant> here) {
     List<Judged> judged =
         system.settings().stream()
-            .filter(Setting::advisable)
+            .filter(DurabilitySetting::advisable)
             .filter(each -> each.loses().bound(asked.crash()).within(asked.mostLost()))
             .map(each -> judged(each, asked, here.get(each.variant())))
             .sorted(
@@ -44,7 +44,8 @@ record Advice(StorageSystem system, List<Judged> judged, int left) {
     return new Advice(system, judged, system.settings().size() - judged.size());
   }
 
-  private static Judged judged(Setting setting, Requirement asked, MeasuredVariant measured) {
+  private static Judged judged(
+      DurabilitySetting setting, Requirement asked, MeasuredVariant measured) {
     if (asked.slo().isEmpty() && asked.ratePerSecond().isEmpty()) {
       return new Judged(setting, Outcome.MET, null);
     }
@@ -58,7 +59,7 @@ record Advice(StorageSystem system, List<Judged> judged, int left) {
         .orElseThrow();
   }
 
-  /** Returns the load if each group waited for this many syncs. */
+  /** Returns the load as it would be if each group waited for this many syncs. */
   private static Load costing(Load load, int syncs) {
     return new Load(load.writers(), load.commitsPerSecond() / syncs, load.latency().times(syncs));
   }
@@ -76,7 +77,7 @@ record Advice(StorageSystem system, List<Judged> judged, int left) {
   }
 
   /** Returns the recommended setting; empty if none is known to meet the requirement. */
-  Optional<Setting> taken() {
+  Optional<DurabilitySetting> taken() {
     return judged.stream()
         .filter(each -> each.outcome() == Outcome.MET)
         .map(Judged::setting)

@@ -7,7 +7,7 @@ import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.ProbePoint;
 
 /**
- * What a disk can carry for a system, and whether that is enough. Immutable.
+ * The commit rate that a disk sustains for a system, and whether that is enough. Immutable.
  *
  * @param directory description of the devices below the directory
  * @param writeCache {@code write back} or {@code write through}; absent if the device does not
@@ -16,7 +16,7 @@ import org.ackmark.results.ProbePoint;
  *     this
  * @param alone commits with their own syncs, one after another
  * @param grouped several commits with one sync; absent if the setting does not share syncs
- * @param commitsPerSecond number of commits per second that the disk carries
+ * @param commitsPerSecond number of commits per second that the disk sustains
  * @param driftPercent difference between the fastest and the slowest round
  * @param needs the requirement; absent if there is none
  * @param source source of the requirement; absent if the user gave it
@@ -25,9 +25,9 @@ import org.ackmark.results.ProbePoint;
  * @param instead other settings that still sync and meet the requirement; only if this one does not
  * @param syncs the doctor's findings about syncs
  * @param plateaus the levels of the rate in a long check: one if it never dropped; absent in a
- *     short check. The other figures and the outcome are those of the last, which is the lowest
+ *     short check. The other values and the outcome are those of the last, which is the lowest
  * @param droppedAtNs when the rate first dropped, since the first write; absent if it did not
- * @param limit what held single commits back; absent if none were written
+ * @param limit the bottleneck of single commits; absent if none were written
  */
 record CheckResult(
     String system,
@@ -43,7 +43,7 @@ record CheckResult(
     String source,
     Outcome outcome,
     String reason,
-    List<Setting> instead,
+    List<DurabilitySetting> instead,
     List<Finding> syncs,
     List<Plateau> plateaus,
     Long droppedAtNs,

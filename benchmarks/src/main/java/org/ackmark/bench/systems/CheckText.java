@@ -69,10 +69,10 @@ final class CheckText {
   }
 
   private void writes(ProbePoint alone, ProbePoint grouped) {
-    field("one by one", figures(alone, 1));
+    field("one by one", metrics(alone, 1));
     if (grouped != null && grouped.skipped() == null) {
       int commits = grouped.sizeBytes() / alone.sizeBytes();
-      field(commits + " at once", figures(grouped, commits));
+      field(commits + " at once", metrics(grouped, commits));
     }
   }
 
@@ -92,7 +92,7 @@ final class CheckText {
     out.beside(String.format("  %-12s", name), text);
   }
 
-  private String figures(ProbePoint point, int commits) {
+  private String metrics(ProbePoint point, int commits) {
     if (point.skipped() != null) {
       return "skipped: " + point.skipped();
     }
@@ -121,7 +121,7 @@ final class CheckText {
   }
 
   private String verdict() {
-    // The makers' bounds come first in the needs; a rate is always the user's.
+    // The vendor's bounds come first in the text; a rate always comes from the user.
     String asked =
         result.source() == null
             ? result.needs()
@@ -139,7 +139,7 @@ final class CheckText {
       case NOT_MET ->
           "NO, this disk is too slow for " + result.system() + " (" + asked + "): " + carries + ".";
       case INCONCLUSIVE ->
-          "CAN'T TELL whether this disk carries %s (%s): %s."
+          "INCONCLUSIVE whether this disk carries %s (%s): %s."
               .formatted(result.system(), asked, result.reason());
     };
   }

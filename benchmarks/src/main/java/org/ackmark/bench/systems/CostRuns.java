@@ -6,9 +6,6 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import org.ackmark.bench.crash.driver.Driver;
-import org.ackmark.bench.crash.driver.DriverCosts;
-import org.ackmark.bench.crash.lab.CrashNotes;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.machine.doctor.WorkDirectory;
 import org.ackmark.bench.process.Checkout;
@@ -21,22 +18,22 @@ import org.ackmark.results.answer.Contender;
 import org.ackmark.results.systems.SettingCost;
 
 /**
- * Finds what the commits of settings cost with one client. A driver is run for that; a log of
- * Ackmark or of another project was measured by {@code ackmark run}.
+ * Measures the commit cost of settings with one client. It runs a driver for that; the cost of a
+ * log comes from a stored {@code ackmark run}.
  *
- * @param work its disk is measured
+ * @param work the directory whose disk is measured
  * @param folder folder for the files, which is created and deleted
- * @param fileSystem that of the disk
+ * @param fileSystem the file system of that disk
  * @param timeNs time for each driver
  */
 record CostRuns(WorkDirectory work, Path folder, String fileSystem, long timeNs) {
-  private static final int RECORD_BYTES = 1 << 10; // as the values of the drivers
+  private static final int RECORD_BYTES = 1 << 10; // the size of the drivers' values
 
   /**
    * Returns the cost of a setting. Blocks while its driver runs.
    *
    * @param version version of the installed system
-   * @throws UsageException if it can't be measured, with what to do
+   * @throws UsageException if it can't be measured; the message says what to do
    */
   SettingCost measure(ListedSetting setting, String version)
       throws IOException, InterruptedException {
@@ -47,9 +44,7 @@ record CostRuns(WorkDirectory work, Path folder, String fileSystem, long timeNs)
 
   private SettingCost ofDriver(ListedSetting setting, String version)
       throws IOException, InterruptedException {
-    CrashNotes notebook = new CrashNotes(stage -> {}, detail -> {});
-    new DriverCosts(folder, timeNs).run(List.of((Driver) setting.subject()), notebook);
-    Observation cost = notebook.costs().getFirst();
+    Observation cost = setting.driver().measureCost(folder, timeNs);
     if (cost.cost().commitsPerSecond() == null) {
       throw new UsageException(cost.reason());
     }
@@ -73,7 +68,8 @@ record CostRuns(WorkDirectory work, Path folder, String fileSystem, long timeNs)
     Contender one =
         new LocalCosts(Checkout.runs(), work.path())
             .stored()
-            .filter(run -> commit(run.run().git()).equals(commit)) // else of another adapter
+            .filter(
+                run -> commit(run.run().git()).equals(commit)) // other commits have other adapters
             .flatMap(run -> oneClient(run.observations(), log).stream())
             .findFirst()
             .orElseThrow(() ->

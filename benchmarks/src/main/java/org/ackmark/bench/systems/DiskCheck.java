@@ -26,11 +26,11 @@ final class DiskCheck {
   private static final long MAX_SHORT_NS = 30_000_000_000L;
 
   private final StorageSystem system;
-  private final Setting setting;
+  private final DurabilitySetting setting;
   private final WritePattern pattern;
   private final DiskRequirement need;
 
-  DiskCheck(StorageSystem system, Setting setting, DiskRequirement need) {
+  DiskCheck(StorageSystem system, DurabilitySetting setting, DiskRequirement need) {
     this.system = system;
     this.setting = setting;
     this.pattern = WritePattern.of(system.writes(), setting);
@@ -99,7 +99,7 @@ final class DiskCheck {
       MeasuredDirectory directory,
       List<Finding> findings) {
     List<Finding> syncs = findings.stream().filter(f -> ABOUT_SYNCS.contains(f.id())).toList();
-    boolean told = carried.alone().skipped() == null;
+    boolean measured = carried.alone().skipped() == null;
     Outcome outcome = need.empty() ? null : outcome(carried, syncs);
     return new CheckResult(
         system.name(),
@@ -109,7 +109,7 @@ final class DiskCheck {
         pattern.words(system.writes()) + (setting.waits() ? "" : "; no commit waits for its sync"),
         carried.alone(),
         carried.groupedIfShared(),
-        told ? carried.perSecond(setting) : null,
+        measured ? carried.perSecond(setting) : null,
         carried.driftPercent(),
         need.empty() ? null : need.toString(),
         need.source().orElse(null),
@@ -122,7 +122,10 @@ final class DiskCheck {
         null);
   }
 
-  /** A disk that is fast because syncs do not reach it proves nothing. */
+  /**
+   * Returns the outcome. It is inconclusive if the disk may be fast only because syncs do not reach
+   * it.
+   */
   private Outcome outcome(MeasuredWrites carried, List<Finding> syncs) {
     if (carried.alone().skipped() != null) {
       return Outcome.INCONCLUSIVE;
@@ -160,7 +163,7 @@ final class DiskCheck {
   }
 
   /** Returns only settings that sync, because giving up syncs is no solution for a slow disk. */
-  private List<Setting> instead(MeasuredWrites carried) {
+  private List<DurabilitySetting> instead(MeasuredWrites carried) {
     return system.settings().stream()
         .filter(each -> !each.equals(setting) && each.sync().isMade() && each.advisable())
         .filter(each ->

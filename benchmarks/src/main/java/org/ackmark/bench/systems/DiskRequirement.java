@@ -14,7 +14,7 @@ import org.ackmark.bench.objective.Slo;
  */
 record DiskRequirement(Optional<Slo> slo, OptionalLong ratePerSecond, Optional<String> source) {
 
-  /** The user's requirements; without bounds from the user, those of the system's makers. */
+  /** Returns the user's requirements. If they have no bounds, the system's published ones apply. */
   static DiskRequirement of(
       Optional<Slo> slo, OptionalLong ratePerSecond, Optional<StorageSystem> system) {
     Optional<StorageSystem.Requirement> published =

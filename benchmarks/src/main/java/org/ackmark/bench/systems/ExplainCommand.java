@@ -101,15 +101,13 @@ public final class ExplainCommand extends ResultCommand {
         : ExplainText.advice(advice, terminal.style());
   }
 
-  /**
-   * Returns what the variants that correspond to these systems' settings have cost on this machine.
-   */
+  /** Returns the local costs of the variants that correspond to the settings of these systems. */
   private Map<String, MeasuredVariant> here(List<StorageSystem> systems) {
     return new LocalCosts(Checkout.runs(), directory.path())
         .of(
             systems.stream()
                 .flatMap(system -> system.settings().stream())
-                .map(Setting::variant)
+                .map(DurabilitySetting::variant)
                 .collect(Collectors.toSet()));
   }
 

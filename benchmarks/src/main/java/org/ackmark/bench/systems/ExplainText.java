@@ -35,7 +35,7 @@ final class ExplainText {
         Columns.of(List.copyOf(systems))
             .text("system", StorageSystem::name)
             .text("its default survives", each -> Words.survived(each.usual().guarantee()))
-            .sentence("and may lose", each -> Loss.words(each.usual().loses().power())));
+            .sentence("and may lose", each -> LossByCrash.words(each.usual().loses().power())));
     text.out.line("");
     text.out.paragraph(KERNEL);
     text.out.paragraph(
@@ -47,7 +47,7 @@ final class ExplainText {
    * Returns a system and its settings.
    *
    * @param shown the system with all settings, or only with the requested ones
-   * @param measured what is measured of systems themselves
+   * @param measured the measurements of the systems themselves
    */
   static String system(
       StorageSystem system,
@@ -56,7 +56,7 @@ final class ExplainText {
       List<MeasuredSetting> measured,
       TableStyle style) {
     ExplainText text = new ExplainText(style);
-    Setting usual = system.usual();
+    DurabilitySetting usual = system.usual();
     text.out.paragraph(
         "%s: by default (%s) an acknowledged write survives %s."
             .formatted(system.name(), usual.title(), Words.survived(usual.guarantee())));
@@ -83,7 +83,7 @@ final class ExplainText {
       boolean whole,
       Map<String, MeasuredVariant> here,
       List<MeasuredSetting> measured) {
-    for (Setting setting : system.settings()) {
+    for (DurabilitySetting setting : system.settings()) {
       out.line("");
       out.paragraph(setting.title() + (setting.usual() ? "  (the default)" : ""));
       field("survives", setting.loses().worth());
@@ -116,20 +116,20 @@ final class ExplainText {
     }
   }
 
-  private static String measured(MeasuredSetting measured, Setting setting) {
+  private static String measured(MeasuredSetting measured, DurabilitySetting setting) {
     String which =
         measured.setting().equals(setting.title()) ? "" : "with " + measured.setting() + ": ";
     return which + measured.sentence();
   }
 
-  private String cost(Setting setting, MeasuredVariant measured) {
+  private String cost(DurabilitySetting setting, MeasuredVariant measured) {
     String variant = setting.variant() + (setting.equal() ? "" : ", the nearest variant");
     if (measured == null) {
       return variant;
     }
-    MeasuredVariant.Load least = measured.loads().getFirst();
-    MeasuredVariant.Load most = measured.loads().getLast();
-    String each = least.equals(most) ? least.words() : least.words() + "; " + most.words();
+    MeasuredVariant.Load min = measured.loads().getFirst();
+    MeasuredVariant.Load max = measured.loads().getLast();
+    String each = min.equals(max) ? min.words() : min.words() + "; " + max.words();
     String syncs =
         setting.syncs() > 1 ? ", which syncs once, not " + setting.syncs() + " times" : "";
     String lost = measured.lost() == null ? "" : "; it lost " + measured.lost();
@@ -144,8 +144,8 @@ final class ExplainText {
     }
   }
 
-  private void notes(List<Setting> settings, Map<String, MeasuredVariant> here) {
-    if (settings.stream().anyMatch(each -> each.loses().os().equals(Loss.WRITEBACK))) {
+  private void notes(List<DurabilitySetting> settings, Map<String, MeasuredVariant> here) {
+    if (settings.stream().anyMatch(each -> each.loses().os().equals(LossByCrash.WRITEBACK))) {
       out.paragraph(KERNEL);
     }
     TreeSet<String> runs = new TreeSet<>();
@@ -243,7 +243,7 @@ final class ExplainText {
     }
   }
 
-  private void lines(StorageSystem system, Setting setting) {
+  private void lines(StorageSystem system, DurabilitySetting setting) {
     out.line("");
     if (setting.lines().isEmpty()) {
       out.paragraph("To write: nothing. " + (setting.note() == null ? "" : setting.note()));

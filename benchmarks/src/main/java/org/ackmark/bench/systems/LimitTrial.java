@@ -14,8 +14,9 @@ import org.ackmark.results.Limit;
 import org.ackmark.results.ProbePoint;
 
 /**
- * Writes single commits once more while the machine is watched. It follows the check, so the watch
- * does not change the check's figures, and it sees the last plateau. For one thread, once.
+ * Repeats single commits while the machine is monitored, to find the bottleneck. It follows the
+ * check, so the monitoring does not change the check's results, and it sees the last plateau. For
+ * one thread, once.
  */
 final class LimitTrial implements Probe.Progress {
   private static final long MAX_NS = 3_000_000_000L;
@@ -23,8 +24,8 @@ final class LimitTrial implements Probe.Progress {
   private static final long FILE_BYTES = 16 << 20;
 
   private final MeasuredDirectory directory;
-  private MachineWatch watch; // from the end of the first slice, when the files have been made
-  private MachineUse use; // from the end of the last slice, before they are deleted
+  private MachineWatch watch; // started after the first slice, when the files exist
+  private MachineUse use; // set after the last slice, before the files are deleted
 
   LimitTrial(MeasuredDirectory directory) {
     this.directory = directory;

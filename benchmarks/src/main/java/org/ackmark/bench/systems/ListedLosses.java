@@ -9,7 +9,7 @@ import org.ackmark.results.systems.MeasuredSystems;
 import org.ackmark.results.systems.SettingLoss;
 import org.ackmark.wal.spi.LogProvider;
 
-/** Finds what {@code ackmark systems} knows of the logs of other projects in a run. */
+/** Finds the losses that {@code ackmark systems} has measured for the third-party logs in a run. */
 public final class ListedLosses {
   private ListedLosses() {}
 

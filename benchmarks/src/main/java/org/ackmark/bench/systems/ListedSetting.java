@@ -10,14 +10,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.ackmark.bench.crash.driver.Driver;
 import org.ackmark.bench.crash.driver.DriverPromise;
-import org.ackmark.bench.crash.lab.CrashSubject;
+import org.ackmark.bench.crash.lab.Lab;
 import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.process.Checkout;
 import org.ackmark.bench.process.Tool;
 import org.ackmark.bench.process.ToolException;
 import org.ackmark.bench.subject.CodeVersion;
 import org.ackmark.bench.subject.Logs;
-import org.ackmark.results.Guarantee;
 import org.ackmark.results.systems.DocumentedLoss;
 import org.ackmark.results.systems.Setup;
 import org.ackmark.wal.Variant;
@@ -28,12 +27,12 @@ import org.ackmark.wal.spi.LogProvider;
  * A system with one setting, and how to crash it. Immutable.
  *
  * @param setting such as {@code journal_mode = WAL, synchronous = FULL}
- * @param kind what {@code command} is
+ * @param kind the meaning of {@code command}
  * @param command command of a driver, or the name of a variant or of a foreign log
- * @param user the user who runs the driver; empty for this one
+ * @param user the user who runs the driver; empty for the current one
  * @param versionCommand prints the version of the system, if that has a driver
- * @param stated how it is run, according to the list; a foreign log may say so itself
- * @param workload what a commit of the driver holds, and how it reaches the system; null if the
+ * @param stated its setup according to the list; a foreign log may override it
+ * @param workload the content of a commit of the driver, and how it reaches the system; null if the
  *     list does not say
  * @param operations length of a driver's run
  */
@@ -52,7 +51,7 @@ record ListedSetting(
   static final String DISK_SIZE = "256MiB";
 
   private static final String DRIVERS = "benchmarks/drivers/";
-  private static final long RECOVERY_NS = 300_000_000_000L; // even on a busy machine
+  private static final long RECOVERY_NS = 300_000_000_000L; // enough even on a busy machine
   private static final Duration VERSION_TIMEOUT = Duration.ofMinutes(2);
   private static final Pattern VERSION = Pattern.compile("\\d+(\\.\\d+)+[\\w.-]*");
 
@@ -68,13 +67,18 @@ record ListedSetting(
     return system + " " + setting;
   }
 
-  /** Returns what the crash lab tests. Starts a process or two for a driver. */
-  CrashSubject subject() {
+  /** Returns the subject for the crash lab. Starts a process or two for a driver. */
+  Lab.Subject subject() {
     return switch (kind) {
-      case EXEC -> Driver.of(located(), user, promise(), RECOVERY_NS).withOperations(operations);
+      case EXEC -> driver();
       case VARIANT -> TestedLog.of(WalOptions.of(Variant.labelled(command).orElseThrow()));
       case LOG -> TestedLog.foreign(command);
     };
+  }
+
+  /** Returns the driver of a setting of kind {@code EXEC}. Starts a process or two. */
+  Driver driver() {
+    return Driver.of(located(), user, promise(), RECOVERY_NS).withOperations(operations);
   }
 
   /** Returns the command with the full path of a driver that comes with this program. */
@@ -86,14 +90,10 @@ record ListedSetting(
   }
 
   private DriverPromise promise() {
-    if (documented.mostCommits() != null && documented.mostCommits() == 0) {
-      return DriverPromise.POWER;
-    }
-    long windowNs = documented.mostNs() == null ? 0 : documented.mostNs();
-    return new DriverPromise(Guarantee.PROCESS_CRASH, windowNs, false);
+    return DriverPromise.of(documented.bound());
   }
 
-  /** Returns the options of {@code ackmark crash} that crash it again. */
+  /** Returns the {@code ackmark crash} command that crashes it again. */
   String repeat(String fileSystem) {
     String what =
         switch (kind) {
@@ -113,12 +113,12 @@ record ListedSetting(
             operations == Driver.OPERATIONS ? "" : " --operations " + operations);
   }
 
-  /** Returns how it is run here. */
+  /** Returns its setup on this machine. */
   Setup setup() {
     return kind == Kind.LOG ? Logs.foreign(command).map(this::setup).orElse(stated) : stated;
   }
 
-  /** Returns how it is run as this log, which knows that better than the list. */
+  /** Returns its setup as this log. The log's own statements override those of the list. */
   Setup setup(LogProvider log) {
     return new Setup(
         log.settings().orElse(stated.settings()), log.adapterWork().orElse(stated.adds()));

@@ -25,8 +25,8 @@ import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.files.StoredRun;
 
 /**
- * Finds what variants cost and lost on this machine. For each variant, takes the newest undisturbed
- * run on the same processor, file system and disks.
+ * Finds the costs and losses of variants on this machine. For each variant, takes the newest
+ * undisturbed run on the same processor, file system and disks.
  */
 record LocalCosts(Path runs, Environment here) {
   /** Facts that may change by an update without affecting the disk. */
@@ -52,7 +52,10 @@ record LocalCosts(Path runs, Environment here) {
     return found;
   }
 
-  /** Returns the runs of this machine that claim figures, the newest first. Reads them lazily. */
+  /**
+   * Returns the runs of this machine that have reliable results, the newest first. Reads them
+   * lazily.
+   */
   Stream<StoredRun> stored() {
     return newestFirst().stream()
         .flatMap(run -> read(run).stream())
@@ -63,7 +66,7 @@ record LocalCosts(Path runs, Environment here) {
     return run.run().arms() == null && run.run().claimsFigures();
   }
 
-  /** Sorts by name, because names begin with the time. */
+  /** Returns the run folders. They are sorted by name, because names begin with the time. */
   private List<Path> newestFirst() {
     return RunDirectory.entries(
             runs, entry -> Files.exists(entry.resolve(RunDirectory.OBSERVATIONS)))

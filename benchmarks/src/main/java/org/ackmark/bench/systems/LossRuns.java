@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.ackmark.bench.crash.lab.CrashNotes;
-import org.ackmark.bench.crash.lab.CrashSubject;
+import org.ackmark.bench.crash.lab.Lab;
 import org.ackmark.bench.crash.lab.StateBudget;
 import org.ackmark.bench.crash.power.PowerLab;
 import org.ackmark.bench.input.Quantity;
@@ -33,7 +33,8 @@ final class LossRuns implements PowerLab.Schedule {
   static final String OTHER_SETUP =
       "it was measured with other settings, or another driver or adapter; use another --out";
 
-  private static final StateBudget NO_BUDGET = StateBudget.ofStates(1); // each run has its own
+  private static final StateBudget NO_BUDGET =
+      StateBudget.ofStates(1); // each run has its own number of states
 
   private final FileSystemType fileSystem;
   private final Urgency urgency;
@@ -42,11 +43,11 @@ final class LossRuns implements PowerLab.Schedule {
   private final String kernel;
   private final String ackmark = Checkout.versionAndCommit();
   private final long endNs;
-  private final CrashNotes notebook;
+  private final CrashNotes notes;
   private final Map<ListedSetting, SettingLoss> losses = new LinkedHashMap<>();
-  private final Map<ListedSetting, CrashSubject> subjects = new HashMap<>();
+  private final Map<ListedSetting, Lab.Subject> subjects = new HashMap<>();
   private ListedSetting running; // null before the first run
-  private int rows; // of earlier runs
+  private int rows; // number of rows from earlier runs
 
   /**
    * Creates runs for the settings whose losses on a file system are not complete.
@@ -64,14 +65,14 @@ final class LossRuns implements PowerLab.Schedule {
       Path work,
       String kernel,
       long endNs,
-      CrashNotes notebook) {
+      CrashNotes notes) {
     this.fileSystem = fileSystem;
     this.urgency = urgency;
     this.folder = folder;
     this.work = work;
     this.kernel = kernel;
     this.endNs = endNs;
-    this.notebook = notebook;
+    this.notes = notes;
   }
 
   /**
@@ -101,14 +102,14 @@ final class LossRuns implements PowerLab.Schedule {
     losses.put(setting, loss);
   }
 
-  /** Takes over the controls of this program on this kernel, which need not be repeated. */
+  /** Reuses the controls of this build on this kernel, so that they need not be repeated. */
   void addControls(MeasuredSystems measured) {
     measured.losses().stream()
         .filter(loss -> loss.fileSystem().equals(fileSystem.text()))
         .filter(loss -> loss.kernel().equals(kernel))
         .filter(loss -> loss.ackmark().equals(ackmark))
         .findFirst()
-        .ifPresent(loss -> loss.controls().forEach(notebook::add));
+        .ifPresent(loss -> loss.controls().forEach(notes::add));
   }
 
   private SettingLoss empty(ListedSetting setting, String version) {
@@ -137,18 +138,18 @@ final class LossRuns implements PowerLab.Schedule {
    * @param failed folder for states with an undocumented loss; need not exist
    */
   void run(Path failed, long seed) throws IOException, InterruptedException {
-    FileSystemLike ground =
+    FileSystemLike spec =
         new FileSystemLike(fileSystem, List.of(), "", List.of())
             .ofSize(Quantity.bytes(ListedSetting.DISK_SIZE));
-    new PowerLab(seed, NO_BUDGET, ground, work, failed).run(this, SettingLoss.STATES, notebook);
+    new PowerLab(seed, NO_BUDGET, spec, work, failed).run(this, SettingLoss.STATES, notes);
   }
 
   @Override
-  public Optional<CrashSubject> next() {
+  public Optional<Lab.Subject> next() {
     if (running != null) {
       keep();
     }
-    rows = notebook.rows().size();
+    rows = notes.rows().size();
     running =
         System.nanoTime() - endNs >= 0 || failedControl().isPresent()
             ? null
@@ -157,7 +158,7 @@ final class LossRuns implements PowerLab.Schedule {
                 .min(Comparator.comparingInt(setting -> losses.get(setting).runs().size()))
                 .orElse(null);
     if (running != null) {
-      notebook.progress(
+      notes.progress(
           "%s on %s: run %s"
               .formatted(
                   running.title(), fileSystem.text(), losses.get(running).runs().size() + 1));
@@ -171,14 +172,14 @@ final class LossRuns implements PowerLab.Schedule {
   }
 
   private void keep() {
-    List<CrashRow> all = notebook.rows();
+    List<CrashRow> all = notes.rows();
     SettingLoss before = losses.get(running);
     SettingLoss after =
         before.with(
             ackmark,
-            notebook.controls(),
+            notes.controls(),
             RunLoss.of(Instant.now(), all.subList(rows, all.size())),
-            notebook.failures().stream()
+            notes.failures().stream()
                 .filter(each -> each.variant().equals(subjects.get(running).label()))
                 .filter(each -> !before.failures().contains(each))
                 .toList());
@@ -188,20 +189,17 @@ final class LossRuns implements PowerLab.Schedule {
   }
 
   @Override
-  public boolean needsFailures(CrashSubject subject) {
+  public boolean needsFailures(Lab.Subject subject) {
     SettingLoss loss = losses.get(running);
     return !loss.documented().damages() && loss.failures().isEmpty();
   }
 
-  /**
-   * Returns a crash whose known result did not show, so that nothing is measured; empty if there is
-   * none.
-   */
+  /** Returns a failed control, which prevents all measurements; empty if there is none. */
   Optional<CrashControl> failedControl() {
-    return notebook.controls().stream().filter(control -> !control.asIntended()).findFirst();
+    return notes.controls().stream().filter(control -> !control.asIntended()).findFirst();
   }
 
-  /** Returns the setting whose run has begun and not ended; empty if there is none. */
+  /** Returns the setting whose run is in progress; empty if there is none. */
   Optional<ListedSetting> running() {
     return Optional.ofNullable(running);
   }

@@ -33,21 +33,21 @@ record MeasuredWrites(
     return groupSize == 1 ? null : grouped;
   }
 
-  double perSecond(Setting setting) {
+  double perSecond(DurabilitySetting setting) {
     double one = alone.opsPerSecond();
     boolean own = setting.policy() == Variant.Policy.PER_COMMIT;
     return (own ? one : Math.max(one, grouped.opsPerSecond() * groupSize)) / setting.syncs();
   }
 
-  /** Inconclusive if the rounds of the disk lie on both sides of the need. */
-  Outcome outcome(Setting setting, DiskRequirement need) {
+  /** Returns whether the requirement is met. It is inconclusive if only some rounds meet it. */
+  Outcome outcome(DurabilitySetting setting, DiskRequirement need) {
     double spread = Math.sqrt(1 + driftPercent / 100);
     Outcome slowest = outcome(setting, need, spread);
     return slowest == outcome(setting, need, 1 / spread) ? slowest : Outcome.INCONCLUSIVE;
   }
 
   /** Returns the outcome if everything took {@code slower} times as long. */
-  private Outcome outcome(Setting setting, DiskRequirement need, double slower) {
+  private Outcome outcome(DurabilitySetting setting, DiskRequirement need, double slower) {
     Latency sync = alone.latency().times(setting.syncs() * slower);
     Outcome soon =
         setting.waits()

@@ -9,12 +9,12 @@ import java.util.Optional;
 /**
  * Finds where a disk's rate fell and stayed low. Pure.
  *
- * <p>A test of significance does not do here: the rate of a shared disk wanders, so successive
- * values are not independent, and a long series always has significant steps. A drop must instead
- * be large, and nearly all values after it must lie below most of those before.
+ * <p>A significance test does not work here: the rate of a shared disk drifts, so successive values
+ * are not independent, and a long series always has significant steps. A drop must instead be
+ * large, and nearly all values after it must lie below most of those before.
  */
 final class RateDrops {
-  /** A level with fewer intervals is a stall. */
+  /** The minimum length of a plateau; a shorter dip is a stall. */
   static final int MIN_INTERVALS = 8;
 
   /** The median after a drop is at most this share of the median before. */

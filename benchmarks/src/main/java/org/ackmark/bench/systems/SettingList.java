@@ -23,9 +23,8 @@ import org.ackmark.bench.input.Rule;
 import org.ackmark.bench.input.YamlNode;
 import org.ackmark.bench.input.YamlNode.Mapping;
 import org.ackmark.bench.input.YamlReader;
-import org.ackmark.bench.objective.CrashKind;
 import org.ackmark.bench.systems.ListedSetting.Kind;
-import org.ackmark.results.Guarantee;
+import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashedLog;
 import org.ackmark.results.crash.LossBound;
 import org.ackmark.results.systems.DocumentedLoss;
@@ -34,13 +33,12 @@ import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
 
 /**
- * Reads the file of the settings to measure. What a setting may lose comes from the systems that
- * {@code ackmark explain} knows, unless the file states it.
+ * Reads the file of the settings to measure. The allowed loss of a setting comes from the systems
+ * of {@code ackmark explain}, unless the file states it.
  */
 final class SettingList {
   private static final String NOUN = "file of settings";
   private static final String OWN_PAGE = "wal/README.md";
-  private static final String LAST_COMMIT = "the last commit";
 
   private static final List<String> KEYS =
       List.of(
@@ -64,9 +62,9 @@ final class SettingList {
   }
 
   /**
-   * Reads a file of the user's.
+   * Reads a user's file.
    *
-   * @throws ProfileException if it is invalid; says what is wrong, and where
+   * @throws ProfileException if it is invalid; the message says what is wrong, and where
    */
   static List<ListedSetting> read(Path file) {
     return new SettingList().settings(YamlReader.read(file, NOUN));
@@ -111,7 +109,9 @@ final class SettingList {
         fields.one("operations", Rule.count(1, Driver.MAX_OPERATIONS), Driver.OPERATIONS));
   }
 
-  /** Returns the text of a key, else that of the system's last setting that had it, else null. */
+  /**
+   * Returns the text of a key. It defaults to that of the system's previous setting, or to null.
+   */
   private String shared(Fields fields, String key) {
     List<String> name = List.of(fields.required("system", Rule.text()), key);
     if (fields.node(key).isPresent()) {
@@ -143,13 +143,12 @@ final class SettingList {
 
   private static DocumentedLoss documented(String variant) {
     CrashedLog log = TestedLog.of(WalOptions.of(Variant.labelled(variant).orElseThrow())).log();
-    boolean all = log.guarantee() == Guarantee.POWER_LOSS;
-    return new DocumentedLoss(
-        all ? "none" : log.statesWindow() ? "at most its lag" : "writeback",
-        all ? 0L : null,
-        log.statedWindowNs(),
-        false,
-        OWN_PAGE);
+    LossBound bound = log.mayLose(CrashClass.POWER);
+    String text =
+        bound.isNothing()
+            ? LossByCrash.NONE
+            : bound.isLimited() ? "at most its lag" : LossByCrash.WRITEBACK;
+    return DocumentedLoss.of(text, bound, false, OWN_PAGE);
   }
 
   private DocumentedLoss documented(Fields fields, Map<String, String> set) {
@@ -168,7 +167,7 @@ final class SettingList {
                     fields.placeOf("system"),
                     "unknown system '%s'; %s, or state 'loses' and 'source'"
                         .formatted(name, systems.hint(name).replace("?", ""))));
-    Setting explained =
+    DurabilitySetting explained =
         explained(system, set)
             .orElseThrow(() ->
                 new ProfileException(
@@ -180,17 +179,14 @@ final class SettingList {
   }
 
   /** Returns the most specific setting that applies. */
-  private static Optional<Setting> explained(StorageSystem system, Map<String, String> set) {
+  private static Optional<DurabilitySetting> explained(
+      StorageSystem system, Map<String, String> set) {
     return system.settings().stream()
         .filter(each -> each.appliesTo(set))
         .max(Comparator.comparingInt(each -> each.set().size()));
   }
 
   private static DocumentedLoss documented(String text, boolean damages, String source) {
-    LossBound bound = new Loss(text, text, text).bound(CrashKind.POWER);
-    Long mostCommits =
-        text.equals(LAST_COMMIT) ? Long.valueOf(1) : bound.equals(LossBound.NOTHING) ? 0L : null;
-    boolean timed = mostCommits == null && bound.isLimited();
-    return new DocumentedLoss(text, mostCommits, timed ? bound.ns() : null, damages, source);
+    return DocumentedLoss.of(text, LossByCrash.bound(text), damages, source);
   }
 }

@@ -9,8 +9,8 @@ import org.ackmark.bench.input.ProfileException;
 import org.ackmark.bench.input.Rule;
 import org.ackmark.bench.input.YamlNode.Mapping;
 import org.ackmark.bench.subject.LogSpec;
-import org.ackmark.bench.systems.Setting.Copies;
-import org.ackmark.bench.systems.Setting.SyncCall;
+import org.ackmark.bench.systems.DurabilitySetting.Copies;
+import org.ackmark.bench.systems.DurabilitySetting.SyncCall;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Variant;
 
@@ -39,7 +39,7 @@ final class SettingReader {
    *
    * @param line template of a line in the configuration, with {name} and {value}
    */
-  static Setting read(Mapping mapping, String line) {
+  static DurabilitySetting read(Mapping mapping, String line) {
     Fields fields = new Fields(mapping, KEYS);
     Map<String, String> set = Systems.texts("set", fields.requiredNode("set").mapping("'set'"));
     boolean equal = fields.node("variant").isPresent();
@@ -48,7 +48,7 @@ final class SettingReader {
           fields.place(),
           "a setting needs either 'variant', for an equal variant of Ackmark, or 'nearest'");
     }
-    Setting setting = setting(fields, set, equal, line);
+    DurabilitySetting setting = setting(fields, set, equal, line);
     if (equal && !isEqual(setting, Variant.labelled(setting.variant()).orElseThrow())) {
       throw new ProfileException(
           fields.placeOf("variant"),
@@ -58,7 +58,7 @@ final class SettingReader {
     return setting;
   }
 
-  private static boolean isEqual(Setting setting, Variant variant) {
+  private static boolean isEqual(DurabilitySetting setting, Variant variant) {
     boolean alike =
         switch (variant.policy()) {
           case NONE -> setting.policy() == Variant.Policy.NEVER;
@@ -68,9 +68,9 @@ final class SettingReader {
     return alike && setting.guarantee() == LogSpec.inResults(variant.guarantee());
   }
 
-  private static Setting setting(
+  private static DurabilitySetting setting(
       Fields fields, Map<String, String> set, boolean equal, String line) {
-    return new Setting(
+    return new DurabilitySetting(
         set,
         fields.one("default", Rule.choice(List.of(true, false), String::valueOf), false),
         fields.required("policy", Rule.constant(POLICIES)),
@@ -87,10 +87,10 @@ final class SettingReader {
         lines(fields, set, line));
   }
 
-  private static Loss loss(Fields setting) {
+  private static LossByCrash loss(Fields setting) {
     setting.requiredNode("loses");
     Fields fields = setting.section("loses", List.of("process", "os", "power"));
-    return new Loss(
+    return new LossByCrash(
         fields.required("process", Rule.text()),
         fields.required("os", Rule.text()),
         fields.required("power", Rule.text()));

@@ -12,7 +12,7 @@ import org.ackmark.results.Labelled;
  * @param version the version that the statements are about
  * @param source where that version was read
  * @param configuredIn place of its settings, such as a file
- * @param requires what its makers require of a disk; absent if they give no figure
+ * @param requires its published disk requirement; absent if there is none
  * @param settings exactly one is the default
  * @param grouping settings that make groups larger
  * @param traps behaviour that often surprises users
@@ -25,7 +25,7 @@ record StorageSystem(
     String configuredIn,
     Writes writes,
     Requirement requires,
-    List<Setting> settings,
+    List<DurabilitySetting> settings,
     List<Remark> grouping,
     List<Remark> traps) {
 
@@ -37,7 +37,7 @@ record StorageSystem(
   }
 
   /**
-   * What a commit writes.
+   * The write of one commit.
    *
    * @param file whether the file's blocks are overwritten, reserved or new
    * @param source where this is stated; absent if nowhere
@@ -45,10 +45,10 @@ record StorageSystem(
   record Writes(int sizeBytes, FileUse file, String source, Evidence evidence) {}
 
   /**
-   * What its makers require of a disk.
+   * A system's published disk requirement.
    *
    * @param slo limits for the time of a write with its sync
-   * @param source where they state it
+   * @param source where it is stated
    */
   record Requirement(String slo, String source) {}
 
@@ -75,7 +75,7 @@ record StorageSystem(
   }
 
   String hint(String setting) {
-    List<String> names = settings.stream().flatMap(Setting::names).distinct().toList();
+    List<String> names = settings.stream().flatMap(DurabilitySetting::names).distinct().toList();
     return NearestName.hint(setting.split("=", 2)[0].strip(), names);
   }
 
@@ -83,8 +83,8 @@ record StorageSystem(
     return settings.isEmpty() && grouping.isEmpty() && traps.isEmpty();
   }
 
-  Setting usual() {
-    return settings.stream().filter(Setting::usual).findFirst().orElseThrow();
+  DurabilitySetting usual() {
+    return settings.stream().filter(DurabilitySetting::usual).findFirst().orElseThrow();
   }
 
   /** The state of a log file's blocks when a commit writes them. */

@@ -58,11 +58,11 @@ final class SystemOptions {
   }
 
   /** Returns the one setting that was named, or the system's default. */
-  Setting one(StorageSystem whole) {
+  DurabilitySetting one(StorageSystem whole) {
     if (setting == null) {
       return whole.usual();
     }
-    List<Setting> named = selected(whole).settings();
+    List<DurabilitySetting> named = selected(whole).settings();
     if (named.isEmpty() || (named.size() > 1 && !setting.contains("="))) {
       String values =
           named.stream()

@@ -107,15 +107,15 @@ record Systems(List<StorageSystem> all) {
     Fields configure =
         new Fields(fields.requiredNode("configure").mapping("'configure'"), List.of("in", "line"));
     String line = configure.required("line", Rule.text());
-    List<Setting> settings = new ArrayList<>();
+    List<DurabilitySetting> settings = new ArrayList<>();
     for (YamlNode item : items(fields, "settings")) {
       settings.add(SettingReader.read(item.mapping("a setting"), line));
-      if (settings.stream().filter(Setting::usual).count() > 1) {
+      if (settings.stream().filter(DurabilitySetting::usual).count() > 1) {
         throw new ProfileException(
             item.place(), "a second default; write 'default: true' to one setting only");
       }
     }
-    if (settings.stream().noneMatch(Setting::usual)) {
+    if (settings.stream().noneMatch(DurabilitySetting::usual)) {
       throw new ProfileException(
           fields.placeOf("settings"),
           "no setting is the default; write 'default: true' to the one that applies when nobody"

@@ -130,12 +130,12 @@ public final class SystemsCommand extends ResultCommand {
             : SystemsTable.render(settings, terminal.style()));
     if (!json && !MeasuredSystems.in(List.of(folder())).settings(order).containsAll(settings)) {
       terminal.note(
-          "figures that were not measured here are from results/recorded, of another machine");
+          "results that were not measured here are from results/recorded, of another machine");
     }
     return code == ExitCode.OK && !measured.unreadable().isEmpty() ? ExitCode.USAGE : code;
   }
 
-  /** Writes the table of all measurements in the folder beside them. */
+  /** Writes the table of all measurements into their folder. */
   private void writePage() {
     List<String> order = settings().stream().map(ListedSetting::title).toList();
     String page = SystemsTable.markdown(MeasuredSystems.in(List.of(folder())).settings(order));
@@ -163,7 +163,7 @@ public final class SystemsCommand extends ResultCommand {
     return all.stream().filter(each -> systems.isEmpty() || isNamed(each.system())).toList();
   }
 
-  /** Takes the short names that {@code explain} takes, unless a listed system has that name. */
+  /** Resolves a short name as {@code explain} does, unless a listed system has that name. */
   private String fullName(String name) {
     return settings().stream().anyMatch(each -> each.system().equalsIgnoreCase(name))
         ? name

@@ -23,8 +23,8 @@ import org.ackmark.results.json.Redactor;
 import org.ackmark.results.systems.MeasuredSystems;
 
 /**
- * Measures what is missing in a folder of results. Each result is stored as soon as it is complete.
- * For one thread.
+ * Measures the costs and losses that a folder of results lacks. Each result is stored as soon as it
+ * is complete. For one thread.
  */
 final class SystemsMeasurement {
   private static final String ENVIRONMENT = "environment.json";
@@ -38,9 +38,9 @@ final class SystemsMeasurement {
   private final Map<ListedSetting, String> versions = new HashMap<>();
 
   /**
-   * Creates a measurement, and stores what machine this is if the folder is new.
+   * Creates a measurement, and stores the machine's description if the folder is new.
    *
-   * @param settings those that are not installed are left out, with a message
+   * @param settings the settings; those that are not installed are skipped, with a message
    * @param folder folder of the results
    */
   SystemsMeasurement(
@@ -84,7 +84,7 @@ final class SystemsMeasurement {
     return MeasuredSystems.in(List.of(folder));
   }
 
-  /** Measures the costs that are missing, for so long each. Blocks until that is done. */
+  /** Measures the missing costs, each for {@code timeNs}. Blocks until that is done. */
   void costs(long timeNs) throws IOException, InterruptedException {
     CostRuns runs =
         new CostRuns(work, scratch.resolve("cost"), here.targets().getFirst().fileSystem(), timeNs);
@@ -132,9 +132,9 @@ final class SystemsMeasurement {
       throws IOException, InterruptedException {
     String kernel = here.kernel().name() + " " + here.kernel().release();
     while (System.nanoTime() - endNs < 0) {
-      CrashNotes notebook = new CrashNotes(stage -> {}, console::overwrite);
+      CrashNotes notes = new CrashNotes(stage -> {}, console::overwrite);
       LossRuns runs =
-          new LossRuns(type, urgency, folder, scratch.resolve("lab"), kernel, endNs, notebook);
+          new LossRuns(type, urgency, folder, scratch.resolve("lab"), kernel, endNs, notes);
       MeasuredSystems before = measured();
       for (ListedSetting setting : List.copyOf(left)) {
         try {

@@ -2,14 +2,14 @@ package org.ackmark.bench.systems;
 
 import org.ackmark.results.systems.SettingLoss;
 
-/** How much another run would add to what is known of a setting; the most first. */
+/** The priority of another run of a setting, the highest first. */
 enum Urgency {
   HARDLY_TRIED,
-  /** Only many runs make "nothing" a result. */
+  /** It has lost nothing so far, which takes many runs to be conclusive. */
   LOST_NOTHING,
   /** It has lost no more than a documented limit, which another run may exceed. */
   WITHIN_A_LIMIT,
-  /** Its loss is shown; more runs only tell how often it happens. */
+  /** It is known to lose data; more runs only show how often. */
   LOSING;
 
   private static final int FEW_RUNS = 3;
@@ -21,6 +21,8 @@ enum Urgency {
     if (loss.keptAcknowledged()) {
       return LOST_NOTHING;
     }
-    return loss.documented().limits() && !loss.isBeyondDocumented() ? WITHIN_A_LIMIT : LOSING;
+    return loss.documented().bound().isLimited() && !loss.isBeyondDocumented()
+        ? WITHIN_A_LIMIT
+        : LOSING;
   }
 }

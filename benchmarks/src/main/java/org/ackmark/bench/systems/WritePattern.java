@@ -3,7 +3,7 @@ package org.ackmark.bench.systems;
 import java.util.List;
 import org.ackmark.bench.machine.probe.ProbeMethod;
 import org.ackmark.bench.machine.probe.ProbePlan;
-import org.ackmark.bench.systems.Setting.SyncCall;
+import org.ackmark.bench.systems.DurabilitySetting.SyncCall;
 import org.ackmark.bench.systems.StorageSystem.FileUse;
 import org.ackmark.bench.systems.StorageSystem.Writes;
 import org.ackmark.results.Quantities;
@@ -26,7 +26,7 @@ record WritePattern(ProbeMethod method, int sizeBytes, int groupSize) {
    * Returns the pattern of a setting. Settings that never sync are synced too, because the kernel
    * will write the data eventually.
    */
-  static WritePattern of(Writes writes, Setting setting) {
+  static WritePattern of(Writes writes, DurabilitySetting setting) {
     ProbeMethod method = method(setting.sync(), writes.file());
     int sizeBytes =
         method.fileMethod().direct()

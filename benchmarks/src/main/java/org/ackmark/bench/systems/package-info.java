@@ -2,10 +2,10 @@
  * What other storage systems promise, cost and lose. It holds three commands.
  *
  * <pre>
- *   explain   systems.yaml ── Systems ── StorageSystem ── Setting ──▶ ExplainText
+ *   explain   systems.yaml ── Systems ── StorageSystem ── DurabilitySetting ──▶ ExplainText
  *             stored runs ─── LocalCosts ── MeasuredVariant ────────▶
  *
- *   check     Setting ── WritePattern ── Probe ── MeasuredWrites ──▶ CheckResult ── CheckText
+ *   check     DurabilitySetting ── WritePattern ── Probe ── MeasuredWrites ──▶ CheckResult ── CheckText
  *             DiskRequirement, and the doctor's findings ──────────▶
  *
  *   systems   settings.yaml ── SettingList ── ListedSetting ── SystemsMeasurement ── CostRuns, LossRuns

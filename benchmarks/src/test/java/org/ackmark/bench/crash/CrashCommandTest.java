@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 class CrashCommandTest {
   private static final Instant START = Instant.parse("2026-01-31T12:00:00Z");
 
-  /** What power cuts took from a variant. */
+  /** Returns the result of power cuts for a variant. */
   private static CrashRow row(Variant variant, long lost) {
     Spread records = new Spread(0, 0, lost);
     CrashOutcome outcome =

@@ -71,17 +71,17 @@ class CrashSessionIT {
             Optional.of(20L),
             Optional.empty(),
             1);
-    CrashNotes notebook = new CrashNotes(stage -> {}, detail -> {});
+    CrashNotes notes = new CrashNotes(stage -> {}, detail -> {});
     PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream());
     try (Interruption interruption = new Interruption()) {
-      return CrashSession.run(options, notebook, new RunConsole(nowhere, false), interruption)
+      return CrashSession.run(options, notes, new RunConsole(nowhere, false), interruption)
           .orElseThrow()
           .result();
     }
   }
 
   @Test
-  void shouldMakeOnlyThoseRowsAgainThatWereCutShort() throws Exception {
+  void shouldRepeatOnlyInterruptedRows() throws Exception {
     Path out = folder.resolve("out");
     CrashResult first = run(Optional.of(out), Optional.empty());
     assertEquals(2, first.rows().size());

@@ -18,11 +18,11 @@ import org.ackmark.wal.WalOptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The stored state of a killed log; those of a lost power need root. */
+/** Replays the stored state of a killed log. States of a power failure would need root. */
 class ReplayTest {
   @TempDir private Path folder;
 
-  /** Stores an empty log of which so many records were acknowledged. */
+  /** Stores an empty log that had acknowledged this many records. */
   private Path state(String name, long acknowledged) throws Exception {
     Path state = folder.resolve("failed").resolve(name);
     TestedLog subject = TestedLog.of(WalOptions.of(Variant.GROUP));

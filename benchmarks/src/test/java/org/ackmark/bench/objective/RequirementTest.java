@@ -58,7 +58,7 @@ class RequirementTest {
   }
 
   @Test
-  void shouldGoByWhatTheSettingPromisesInThatCrash() {
+  void shouldCompareThePromiseForTheNamedCrash() {
     WalOptions lag20 = WalOptions.of(Variant.ASYNC); // 20 ms, 4 MiB
     assertFalse(Requirement.parse("lose nothing").isPromisedBy(lag20));
     assertTrue(Requirement.parse("lose nothing,survive process").isPromisedBy(lag20));

@@ -27,7 +27,7 @@ class SloTest {
         "max<50ms         | false",
         "max <= 50 ms, p50 < 501us | true",
       })
-  void shouldHoldIfAllOfItDoes(String text, boolean met) {
+  void shouldHoldOnlyIfEveryBoundHolds(String text, boolean met) {
     assertEquals(met ? Outcome.MET : Outcome.NOT_MET, Slo.parse(text).outcome(RESPONSE));
   }
 
@@ -61,7 +61,7 @@ class SloTest {
   }
 
   @Test
-  void shouldBeSureOfALongTailWhereHalfOfAFewValuesTookTooLongAlready() {
+  void shouldFailATailBoundIfTheMedianExceedsIt() {
     Latency few = new Latency(3_000_000L, null, null, 9_000_000L, "p99 needs 1,000");
     assertEquals(Outcome.NOT_MET, Slo.parse("p99.9<2ms").outcome(few));
     assertEquals(Outcome.INCONCLUSIVE, Slo.parse("p99.9<4ms").outcome(few));
@@ -69,7 +69,7 @@ class SloTest {
   }
 
   @Test
-  void shouldKnowHowManyValuesItTakes() {
+  void shouldReturnTheMinimumSampleSize() {
     assertEquals(1_000, Slo.parse("p50<1s,p99<1s").leastCount());
     assertEquals(10_000, Slo.parse("p99.9<1s,p99<1s").leastCount());
   }

@@ -25,13 +25,13 @@ class AdviceTest {
         Optional.of("appendonly = yes, appendfsync = everysec"), taken("redis", "p99<1ms,lose 2s"));
   }
 
-  /** It may leave a cluster beyond repair, which no bound of a loss allows. */
+  /** That setting may damage a cluster beyond repair, which no loss bound allows. */
   @Test
-  void shouldNeverAdviseToLeaveOutSyncsThatKeepFilesWhole() {
+  void shouldNeverAdviseASettingThatRisksCorruption() {
     Advice advice = advice("postgres", "lose 1h,survive process");
     assertTrue(
         advice.judged().stream().noneMatch(each -> each.setting().title().equals("fsync = off")));
-    assertTrue(advice.judged().size() > 5, "too few to tell");
+    assertTrue(advice.judged().size() > 5, "too few settings for this test");
   }
 
   @Test
@@ -41,7 +41,7 @@ class AdviceTest {
     assertEquals(Outcome.MET, advice("etcd", "p99<3ms,lose nothing").outcome());
   }
 
-  /** MySQL waits for two syncs, and the group that was measured for one. */
+  /** MySQL waits for two syncs, but the measured variant for one. */
   @Test
   void shouldCountEverySyncThatACommitWaitsFor() {
     assertEquals(
@@ -49,7 +49,7 @@ class AdviceTest {
         taken("mysql", "p99<3ms,lose nothing"));
   }
 
-  /** Redis waits for the next sync then, which the variant that comes nearest does not. */
+  /** Redis then waits for the next sync, which the nearest variant does not. */
   @Test
   void shouldNotTakeTheCostOfAWriteThatWaitsForLess() {
     Outcome waits =
@@ -68,7 +68,7 @@ class AdviceTest {
   }
 
   private static Optional<String> taken(String system, String requirement) {
-    return advice(system, requirement).taken().map(Setting::title);
+    return advice(system, requirement).taken().map(DurabilitySetting::title);
   }
 
   private static Advice advice(String system, String requirement) {

@@ -32,7 +32,7 @@ class DiskCheckTest {
       new Finding("D14", Severity.WARNING, "syncs do not reach the device", "0 flushes", "look");
 
   @Test
-  void shouldAskWhatTheMakersOfASystemAsk() {
+  void shouldUseThePublishedRequirementOfASystem() {
     assertEquals(Outcome.MET, check("etcd", "", 0, carried(2, 0, false), FLUSHED).outcome());
     assertEquals(Outcome.NOT_MET, check("etcd", "", 0, carried(12, 0, false), FLUSHED).outcome());
     assertEquals(Outcome.MET, check("etcd", "p99<1s", 0, carried(12, 0, false), FLUSHED).outcome());
@@ -57,20 +57,20 @@ class DiskCheckTest {
   }
 
   @Test
-  void shouldNotTellWhatLiesWithinTheDisksOwnDrift() {
+  void shouldBeInconclusiveWithinTheDriftOfTheDisk() {
     assertEquals(
         Outcome.INCONCLUSIVE, check("etcd", "", 0, carried(9, 50, false), FLUSHED).outcome());
     assertEquals(
         Outcome.INCONCLUSIVE, check("etcd", "", 0, carried(11, 50, false), FLUSHED).outcome());
   }
 
-  /** An interval still syncs, and says what it loses; fsync off would be no answer. */
+  /** An interval still syncs and states its loss; fsync=off must not be suggested. */
   @Test
   void shouldNeverAdviseToLeaveOutTheSync() {
     CheckResult result = check("postgres", "p99<1ms", 0, carried(2, 0, false), FLUSHED);
     assertEquals(
         List.of("synchronous_commit = off"),
-        result.instead().stream().map(Setting::title).toList());
+        result.instead().stream().map(DurabilitySetting::title).toList());
     assertEquals(List.of(), check("etcd", "", 0, carried(12, 0, false), FLUSHED).instead());
     String text = CheckText.render(result, TableStyle.plain().withWidth(80));
     assertTrue(text.contains("any crash may take 600 ms"), text);
@@ -79,7 +79,7 @@ class DiskCheckTest {
 
   /** SQLite has one writer, and MySQL two syncs for each group. */
   @Test
-  void shouldCountSyncsAsTheSystemShares() {
+  void shouldShareSyncsAsTheSystemDoes() {
     assertEquals(250, check("sqlite", "", 0, carried(1, 0, false), FLUSHED).commitsPerSecond());
     assertEquals(Outcome.MET, check("mysql", "", 8_000, carried(1, 0, false), FLUSHED).outcome());
     assertEquals(

@@ -28,7 +28,7 @@ class ExplainCommandTest {
   }
 
   @Test
-  void shouldTellProgramsTheSameAsPeople() throws IOException {
+  void shouldGiveTheSameAnswerInJsonAndText() throws IOException {
     JsonNode tree = new JsonMapper().readTree(Invocation.of("explain", "etcd", "--json").out());
     JsonNode usual = tree.at("/systems/0/settings/0");
     assertTrue(usual.path("default").asBoolean(), usual.toString());

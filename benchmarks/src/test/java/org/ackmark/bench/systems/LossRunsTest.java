@@ -9,12 +9,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.ackmark.bench.crash.lab.ContentFault;
 import org.ackmark.bench.crash.lab.CrashNotes;
-import org.ackmark.bench.crash.lab.CrashSubject;
 import org.ackmark.bench.crash.lab.CrashTally;
-import org.ackmark.bench.crash.lab.Loss;
+import org.ackmark.bench.crash.lab.Lab;
 import org.ackmark.bench.crash.lab.RecoveryFinding;
+import org.ackmark.bench.crash.lab.RecoveryFinding.ContentFault;
+import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.machine.device.FileSystemType;
 import org.ackmark.results.crash.CrashClass;
@@ -36,7 +36,7 @@ class LossRunsTest {
   private static final Path WORK = Path.of("/mnt/disk/lab");
 
   @TempDir private Path folder;
-  private final CrashNotes notebook = new CrashNotes(stage -> {}, detail -> {});
+  private final CrashNotes notes = new CrashNotes(stage -> {}, detail -> {});
 
   private LossRuns begin(long leftNs) {
     return begin(Urgency.LOSING, leftNs);
@@ -45,7 +45,7 @@ class LossRunsTest {
   private LossRuns begin(Urgency urgency, long leftNs) {
     long endNs = System.nanoTime() + leftNs;
     LossRuns runs =
-        new LossRuns(FileSystemType.EXT4, urgency, folder, WORK, "Linux 6.18", endNs, notebook);
+        new LossRuns(FileSystemType.EXT4, urgency, folder, WORK, "Linux 6.18", endNs, notes);
     runs.add(GROUP, "0.1.0", measured());
     return runs;
   }
@@ -54,14 +54,14 @@ class LossRunsTest {
     return MeasuredSystems.in(List.of(folder));
   }
 
-  /** Does as the lab after a run whose crashes lost nothing. */
-  private void crash(CrashSubject subject) {
+  /** Adds the rows of a run whose crashes lost nothing, as the lab would. */
+  private void crash(Lab.Subject subject) {
     CrashTally tally = new CrashTally();
     tally.addRun();
     for (int state = 0; state < SettingLoss.STATES; state++) {
-      tally.add(state, 5, new RecoveryFinding(5, ContentFault.NONE, "", 1), Loss.NONE);
+      tally.add(state, new StateVerdict(new RecoveryFinding(5, ContentFault.NONE, "", 1), 5));
     }
-    notebook.add(CrashRow.of(subject.log(), CrashClass.POWER, "ext4", tally.outcome(true)));
+    notes.add(CrashRow.of(subject.log(), CrashClass.POWER, "ext4", tally.outcome(true)));
   }
 
   @Test
@@ -87,7 +87,7 @@ class LossRunsTest {
     LossRuns runs = begin(Long.MAX_VALUE / 2);
     crash(runs.next().orElseThrow());
     String found = "can't open " + WORK + "/log";
-    notebook.add(
+    notes.add(
         new FailingState(
             "group",
             CrashClass.POWER,
@@ -125,7 +125,7 @@ class LossRunsTest {
 
   @Test
   void shouldRepeatControlsOnlyForAnotherKernel() {
-    notebook.add(
+    notes.add(
         new CrashControl("lying flush", CrashClass.POWER, "ext4", "it loses", "a loss", true));
     LossRuns runs = begin(Long.MAX_VALUE / 2);
     crash(runs.next().orElseThrow());
@@ -143,7 +143,7 @@ class LossRunsTest {
 
   @Test
   void shouldMeasureNothingIfAControlFails() {
-    notebook.add(
+    notes.add(
         new CrashControl("lying flush", CrashClass.POWER, "ext4", "it loses", "nothing", false));
     LossRuns runs = begin(Long.MAX_VALUE / 2);
     assertTrue(runs.next().isEmpty());

@@ -60,7 +60,10 @@ class RateDropsTest {
     return IntStream.range(0, 60).mapToDouble(level).toArray();
   }
 
-  /** The rate wanders by 15 % and remembers that for some intervals; one in 50 has a stall. */
+  /**
+   * Returns rates that drift by 15 %, correlated over some intervals; one interval in 50 has a
+   * stall.
+   */
   private static double[] noisy(int seed, int intervals, IntToDoubleFunction level) {
     Random random = new Random(seed);
     double[] rates = new double[intervals];

@@ -82,7 +82,7 @@ class SystemsCommandTest {
   }
 
   @Test
-  void shouldReadAResultThatDoesNotTellKindsOfDamageApart() throws IOException {
+  void shouldReadAResultWithoutKindsOfDamage() throws IOException {
     store("Redis", "appendfsync = always");
     Path file = MeasuredSystems.lossFile(folder, "Redis", "appendfsync = always", "ext4");
     String older = Files.readString(file).replaceAll("\"(refused|late|torn)\": 0,", "");

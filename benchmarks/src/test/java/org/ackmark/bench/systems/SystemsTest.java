@@ -53,17 +53,17 @@ class SystemsTest {
   }
 
   @Test
-  void shouldTellWhatSurvivesFromWhatIsLost() {
-    assertEquals(Guarantee.NOTHING, new Loss("1s", "1s", "1s").guarantee());
-    assertEquals(Guarantee.PROCESS_CRASH, new Loss("none", "writeback", "all").guarantee());
-    assertEquals(Guarantee.OS_CRASH, new Loss("none", "none", "1s").guarantee());
-    assertEquals(Guarantee.POWER_LOSS, new Loss("none", "none", "none").guarantee());
+  void shouldDeriveTheGuaranteeFromTheLosses() {
+    assertEquals(Guarantee.NOTHING, new LossByCrash("1s", "1s", "1s").guarantee());
+    assertEquals(Guarantee.PROCESS_CRASH, new LossByCrash("none", "writeback", "all").guarantee());
+    assertEquals(Guarantee.OS_CRASH, new LossByCrash("none", "none", "1s").guarantee());
+    assertEquals(Guarantee.POWER_LOSS, new LossByCrash("none", "none", "none").guarantee());
   }
 
   @Test
   void shouldSayWhatIsUnverified() {
     List<StorageSystem> all = Systems.embedded().all();
-    List<Setting> unverified =
+    List<DurabilitySetting> unverified =
         all.stream()
             .flatMap(system -> system.settings().stream())
             .filter(setting -> setting.evidence() == Evidence.UNVERIFIED)
@@ -107,7 +107,7 @@ class SystemsTest {
     List<String> texts = new ArrayList<>(List.of(ExplainText.list(all, narrow)));
     for (StorageSystem system : all) {
       texts.add(ExplainText.system(system, system, Map.of(), List.of(), narrow));
-      for (Setting each : system.settings()) {
+      for (DurabilitySetting each : system.settings()) {
         StorageSystem one = system.about(each.names().findFirst().orElseThrow());
         texts.add(ExplainText.system(system, one, Map.of(), List.of(), narrow));
       }
@@ -140,7 +140,7 @@ class SystemsTest {
         "flush", systems.named("PostgreSQL").orElseThrow().usual().names().toList().getFirst());
   }
 
-  /** Each is one change of the page's example; the line is where it stands. */
+  /** Each case changes one line of the page's example, and expects that line's number. */
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

@@ -16,6 +16,7 @@ import org.ackmark.results.Run;
 import org.ackmark.results.answer.Contender.LoadLevel;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashRow;
+import org.ackmark.results.crash.LossBound;
 import org.ackmark.results.crash.LossWords;
 import org.ackmark.results.crash.Losses;
 import org.ackmark.results.text.Phrases;
@@ -213,17 +214,14 @@ final class Choices {
   /**
    * A log's promise for an acknowledged write. Immutable.
    *
-   * @param windowNs the maximum loss in a power failure, from the oldest lost write to the newest;
-   *     unbounded if the log states none
+   * @param window the limit on losses in a power failure
    */
-  private record AnswerPromise(Guarantee survives, long windowNs, long windowBytes) {
+  private record AnswerPromise(Guarantee survives, LossBound window) {
     static final Comparator<AnswerPromise> ORDER =
         Comparator.comparing((AnswerPromise promise) -> promise.survives != Guarantee.POWER_LOSS)
-            .thenComparingLong(AnswerPromise::windowNs)
-            .thenComparingLong(AnswerPromise::windowBytes)
+            .thenComparingLong(promise -> promise.window.ns())
+            .thenComparingLong(promise -> promise.window.bytes())
             .thenComparing(AnswerPromise::survives, Comparator.reverseOrder());
-
-    private static final long UNBOUNDED = Long.MAX_VALUE;
 
     /**
      * Returns the promise of a point. A variant that syncs at intervals has its window in the
@@ -231,36 +229,34 @@ final class Choices {
      */
     static AnswerPromise of(Point point, Run run) {
       if (point.guarantee() == Guarantee.POWER_LOSS) {
-        return new AnswerPromise(Guarantee.POWER_LOSS, 0, 0);
+        return new AnswerPromise(Guarantee.POWER_LOSS, LossBound.NOTHING);
       }
       for (JsonNode variant : run.profile().path("variants")) {
         if (variant.path("label").asText().equals(point.variant())) {
           JsonNode async = variant.path("async");
           return new AnswerPromise(
               point.guarantee(),
-              async.path("maxLagNs").asLong(UNBOUNDED),
-              async.path("maxLagBytes").asLong(UNBOUNDED));
+              LossBound.of(
+                  async.path("maxLagNs").asLong(LossBound.UNLIMITED),
+                  async.path("maxLagBytes").asLong(LossBound.UNLIMITED)));
         }
       }
-      return new AnswerPromise(point.guarantee(), UNBOUNDED, UNBOUNDED);
+      return new AnswerPromise(point.guarantee(), LossBound.ANYTHING);
     }
 
     /** Returns whether the other promise is at least as strict as this one. */
     boolean keptBy(AnswerPromise other) {
-      return other.survives.compareTo(survives) >= 0
-          && other.windowNs <= windowNs
-          && other.windowBytes <= windowBytes;
+      return other.survives.compareTo(survives) >= 0 && other.window.within(window);
     }
 
     boolean statesWindow() {
-      return survives != Guarantee.POWER_LOSS && windowNs < UNBOUNDED;
+      return survives != Guarantee.POWER_LOSS && window.nsOrNull() != null;
     }
 
     /** Returns when this promise is enough, as the start of a sentence. */
     String need() {
       if (statesWindow()) {
-        String size = windowBytes < UNBOUNDED ? " and " + Quantities.size(windowBytes) : "";
-        return "If " + Quantities.exactTime(windowNs) + size + " may be lost";
+        return "If " + window.inWords() + " may be lost";
       }
       return switch (survives) {
         case NOTHING -> "If everything may be lost";

@@ -112,20 +112,21 @@ public record CrashRow(
     if (!broken(log, crashClass, outcome).isEmpty()) {
       return CrashVerdict.BROKEN;
     }
-    return promises(log, crashClass) ? CrashVerdict.KEPT : CrashVerdict.NO_PROMISE;
+    return log.mayLose(crashClass).isLimited() ? CrashVerdict.KEPT : CrashVerdict.NO_PROMISE;
   }
 
   /** Returns a description of each broken promise. */
   private static List<String> broken(CrashedLog log, CrashClass crash, CrashOutcome outcome) {
     List<String> broken = new ArrayList<>();
-    if (!outcome.lostNothing() && crash.coveredBy(log.guarantee())) {
+    LossBound allowed = log.mayLose(crash);
+    if (!outcome.lostNothing() && allowed.isNothing()) {
       broken.add(
           String.format(
               Locale.ROOT,
               "lost up to %,d acknowledged records, and promises to lose none",
               outcome.lostRecords().max()));
     } else if (!outcome.lostNothing()) {
-      addBeyondWindow(broken, log, outcome);
+      addBeyondWindow(broken, allowed, outcome);
     }
     addStates(broken, outcome.holes(), "a hole");
     addStates(broken, outcome.phantoms(), "a record that should not be there");
@@ -136,27 +137,22 @@ public record CrashRow(
     return broken;
   }
 
-  /** Returns whether the log promises anything for this kind of crash. */
-  private static boolean promises(CrashedLog log, CrashClass crash) {
-    return crash.coveredBy(log.guarantee()) || log.statesWindow();
-  }
-
-  private static void addBeyondWindow(List<String> broken, CrashedLog log, CrashOutcome outcome) {
-    Long statedNs = log.statedWindowNs();
+  private static void addBeyondWindow(
+      List<String> broken, LossBound allowed, CrashOutcome outcome) {
     Spread windowNs = outcome.lossWindowNs();
-    if (statedNs != null && windowNs != null && windowNs.max() > statedNs) {
+    if (windowNs != null && windowNs.max() > allowed.ns()) {
       broken.add(
           "lost up to %s, and promises at most %s"
-              .formatted(Quantities.time(windowNs.max()), Quantities.time(statedNs)));
+              .formatted(Quantities.time(windowNs.max()), Quantities.time(allowed.ns())));
     }
-    Long statedBytes = log.statedWindowBytes();
-    if (statedBytes != null && outcome.lostBytes().max() > statedBytes) {
+
+    if (outcome.lostBytes().max() > allowed.bytes()) {
       broken.add(
           String.format(
               Locale.ROOT,
               "lost up to %,d bytes, and promises at most %,d",
               outcome.lostBytes().max(),
-              statedBytes));
+              allowed.bytes()));
     }
   }
 

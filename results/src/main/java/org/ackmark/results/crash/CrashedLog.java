@@ -32,11 +32,6 @@ public record CrashedLog(
     knobs = knobs == null ? Parameters.none() : knobs;
   }
 
-  /** Returns whether the log states a limit on its losses, in time or in bytes. */
-  public boolean statesWindow() {
-    return statedWindowNs != null || statedWindowBytes != null;
-  }
-
   /** Returns the stated limit on losses in crashes that the guarantee does not cover. */
   public LossBound window() {
     return LossBound.of(statedWindowNs, statedWindowBytes);

@@ -35,9 +35,12 @@ public record LossBound(long commits, long ns, long bytes) {
     }
   }
 
-  /** Returns a bound on time and size. Null means no limit, as it does in stored records. */
+  /**
+   * Returns a bound on time and size as records store it: null means no limit, and a time of 0
+   * means that nothing may be lost.
+   */
   public static LossBound of(Long ns, Long bytes) {
-    return of(null, ns, bytes);
+    return limit(ns) == 0 ? NOTHING : of(null, ns, bytes);
   }
 
   /** Returns a bound on number, time and size. Null means no limit. */
@@ -46,7 +49,7 @@ public record LossBound(long commits, long ns, long bytes) {
   }
 
   public static LossBound ofTime(long ns) {
-    return of(ns, null);
+    return of(null, ns, null);
   }
 
   public static LossBound ofBytes(long bytes) {

@@ -1,8 +1,5 @@
 package org.ackmark.results.crash;
 
-import java.util.ArrayList;
-import java.util.List;
-import org.ackmark.results.Guarantee;
 import org.ackmark.results.Quantities;
 
 /** Describes a log's measured and allowed loss in a word or two. Pure. */
@@ -127,16 +124,6 @@ public final class LossWords {
 
   /** Returns the loss that the log allows itself in a power failure. */
   public static String allowed(CrashedLog log) {
-    if (log.guarantee() == Guarantee.POWER_LOSS) {
-      return "nothing";
-    }
-    List<String> bounds = new ArrayList<>();
-    if (log.statedWindowNs() != null) {
-      bounds.add(Quantities.exactTime(log.statedWindowNs()));
-    }
-    if (log.statedWindowBytes() != null) {
-      bounds.add(Quantities.size(log.statedWindowBytes()));
-    }
-    return bounds.isEmpty() ? "anything" : String.join(", ", bounds);
+    return log.mayLose(CrashClass.POWER).brief();
   }
 }

@@ -33,7 +33,7 @@ final class LossChart extends Chart<LossChart.Data> {
     static Kind of(CrashRow loss) {
       return switch (loss.verdict()) {
         case BROKEN -> BROKEN;
-        case KEPT -> loss.log().statesWindow() ? BOUNDED : NOTHING;
+        case KEPT -> loss.log().window().isLimited() ? BOUNDED : NOTHING;
         default -> UNBOUNDED;
       };
     }

@@ -62,7 +62,7 @@ final class TuneChart extends Chart<TuneResult> {
       Comparator.nullsLast(Comparator.naturalOrder());
 
   private static String loss(TuneResult result, TunedSetting setting) {
-    return new TuneWords(result).loss(setting.mayLoseNs(), setting.mayLoseBytes());
+    return setting.mayLose().inWords();
   }
 
   @Override

@@ -1,7 +1,7 @@
 package org.ackmark.results.systems;
 
 import org.ackmark.results.Checks;
-import org.ackmark.results.Quantities;
+import org.ackmark.results.crash.LossBound;
 
 /**
  * The acknowledged commits that a power loss may destroy, according to a system's documentation.
@@ -22,26 +22,25 @@ public record DocumentedLoss(
     Checks.text("source", source);
   }
 
-  /** Returns the documented loss in a word or two. */
-  public String words() {
-    if (damages) {
-      return "all data";
-    }
-    if (mostCommits != null) {
-      return mostCommits == 0 ? "nothing" : Quantities.count(mostCommits, "commit");
-    }
-    return mostNs == null ? "anything" : Quantities.exactTime(mostNs);
+  /** Returns the stored form of a bound. It keeps no limit in bytes, which runs do not count. */
+  public static DocumentedLoss of(String text, LossBound bound, boolean damages, String source) {
+    Long commits = bound.commits() == LossBound.UNLIMITED ? null : bound.commits();
+    return new DocumentedLoss(
+        text, commits, bound.isNothing() ? null : bound.nsOrNull(), damages, source);
   }
 
-  /** Returns whether the documentation states a limit in commits or in time. */
-  public boolean limits() {
-    return mostCommits != null || mostNs != null;
+  /** Returns the documented limit in commits or in time. */
+  public LossBound bound() {
+    return LossBound.of(mostCommits, mostNs, null);
+  }
+
+  /** Returns the documented loss in a word or two. */
+  public String words() {
+    return damages ? "all data" : bound().brief();
   }
 
   /** Returns whether a run lost more than this. */
   boolean isExceededBy(RunLoss run) {
-    return run.damaged() > 0 && !damages
-        || mostCommits != null && run.lostCommits() > mostCommits
-        || mostNs != null && run.lostNs() > mostNs;
+    return run.damaged() > 0 && !damages || !bound().allows(run.lostCommits(), run.lostNs(), 0);
   }
 }

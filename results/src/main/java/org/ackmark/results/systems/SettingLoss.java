@@ -150,7 +150,7 @@ public record SettingLoss(
     if (runs.stream().anyMatch(run -> Boolean.TRUE.equals(run.lostWhole()))) {
       return ALL_OF_THE_RUN;
     }
-    if (!documented.limits() && runs.stream().anyMatch(run -> run.lostWhole() == null)) {
+    if (!documented.bound().isLimited() && runs.stream().anyMatch(run -> run.lostWhole() == null)) {
       return UNBOUNDED;
     }
     long ns = max(RunLoss::lostNs);

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.ackmark.results.Checks;
 import org.ackmark.results.Objective.Outcome;
+import org.ackmark.results.crash.LossBound;
 import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.tune.TunedSetting.Place;
 
@@ -113,11 +114,12 @@ public record TuneResult(
 
   /** Returns whether a setting's loss bounds are within the requirement. */
   public boolean allows(TunedSetting setting) {
-    return within(setting.mayLoseNs(), mostLostNs) && within(setting.mayLoseBytes(), mostLostBytes);
+    return setting.mayLose().within(tolerated());
   }
 
-  private static boolean within(Long value, Long max) {
-    return max == null || value != null && value <= max;
+  /** Returns the largest loss that the requirement tolerates. */
+  public LossBound tolerated() {
+    return LossBound.of(mostLostNs, mostLostBytes);
   }
 
   public Stream<TunedSetting> at(Place place) {

@@ -4,10 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import org.ackmark.results.Quantities;
+import org.ackmark.results.crash.LossBound;
 
 /** Words a tuning result in sentences that terminal and report share. Immutable. */
 public final class TuneWords {
-  private static final String NOTHING = "nothing";
 
   private final TuneResult result;
 
@@ -27,9 +27,7 @@ public final class TuneWords {
                   measurements(best),
                   margin(best),
                   result.crash(),
-                  best.losesNothing()
-                      ? "loses nothing"
-                      : "may lose " + loss(best.mayLoseNs(), best.mayLoseBytes()),
+                  best.losesNothing() ? "loses nothing" : "may lose " + best.mayLose().inWords(),
                   best.lossKnown());
       case NOT_MET ->
           "No setting meets %s here; %s comes nearest: %s."
@@ -62,7 +60,7 @@ public final class TuneWords {
             remarks.add(
                 "If %s may be lost: %s, p99 about %s (one short trial)."
                     .formatted(
-                        loss(looser.mayLoseNs(), looser.mayLoseBytes()),
+                        looser.mayLose().inWords(),
                         looser.setting(),
                         Quantities.time(looser.p99Ns()))));
     return remarks;
@@ -78,30 +76,17 @@ public final class TuneWords {
         : setting.reason() + ": p99 " + Quantities.time(setting.p99Ns());
   }
 
-  /** Describes the loss that both bounds allow; a null bound is unlimited. */
-  public String loss(Long ns, Long bytes) {
-    if (ns == null && bytes == null) {
-      return "any number of writes";
-    }
-    if (ns != null && ns == 0) {
-      return NOTHING;
-    }
-    String time = ns == null ? "" : Quantities.exactTime(ns);
-    String size = bytes == null ? "" : Quantities.size(bytes);
-    return time + (time.isEmpty() || size.isEmpty() ? "" : " and ") + size;
-  }
-
   private String asked() {
     String rate =
         result.ratePerSecond() == null ? "" : Quantities.number(result.ratePerSecond()) + "/s";
     String times = result.bounds() == null ? "" : result.bounds();
-    String loss = loss(result.mostLostNs(), result.mostLostBytes());
+    LossBound loss = result.tolerated();
     return "%s%s%s and loses %s when %s"
         .formatted(
             times,
             times.isEmpty() || rate.isEmpty() ? "" : " at ",
             rate,
-            loss.equals(NOTHING) ? loss : "at most " + loss,
+            (loss.isNothing() ? "" : "at most ") + loss.inWords(),
             result.crash());
   }
 

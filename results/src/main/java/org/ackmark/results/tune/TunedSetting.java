@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.ackmark.results.Checks;
 import org.ackmark.results.Labelled;
+import org.ackmark.results.crash.LossBound;
 
 /**
  * A setting that a tuning run considered. Immutable.
@@ -81,6 +82,11 @@ public record TunedSetting(
   }
 
   public boolean losesNothing() {
-    return mayLoseNs != null && mayLoseNs == 0;
+    return mayLose().isNothing();
+  }
+
+  /** Returns the largest loss that the setting promises. */
+  public LossBound mayLose() {
+    return LossBound.of(mayLoseNs, mayLoseBytes);
   }
 }

@@ -43,6 +43,7 @@ class LossBoundTest {
   @Test
   void shouldReadEachStoredFormOfNothingAndOfAnything() {
     assertEquals(LossBound.NOTHING, LossBound.of(0L, 0L));
+    assertEquals(LossBound.NOTHING, LossBound.of(0L, null));
     assertEquals(LossBound.NOTHING, LossBound.of(0L, null, null));
     assertEquals(LossBound.ANYTHING, LossBound.of(null, null));
     assertEquals(0, LossBound.NOTHING.nsOrNull());

@@ -4,17 +4,19 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.ackmark.bench.crash.lab.RecoveryFinding;
+import org.ackmark.bench.crash.lab.RecoveryFinding.ContentFault;
 import org.ackmark.results.Quantities;
 
 /**
- * What {@code check} printed. Immutable.
+ * The parsed output of {@code check}. Immutable.
  *
  * @param failure why the recovery failed; empty if it did not
- * @param late whether it failed only because its time was over
+ * @param late whether it failed only because it timed out
  */
-public record CheckedContent(
+record CheckedContent(
     Map<String, String> values, Optional<String> failure, boolean late, long recoveryNs) {
-  public CheckedContent {
+  CheckedContent {
     values = Map.copyOf(values);
   }
 
@@ -28,12 +30,12 @@ public record CheckedContent(
   }
 
   /**
-   * Parses the output of {@code check}. It must end with the number of keys. Otherwise a recovery
-   * that broke off would look like one that found little.
+   * Parses the output of {@code check}. It must end with the number of keys. Otherwise an aborted
+   * recovery would look like one that found few keys.
    *
-   * @param complaint what it printed last on standard error; empty for nothing
+   * @param lastError the last line on standard error; empty if there is none
    */
-  static CheckedContent parse(List<String> lines, String complaint, long recoveryNs) {
+  static CheckedContent parse(List<String> lines, String lastError, long recoveryNs) {
     Map<String, String> values = new HashMap<>();
     for (String line : lines) {
       String[] words = Words.of(line);
@@ -52,7 +54,13 @@ public record CheckedContent(
             recoveryNs);
       }
     }
-    String why = complaint.isEmpty() ? "" : ": " + complaint;
+    String why = lastError.isEmpty() ? "" : ": " + lastError;
     return failed("check did not print 'end COUNT'" + why, recoveryNs);
+  }
+
+  /** Returns the failure as a finding. There must be one. */
+  RecoveryFinding refusal() {
+    ContentFault fault = late ? ContentFault.LATE : ContentFault.REFUSED;
+    return new RecoveryFinding(0, fault, "recovery failed: " + failure.orElseThrow(), recoveryNs);
   }
 }

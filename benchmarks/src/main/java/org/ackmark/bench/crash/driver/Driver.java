@@ -10,22 +10,25 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ObjLongConsumer;
-import org.ackmark.bench.crash.lab.CrashSubject;
+import org.ackmark.bench.crash.lab.Lab;
+import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.bench.input.Quantity;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.process.Folders;
+import org.ackmark.results.Observation;
 import org.ackmark.results.Parameters;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashedLog;
 
 /**
- * A program of the user that works with whatever is to be crashed. It is called with {@code
- * prepare}, {@code run} or {@code check}, and a directory. Immutable.
+ * A user's program that operates the system under test. It is called with {@code prepare}, {@code
+ * run} or {@code check}, and a directory. Kept crash states store it as JSON. Immutable.
  *
  * @param command the program and its first arguments, as for a shell
- * @param user name of the user who owns the directory and runs the program; empty for this one
+ * @param user name of the user who owns the directory and runs the program; empty for the current
+ *     one
  * @param promise what acknowledged operations survive
- * @param recoveryNs longest time that {@code check} may take
+ * @param recoveryNs timeout of {@code check}
  * @param operations number of acknowledged operations after which the power is cut; {@link
  *     #OPERATIONS} if absent
  */
@@ -36,20 +39,22 @@ public record Driver(
     long recoveryNs,
     Isolation isolation,
     Integer operations)
-    implements CrashSubject {
-  /** Default for the longest time of a recovery. */
+    implements Lab.Subject {
+  /** The default timeout of a recovery. */
   public static final long RECOVERY_NS = 60_000_000_000L;
 
-  /** Default for the length of a run whose power is cut. */
+  /** The default number of operations before the power is cut. */
   public static final int OPERATIONS = 300;
 
-  /** The most operations of a run that fit into memory. */
+  /** The largest run whose history fits into memory. */
   public static final int MAX_OPERATIONS = 500_000;
 
   private static final long PREPARE_NS = 600_000_000_000L;
   private static final long SILENT_NS = 60_000_000_000L;
-  private static final int FEWEST_TO_JUDGE = 10;
-  private static final int LABEL_LENGTH = 48; // with a setting of PostgreSQL and its value
+  private static final long MAX_OPERATION_NS = 10_000_000; // on average; a slower run ends early
+  private static final int WINDOWS = 3; // a run lasts longer than the time that may be lost
+  private static final int MIN_ACKS_TO_JUDGE = 10;
+  private static final int LABEL_LENGTH = 48; // fits a PostgreSQL setting and its value
 
   /** Runs a command as the user that is its first argument. */
   private static final String AS_USER =
@@ -82,7 +87,7 @@ public record Driver(
         promise.guarantee(),
         Parameters.none(),
         "unknown", // a driver can use any program
-        promise.windowNs() == 0 ? null : promise.windowNs(),
+        promise.window().nsOrNull(),
         null);
   }
 
@@ -99,8 +104,8 @@ public record Driver(
   }
 
   /**
-   * Creates the files in an empty directory, and returns what they hold. Blocks until they are
-   * complete. They are not synced.
+   * Creates the files in an empty directory, and returns their keys and values. Blocks until they
+   * are complete. They are not synced.
    *
    * @throws UsageException if the driver fails
    */
@@ -136,6 +141,44 @@ public record Driver(
     }
   }
 
+  /** Returns the isolation that is not possible here, in one sentence; empty if all of it is. */
+  public String missingIsolation() {
+    return isolation.missing();
+  }
+
+  /**
+   * Measures the cost of commits in a real directory, without a crash. Blocks meanwhile.
+   *
+   * @param folder new folder for the files, which is deleted
+   * @param timeNs how long to measure, from the first acknowledgement
+   */
+  public Observation measureCost(Path folder, long timeNs)
+      throws IOException, InterruptedException {
+    return new CostTrial(this, folder, timeNs).run();
+  }
+
+  /**
+   * Runs the driver for its {@link #operations}, and for several times its loss window. Then calls
+   * {@code cutPower} and kills it.
+   *
+   * @throws UsageException if the driver fails or breaks the protocol
+   */
+  public void runUntilPowerCut(Path directory, OperationHistory history, Runnable cutPower)
+      throws IOException, InterruptedException {
+    long minNs = WINDOWS * promise.windowNs();
+    run(
+        directory,
+        history,
+        new RunLength(operations, minNs, operations * MAX_OPERATION_NS),
+        cutPower);
+  }
+
+  /** Recovers the files of a crash at {@code atNs}, and compares them with the history. */
+  public StateVerdict judge(Path directory, OperationHistory history, long atNs)
+      throws IOException {
+    return history.judge(check(directory), atNs, promise.ordered());
+  }
+
   private void own(Path directory) throws IOException {
     if (!user.isEmpty()) {
       try {
@@ -160,7 +203,7 @@ public record Driver(
 
   private static void requireSuccess(String call, DriverProcess process) {
     if (process.exitCode() != 0) {
-      String why = process.complaint().isEmpty() ? "" : ": " + process.complaint();
+      String why = process.lastError().isEmpty() ? "" : ": " + process.lastError();
       throw new UsageException(
           "the driver's %s ended with exit code %s%s".formatted(call, process.exitCode(), why));
     }
@@ -173,7 +216,7 @@ public record Driver(
    * @param end called just before the kill
    * @throws UsageException if the driver fails or breaks the protocol
    */
-  public void run(Path directory, OperationHistory history, RunLength length, Runnable end)
+  void run(Path directory, OperationHistory history, RunLength length, Runnable end)
       throws IOException, InterruptedException {
     try (DriverProcess process = start("run", directory, history::add)) {
       long startNs = System.nanoTime();
@@ -192,23 +235,23 @@ public record Driver(
       if (ended) {
         requireSuccess("run", process);
       }
-      requireTelling(history, ended || process.endsWithABuffer());
+      requireTimedAcks(history, ended || process.endsWithABuffer());
     }
   }
 
   /**
-   * Checks that the run shows when operations were acknowledged.
+   * Checks that the output shows when operations were acknowledged.
    *
-   * @param collected whether the output may have left the driver all at once; otherwise it was only
-   *     read late
+   * @param buffered whether the driver may have buffered its output; otherwise it was only read
+   *     late
    */
-  private static void requireTelling(OperationHistory history, boolean collected) {
+  private static void requireTimedAcks(OperationHistory history, boolean buffered) {
     if (history.acknowledged() == 0) {
       throw new UsageException(
           "the driver's run acknowledged nothing; if it did, it must flush each line: "
               + TimedLines.HOW_TO_FLUSH);
     }
-    if (collected && history.acknowledged() >= FEWEST_TO_JUDGE && history.isInOnePiece()) {
+    if (buffered && history.acknowledged() >= MIN_ACKS_TO_JUDGE && history.arrivedAtOnce()) {
       throw new UsageException(
           "all %s acknowledgements of the driver's run arrived at once; let it flush each line (%s),"
                   .formatted(history.acknowledged(), TimedLines.HOW_TO_FLUSH)
@@ -217,10 +260,10 @@ public record Driver(
   }
 
   /**
-   * Recovers the files in a directory, and returns what they hold. Any failure is part of the
+   * Recovers the files in a directory, and returns their content. Any failure is part of the
    * result.
    */
-  public CheckedContent check(Path directory) throws IOException {
+  CheckedContent check(Path directory) throws IOException {
     List<String> lines = new ArrayList<>();
     long startNs = System.nanoTime();
     try (DriverProcess process = start("check", directory, (line, ns) -> lines.add(line))) {
@@ -229,7 +272,7 @@ public record Driver(
       process.kill();
       CheckedContent content =
           ended
-              ? CheckedContent.parse(lines, process.complaint(), tookNs)
+              ? CheckedContent.parse(lines, process.lastError(), tookNs)
               : CheckedContent.notWithin(recoveryNs);
       if (content.failure().isPresent() && isJvmEnding()) { // which kills the driver, too
         throw new InterruptedIOException("this process ends while a driver recovers");
@@ -241,7 +284,7 @@ public record Driver(
     }
   }
 
-  /** A JVM that ends takes no more shutdown hooks. */
+  /** Returns whether the JVM is shutting down, in which case it rejects new shutdown hooks. */
   private static boolean isJvmEnding() {
     Thread hook = new Thread(() -> {});
     try {

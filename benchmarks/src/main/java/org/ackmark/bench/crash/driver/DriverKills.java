@@ -11,64 +11,63 @@ import org.ackmark.bench.crash.lab.CrashNotes;
 import org.ackmark.bench.crash.lab.CrashTally;
 import org.ackmark.bench.crash.lab.Lab;
 import org.ackmark.bench.crash.lab.StateBudget;
+import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.bench.process.Folders;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashRow;
 import org.ackmark.results.crash.FailingState;
 
 /**
- * Kills drivers in a real directory. Each run continues with what the one before has left.
+ * Kills drivers in a real directory. Each run continues with the files of the previous one.
  *
  * @param folder folder for the files, which is created and finally deleted
- * @param effort effort for each driver
+ * @param budget budget for each driver
  */
-public record DriverKills(Path folder, String fileSystem, long seed, StateBudget effort)
+public record DriverKills(Path folder, String fileSystem, long seed, StateBudget budget)
     implements Lab<Driver> {
   private static final int MAX_OPERATIONS = 200; // before a kill
-  private static final long LONGEST_NS = 500_000_000; // until the kill, from the first one
+  private static final long MAX_NS = 500_000_000; // from the first acknowledgement to the kill
   private static final int MAX_FAILURES = 3;
 
   @Override
-  public void run(List<Driver> drivers, CrashNotes notebook)
-      throws IOException, InterruptedException {
+  public void run(List<Driver> drivers, CrashNotes notes) throws IOException, InterruptedException {
     for (Driver driver : drivers) {
       CrashTally tally = new CrashTally();
       List<FailingState> failures = new ArrayList<>();
       try {
-        kill(driver, tally, failures, notebook);
+        kill(driver, tally, failures, notes);
       } finally { // an interrupted run keeps its findings
         Folders.delete(folder);
         if (tally.tried() > 0) {
-          notebook.add(CrashRow.of(driver.log(), CrashClass.KILL, fileSystem, tally.outcome(true)));
+          notes.add(CrashRow.of(driver.log(), CrashClass.KILL, fileSystem, tally.outcome(true)));
         }
-        failures.forEach(notebook::add);
+        failures.forEach(notes::add);
       }
     }
   }
 
-  private void kill(
-      Driver driver, CrashTally tally, List<FailingState> failures, CrashNotes notebook)
+  private void kill(Driver driver, CrashTally tally, List<FailingState> failures, CrashNotes notes)
       throws IOException, InterruptedException {
     SplittableRandom random = new SplittableRandom(seed);
     long startNs = System.nanoTime();
     Map<String, String> held = begin(driver);
     do {
-      notebook.progress("killed processes: " + tally.tried());
+      notes.progress("killed processes: " + tally.tried());
       OperationHistory history = new OperationHistory(held);
       RunLength length =
-          new RunLength(random.nextInt(1, MAX_OPERATIONS), 0, random.nextLong(LONGEST_NS));
+          new RunLength(random.nextInt(1, MAX_OPERATIONS), 0, random.nextLong(MAX_NS));
       driver.run(folder, history, length, () -> {});
       long killedNs = System.nanoTime();
       CheckedContent content = driver.check(folder);
-      Judgement judged = history.judge(content, killedNs, driver.promise().ordered());
+      StateVerdict verdict = history.judge(content, killedNs, driver.promise().ordered());
       tally.addRun();
-      tally.add(random.nextLong(), history.acknowledged(), judged.found(), judged.loss());
+      tally.add(random.nextLong(), verdict);
       held = content.values();
-      if (!judged.found().sound() || judged.loss().records() > 0) {
-        failures.add(failing(driver, judged, history));
+      if (!verdict.isIntact()) {
+        failures.add(failing(driver, verdict));
         held = begin(driver);
       }
-    } while (!effort.spent(tally, startNs) && failures.size() < MAX_FAILURES);
+    } while (!budget.spent(tally, startNs) && failures.size() < MAX_FAILURES);
   }
 
   private Map<String, String> begin(Driver driver) throws IOException, InterruptedException {
@@ -76,14 +75,14 @@ public record DriverKills(Path folder, String fileSystem, long seed, StateBudget
     return driver.prepare(Files.createDirectory(folder));
   }
 
-  private FailingState failing(Driver driver, Judgement judged, OperationHistory history) {
+  private FailingState failing(Driver driver, StateVerdict verdict) {
     return new FailingState(
         driver.label(),
         CrashClass.KILL,
         fileSystem,
-        judged.found().detail(),
-        judged.found().lsn() + 1,
-        "after %s acknowledged operations".formatted(history.acknowledged()),
+        verdict.found().detail(),
+        verdict.found().lsn() + 1,
+        "after %s acknowledged operations".formatted(verdict.ackedLsn()),
         null,
         null,
         driver.again(CrashClass.KILL));

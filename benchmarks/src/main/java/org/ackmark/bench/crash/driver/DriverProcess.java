@@ -12,15 +12,15 @@ import java.util.function.ObjLongConsumer;
  * called on another.
  */
 final class DriverProcess implements AutoCloseable {
-  private static final long LOOK_MS = 10;
+  private static final long POLL_INTERVAL_MS = 10;
   private static final long LAST_OUTPUT_MS = 5_000;
 
   private final Process process;
   private final TimedLines lines;
   private final Thread output;
   private final Thread errors;
-  private volatile RuntimeException broken; // what the listener threw; null if nothing
-  private volatile String complaint = "";
+  private volatile RuntimeException broken; // the listener's exception; null if there is none
+  private volatile String lastError = "";
 
   private DriverProcess(Process process, ObjLongConsumer<String> listener) {
     this.process = process;
@@ -32,7 +32,7 @@ final class DriverProcess implements AutoCloseable {
   /**
    * Starts a command.
    *
-   * @param listener receives the lines of its standard output; what it throws ends the call
+   * @param listener receives the lines of its standard output; an exception from it ends the call
    */
   static DriverProcess start(
       List<String> command, Isolation isolation, ObjLongConsumer<String> listener)
@@ -60,23 +60,23 @@ final class DriverProcess implements AutoCloseable {
   private void readErrors() {
     try (BufferedReader lines = process.errorReader()) {
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-        complaint = line.isBlank() ? complaint : line.strip();
+        lastError = line.isBlank() ? lastError : line.strip();
       }
     } catch (IOException e) {
       // the output ended because the process was killed
     }
   }
 
-  /** Returns whether it still works, and its output was valid so far. */
+  /** Returns whether it is still running, and its output was valid so far. */
   boolean works() {
     return process.isAlive() && broken == null;
   }
 
-  /** Blocks until it has ended by itself, at most for this time. Returns whether it has. */
+  /** Waits at most this long for it to exit. Returns whether it has. */
   boolean await(long ns) throws InterruptedException {
     long deadline = System.nanoTime() + ns;
     while (works() && System.nanoTime() - deadline < 0) {
-      process.waitFor(LOOK_MS, TimeUnit.MILLISECONDS);
+      process.waitFor(POLL_INTERVAL_MS, TimeUnit.MILLISECONDS);
     }
     return !process.isAlive();
   }
@@ -84,7 +84,7 @@ final class DriverProcess implements AutoCloseable {
   /**
    * Kills all its processes, and blocks until they have ended and their output was read.
    *
-   * @throws RuntimeException what the listener threw
+   * @throws RuntimeException if the listener threw one
    */
   void kill() throws InterruptedException {
     while (process.isAlive()) {
@@ -93,16 +93,16 @@ final class DriverProcess implements AutoCloseable {
         process.toHandle().destroyForcibly(); // Process.destroyForcibly would discard unread output
       }
       below.forEach(ProcessHandle::destroyForcibly);
-      process.waitFor(LOOK_MS, TimeUnit.MILLISECONDS);
+      process.waitFor(POLL_INTERVAL_MS, TimeUnit.MILLISECONDS);
     }
-    output.join(LAST_OUTPUT_MS); // without namespaces, a process that left it may hold the output
+    output.join(LAST_OUTPUT_MS); // without namespaces, a detached process may keep the output open
     errors.join(LAST_OUTPUT_MS);
     if (broken != null) {
       throw broken;
     }
   }
 
-  /** Returns whether its last output may be what fitted into a buffer. */
+  /** Returns whether its output ends where a buffer may have been full. */
   boolean endsWithABuffer() {
     return lines.endsWithABuffer();
   }
@@ -112,14 +112,14 @@ final class DriverProcess implements AutoCloseable {
   }
 
   /** Returns the last line that it printed on standard error; empty if there is none. */
-  String complaint() {
-    return complaint;
+  String lastError() {
+    return lastError;
   }
 
   /** Kills its processes if they are running, without waiting for their output. */
   @Override
   public void close() {
-    if (process.isAlive()) { // else a search through all processes would find none
+    if (process.isAlive()) { // avoids a useless search through all processes
       process.descendants().forEach(ProcessHandle::destroyForcibly);
       process.onExit().join();
     }

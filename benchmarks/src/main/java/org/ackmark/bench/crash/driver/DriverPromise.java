@@ -1,17 +1,20 @@
 package org.ackmark.bench.crash.driver;
 
 import java.util.Map;
+import java.util.Objects;
 import org.ackmark.bench.input.NearestName;
 import org.ackmark.bench.input.Quantity;
 import org.ackmark.results.Guarantee;
+import org.ackmark.results.crash.LossBound;
 
 /**
- * What an acknowledged operation of a driver survives, according to the user. Immutable.
+ * The value of {@code --promise}: what an acknowledged operation of a driver survives. Kept crash
+ * states store it as JSON. Immutable.
  *
  * @param guarantee the worst crash that loses nothing
- * @param windowNs longest time whose operations a worse crash may lose; 0 if that is not limited
- * @param ordered whether an operation is only there together with all that were acknowledged before
- *     it began
+ * @param windowNs longest time span of operations that a worse crash may lose; 0 for no limit
+ * @param ordered whether an operation may only survive together with all that were acknowledged
+ *     before it began
  */
 public record DriverPromise(Guarantee guarantee, long windowNs, boolean ordered) {
   public static final DriverPromise POWER = new DriverPromise(Guarantee.POWER_LOSS, 0, false);
@@ -72,6 +75,19 @@ public record DriverPromise(Guarantee guarantee, long windowNs, boolean ordered)
     return level
         + (windowNs == 0 ? "" : "," + Quantity.ofNs(windowNs))
         + (ordered ? "," + ORDER : "");
+  }
+
+  /** Returns the promise of a program that loses at most this in a power failure. */
+  public static DriverPromise of(LossBound loss) {
+    return loss.isNothing()
+        ? POWER
+        : new DriverPromise(
+            Guarantee.PROCESS_CRASH, Objects.requireNonNullElse(loss.nsOrNull(), 0L), false);
+  }
+
+  /** Returns the limit on losses in crashes that the guarantee does not cover. */
+  LossBound window() {
+    return windowNs == 0 ? LossBound.ANYTHING : LossBound.ofTime(windowNs);
   }
 
   private static long windowNs(String text) {

@@ -7,13 +7,13 @@ import java.util.Arrays;
 import java.util.List;
 import org.ackmark.bench.process.Tool;
 
-/** How the processes of a driver are kept together, and apart from others. */
-public enum Isolation {
-  /** In a PID, an IPC and a network namespace, which needs root. */
+/** The namespaces that contain the processes of a driver. */
+enum Isolation {
+  /** A PID, an IPC and a network namespace. This needs root. */
   FULL("--pid --ipc --net"),
-  /** In a PID and an IPC namespace of a user without rights. The network is the machine's. */
+  /** A PID and an IPC namespace of an unprivileged user. The network is shared with the machine. */
   PROCESSES("--user --map-current-user --pid --ipc"),
-  /** Not at all, where the kernel or a container refuses namespaces. */
+  /** No namespaces, because the kernel or a container refuses them. */
   NONE("");
 
   /**
@@ -38,7 +38,7 @@ public enum Isolation {
     this.options = options;
   }
 
-  /** Returns the best way that is possible here. Starts a process or two. */
+  /** Returns the strongest isolation that is possible here. Starts a process or two. */
   static Isolation available() {
     return Arrays.stream(values()).filter(Isolation::works).findFirst().orElse(NONE);
   }
@@ -74,7 +74,7 @@ public enum Isolation {
   }
 
   /** Returns what is missing, in one sentence; empty if nothing is. */
-  public String missing() {
+  String missing() {
     return switch (this) {
       case FULL -> "";
       case PROCESSES -> "the driver uses the machine's network; one of its own needs root";

@@ -5,10 +5,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * An operation of a driver, which writes or deletes some keys: all of them or none. Not
- * thread-safe.
- */
+/** An atomic operation of a driver, which writes or deletes some keys. Not thread-safe. */
 final class Operation {
   private final String id;
   private final int number;
@@ -21,7 +18,7 @@ final class Operation {
   /**
    * Creates an operation that has begun.
    *
-   * @param number 1 for the first of a run; 0 for what was there before
+   * @param number 1 for the first of a run; 0 for the initial content
    * @param beganLine number of the line in which it began
    * @param beganNs when this line was read
    * @param changes values by key; null for a deleted key
@@ -51,7 +48,7 @@ final class Operation {
     return changes.keySet();
   }
 
-  /** Returns the value that a key has afterwards; null if it is not there. */
+  /** Returns the value that a key has afterwards; null if it is absent. */
   String value(String key) {
     return changes.get(key);
   }
@@ -62,7 +59,9 @@ final class Operation {
         .sum();
   }
 
-  /** Returns whether its acknowledgement had been read at that time, or it was there before. */
+  /**
+   * Returns whether its acknowledgement had been read at that time, or it is the initial content.
+   */
   boolean acknowledgedBy(long atNs) {
     return number == 0 || ackedLine > 0 && ackedNs - atNs <= 0;
   }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.results.Latency;
 import org.ackmark.results.latency.LatencyHistogram;
@@ -14,7 +15,7 @@ import org.ackmark.results.latency.LatencyHistogram;
  * Thread-safe.
  */
 public final class OperationHistory {
-  /** Versions of each key, the oldest first. The first of each is what was there before the run. */
+  /** The versions of each key, the oldest first. The first of each is the initial content. */
   private final Map<String, List<Operation>> versions = new HashMap<>(); // guarded by this
 
   private final Map<String, Operation> open = new HashMap<>(); // by ID; guarded by this
@@ -23,7 +24,7 @@ public final class OperationHistory {
   private final Operation before;
   private final List<Line> lines = new ArrayList<>(); // guarded by this
   private int begun; // guarded by this
-  private int mostOpen; // guarded by this
+  private int maxInFlight; // guarded by this
 
   /** A line that a driver printed, and when it was read. */
   public record Line(String text, long readNs) {}
@@ -31,7 +32,7 @@ public final class OperationHistory {
   /**
    * Creates the history of a run that has not begun.
    *
-   * @param held values by key that are there already, and that no crash may destroy
+   * @param held the initial values by key, which no crash may destroy
    */
   public OperationHistory(Map<String, String> held) {
     this(held, System.nanoTime());
@@ -57,7 +58,7 @@ public final class OperationHistory {
   /** Adds a line of {@code run}. Throws a {@link UsageException} if it breaks the protocol. */
   synchronized void add(String line, long readNs) {
     lines.add(new Line(line, readNs));
-    long number = lines.size() + 1L; // 1 is what was there before
+    long number = lines.size() + 1L; // 1 is the initial content
     String[] words = Words.of(line);
     if (words[0].equals("begin") && words.length > 2) {
       begin(words[1], number, readNs, changes(line, words));
@@ -67,7 +68,7 @@ public final class OperationHistory {
       ackedNs.add(readNs);
       tookNs.add(operation.tookNs());
     } else if (words[0].equals("fail") && words.length == 2) {
-      ended(words[1]); // it may have been done nevertheless
+      ended(words[1]); // it may have been applied nevertheless
     } else {
       throw unknown(line);
     }
@@ -104,7 +105,7 @@ public final class OperationHistory {
           "the driver's run began operation %s twice without an ack or a fail between"
               .formatted(id));
     }
-    mostOpen = Math.max(mostOpen, open.size());
+    maxInFlight = Math.max(maxInFlight, open.size());
     for (String key : operation.keys()) {
       List<Operation> all = versions.computeIfAbsent(key, k -> new ArrayList<>(List.of(before)));
       Operation last = all.getLast();
@@ -128,13 +129,13 @@ public final class OperationHistory {
     return operation;
   }
 
-  public synchronized int acknowledged() {
+  synchronized int acknowledged() {
     return ackedNs.size();
   }
 
-  /** Returns the largest number of operations that were under way at a time. */
-  synchronized int mostOpen() {
-    return mostOpen;
+  /** Returns the largest number of operations that were in flight at a time. */
+  synchronized int maxInFlight() {
+    return maxInFlight;
   }
 
   /** Returns the time from the first acknowledgement to the last; 0 if there are fewer than two. */
@@ -149,7 +150,7 @@ public final class OperationHistory {
     return times.latency();
   }
 
-  synchronized boolean isInOnePiece() {
+  synchronized boolean arrivedAtOnce() {
     return !ackedNs.isEmpty() && ackedNs.getFirst().equals(ackedNs.getLast());
   }
 
@@ -169,14 +170,14 @@ public final class OperationHistory {
   }
 
   /**
-   * Compares what was found after a crash with what was acknowledged before it.
+   * Compares the content after a crash with the acknowledgements before it.
    *
-   * @param ordered whether an operation may only be there together with all that were acknowledged
+   * @param ordered whether an operation may only survive together with all that were acknowledged
    *     before it began
    */
-  public synchronized Judgement judge(CheckedContent found, long atNs, boolean ordered) {
+  synchronized StateVerdict judge(CheckedContent found, long atNs, boolean ordered) {
     return found.failure().isPresent()
-        ? Judgement.refused(found)
-        : new ContentJudge(versions, found, begun).judge(atNs, ordered);
+        ? new StateVerdict(found.refusal(), acknowledged(atNs))
+        : new ContentChecker(versions, found, begun).judge(atNs, acknowledged(atNs), ordered);
   }
 }

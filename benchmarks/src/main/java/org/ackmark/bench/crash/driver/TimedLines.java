@@ -7,28 +7,31 @@ import java.util.function.ObjLongConsumer;
 import org.ackmark.bench.input.UsageException;
 
 /**
- * Reads the lines that a program prints, each with the time at which it was read. Notices a program
- * that collects its lines in a buffer, because then this time says nothing. For one thread.
+ * Reads the lines that a program prints, each with the time at which it was read. Detects buffered
+ * output, which makes these times meaningless. For one thread.
  */
 final class TimedLines {
   /**
-   * The size of common output buffers, or a divisor of it. A pipe takes up to this many bytes at
-   * once (pipe(7)), so a shorter line that arrives in two parts was not written by itself.
+   * The size of common output buffers, or a divisor of it. A pipe takes up to this many bytes
+   * atomically (pipe(7)), so a shorter line that arrives in two parts was split by a buffer.
    */
   private static final int BUFFER_BYTES = 4096;
 
   private static final int MAX_BYTES = 1 << 20; // more than a pipe holds
 
-  /** How to print a line at once, in a few languages. */
+  /** Advice on flushing each line, for a few languages. */
   static final String HOW_TO_FLUSH =
       "print(..., flush=True) in Python, fflush(stdout) in C, $| = 1 in Perl; stdbuf -oL helps some"
           + " programs that can't be changed";
 
   private final ObjLongConsumer<String> listener;
-  private final StringBuilder part = new StringBuilder(); // of a line whose end has not arrived
+  private final StringBuilder part = new StringBuilder(); // the incomplete last line
   private volatile boolean partFillsBuffer; // whether it ended where a buffer may have been full
 
-  /** {@code listener} gets each complete line, and the time at which its end was read. */
+  /**
+   * Creates a reader that passes each complete line to the listener, with the time at which its end
+   * was read.
+   */
   TimedLines(ObjLongConsumer<String> listener) {
     this.listener = listener;
   }
@@ -37,7 +40,7 @@ final class TimedLines {
    * Reads until the output ends. An incomplete last line is ignored, because its program was
    * killed.
    *
-   * @throws UsageException if the program collects its lines
+   * @throws UsageException if the program buffers its lines
    */
   void read(InputStream output) throws IOException {
     byte[] bytes = new byte[MAX_BYTES];

@@ -2,7 +2,7 @@ package org.ackmark.bench.crash.driver;
 
 import java.util.regex.Pattern;
 
-/** The words of a driver's lines. */
+/** Splits and shortens the lines of a driver. */
 final class Words {
   private static final int SHOWN = 60; // characters
   private static final Pattern BLANKS = Pattern.compile("\\s+");

@@ -32,25 +32,30 @@ import org.ackmark.results.crash.CrashRow;
  * of many JVMs. For one thread.
  *
  * @param folder the lab's own folder, which it creates and deletes
- * @param random for the records, and for the times and points of the crashes
- * @param effort effort for all logs together, extended until each has enough crashes for a
+ * @param random source of the records, and of the times and points of the crashes
+ * @param budget budget for all logs together, extended until each has enough crashes for a
  *     conclusion
  * @param failed folder for states in which a log broke its guarantee; need not exist
  */
 public record KillLab(
-    Path folder, String fileSystem, SplittableRandom random, StateBudget effort, Path failed)
+    Path folder, String fileSystem, SplittableRandom random, StateBudget budget, Path failed)
     implements Lab<TestedLog> {
-  /** Number of groups: while one waits for the disk, the other uses the processor. */
-  private static final int CREWS = 2;
+  /**
+   * The number of concurrent victims: while one waits for the disk, the other uses the processor.
+   */
+  private static final int GROUPS = 2;
 
-  /** Logs of each subject in a process. More would save time, but they always crash together. */
-  private static final int TWINS = 2;
+  /**
+   * The number of logs of each subject in a process. More would save time, but they always crash
+   * together.
+   */
+  private static final int COPIES = 2;
 
   private static final long SEGMENT_BYTES = 16 << 10;
   private static final int BUFFER_BYTES = 1 << 16;
   private static final int GROUP_BYTES = 1 << 14;
 
-  /** Short, so that the log writes a mark during a pause of a few milliseconds. */
+  /** The idle time before a mark. It is short, so that a pause of a few milliseconds causes one. */
   public static final long IDLE_MARK_NS = 1_000_000;
 
   /** Largest value in a script for {@link #small} logs; it exceeds their buffer. */
@@ -73,7 +78,7 @@ public record KillLab(
   }
 
   @Override
-  public void run(List<TestedLog> subjects, CrashNotes notebook)
+  public void run(List<TestedLog> subjects, CrashNotes notes)
       throws IOException, InterruptedException {
     Failures failures = new Failures(failed);
     List<KillResults> kills = subjects.stream().map(KillLab::small).map(KillResults::new).toList();
@@ -83,15 +88,15 @@ public record KillLab(
           kills,
           failures,
           killed -> {
-            notebook.progress("killed processes: " + killed);
-            return killed >= effort.states()
-                || kills.stream().allMatch(each -> effort.spent(each.tally(), startNs));
+            notes.progress("killed processes: " + killed);
+            return killed >= budget.states()
+                || kills.stream().allMatch(each -> budget.spent(each.tally(), startNs));
           });
     } finally { // an interrupted run keeps its findings
       for (int i = 0; i < kills.size(); i++) {
-        notebook.add(row(subjects.get(i), kills.get(i)));
+        notes.add(row(subjects.get(i), kills.get(i)));
       }
-      failures.kept().forEach(notebook::add);
+      failures.kept().forEach(notes::add);
     }
   }
 
@@ -123,20 +128,20 @@ public record KillLab(
     Files.createDirectory(folder);
     try {
       List<String> flags = ClassLoadingRun.of(subjects, folder);
-      List<KilledLogs> crews = new ArrayList<>();
-      for (int i = 0; i < CREWS; i++) {
-        crews.add(crew(i, kills, failures, flags));
+      List<KilledLogs> groups = new ArrayList<>();
+      for (int i = 0; i < GROUPS; i++) {
+        groups.add(group(i, kills, failures, flags));
       }
-      work(crews, kills, enough);
+      work(groups, kills, enough);
     } finally {
       Folders.delete(folder);
     }
   }
 
-  private KilledLogs crew(
+  private KilledLogs group(
       int number, List<KillResults> kills, Failures failures, List<String> flags) {
     List<KilledLog> logs = new ArrayList<>();
-    for (int twin = 0; twin < TWINS; twin++) {
+    for (int copy = 0; copy < COPIES; copy++) {
       for (KillResults each : kills) {
         Path place = folder.resolve("%s-%s".formatted(number, logs.size()));
         logs.add(new KilledLog(each, place, fileSystem, failures, random.split()));
@@ -145,20 +150,20 @@ public record KillLab(
     return new KilledLogs(logs, folder.resolve("errors-" + number), flags, random.split());
   }
 
-  private static void work(List<KilledLogs> crews, List<KillResults> kills, LongPredicate enough)
+  private static void work(List<KilledLogs> groups, List<KillResults> kills, LongPredicate enough)
       throws IOException, InterruptedException {
-    AtomicLong deaths = new AtomicLong();
+    AtomicLong crashes = new AtomicLong();
     List<Future<Void>> working = new ArrayList<>();
-    try (ExecutorService threads = Executors.newFixedThreadPool(crews.size())) {
+    try (ExecutorService threads = Executors.newFixedThreadPool(groups.size())) {
       try {
-        for (KilledLogs crew : crews) {
+        for (KilledLogs group : groups) {
           working.add(
               threads.submit(() -> {
                 do {
-                  crew.liveAndDie();
+                  group.runAndKill();
                   kills.forEach(each -> each.tally().addRun()); // logs in one process count once
-                } while (!enough.test(deaths.addAndGet(TWINS)));
-                crew.lookOnceMore();
+                } while (!enough.test(crashes.addAndGet(COPIES)));
+                group.recoverLastCrashes();
                 return null;
               }));
         }
@@ -174,13 +179,12 @@ public record KillLab(
   }
 
   /**
-   * Runs a victim that is not killed. When it has done everything that victims do, it ends and
-   * stores the classes that this needed in a file (JEP 350), which halves the start-up time of
-   * later victims.
+   * Runs a victim that is not killed. It exercises the code that victims use, then exits and stores
+   * the loaded classes in an archive (JEP 350), which halves the start-up time of later victims.
    */
   private static final class ClassLoadingRun {
-    private static final long PATIENCE_S = 60;
-    private static final int ENOUGH = 200; // acknowledgements: enough for some rolls and snapshots
+    private static final long TIMEOUT_S = 60;
+    private static final int ENOUGH = 200; // acknowledgements; enough for some rolls and snapshots
 
     private ClassLoadingRun() {}
 
@@ -213,7 +217,7 @@ public record KillLab(
               parts.getLast());
         }
         for (Part part : parts) {
-          part.done.await(PATIENCE_S, TimeUnit.SECONDS);
+          part.done.await(TIMEOUT_S, TimeUnit.SECONDS);
         }
         victim.end();
       }

@@ -14,10 +14,10 @@ import org.ackmark.wal.sim.Operation;
  * file whose name shows its purpose. The names are those of the log's format: {@code new-} for a
  * segment in preparation, {@code segment-} for one in the log, {@code spare-} for one to recycle.
  */
-public enum KillPoint {
+enum KillPoint {
   /** A segment in preparation exists and is empty. */
   AFTER_CREATE(AFTER, Operation.Kind.CREATE, "new-", 1),
-  /** A segment in preparation has a part of its zeros or of its header. */
+  /** A segment in preparation has only a part of its zeros or of its header. */
   MID_PREPARATION(HALFWAY, Operation.Kind.WRITE, "new-", 4),
   /** A segment is complete, but still has its name from the preparation. */
   BEFORE_RENAME(BEFORE, Operation.Kind.RENAME, "new-", 2),
@@ -41,7 +41,7 @@ public enum KillPoint {
   BEFORE_RECYCLING(BEFORE, Operation.Kind.RENAME, "segment-", 4),
   /** An older snapshot is no longer needed, but still exists. */
   BEFORE_DELETE(BEFORE, Operation.Kind.DELETE, "snapshot-", 1),
-  /** The log is recovering: any operation on any file, including reads. */
+  /** The log is recovering. This matches any operation on any file, including reads. */
   MID_RECOVERY(BEFORE, null, "", 30);
 
   enum Moment {
@@ -62,9 +62,12 @@ public enum KillPoint {
     this.visits = visits;
   }
 
-  /** A victim stops at the nth visit to a point, from 1, and waits to be killed. */
-  public record Trap(KillPoint point, int nth) {
-    public Trap {
+  /**
+   * The place where a victim stops and waits to be killed: the nth visit to a point, counted from
+   * 1.
+   */
+  record Trap(KillPoint point, int nth) {
+    Trap {
       if (nth < 1) {
         throw new IllegalArgumentException("nth=" + nth);
       }
@@ -100,7 +103,7 @@ public enum KillPoint {
   }
 
   /** Returns the name for tables, such as {@code mid-roll}. */
-  public String label() {
+  String label() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 }

@@ -14,26 +14,26 @@ import java.util.concurrent.TimeUnit;
  * @param errors file for the error output of the processes
  */
 record KilledLogs(List<KilledLog> logs, Path errors, List<String> flags, SplittableRandom random) {
-  private static final long SHORTEST_LIFE_NS = 5_000_000; // until the kill, after the recovery
-  private static final long LONGEST_LIFE_NS = 500_000_000;
-  private static final int TIMED_DEATHS_IN =
+  private static final long MIN_UPTIME_NS = 5_000_000; // until the kill, after the recovery
+  private static final long MAX_UPTIME_NS = 500_000_000;
+  private static final int TIMED_KILLS_IN =
       4; // one in this many; in the others each log has a trap
 
   /** Recovers all logs, writes to them, and kills their process. Blocks meanwhile. */
-  void liveAndDie() throws IOException, InterruptedException {
+  void runAndKill() throws IOException, InterruptedException {
     boolean trapped =
-        random.nextInt(TIMED_DEATHS_IN) > 0 && logs.stream().anyMatch(KilledLog::hasPoints);
+        random.nextInt(TIMED_KILLS_IN) > 0 && logs.stream().anyMatch(KilledLog::hasPoints);
     Collections.shuffle(logs, random); // the first one waits while the JVM loads shared code
     try (VictimProcess victim = VictimProcess.start(errors, flags)) {
       for (KilledLog log : logs) {
-        victim.serve(log.born(trapped), log);
+        victim.serve(log.nextTask(trapped), log);
         log.awaitRecovered(); // one after another, so that recovery times are meaningful
       }
-      victim.letGo();
+      victim.release();
       if (trapped) {
         awaitTrapped();
       } else {
-        TimeUnit.NANOSECONDS.sleep(lifeNs());
+        TimeUnit.NANOSECONDS.sleep(uptimeNs());
       }
       long killedNs = victim.kill();
       for (KilledLog log : logs) {
@@ -43,24 +43,24 @@ record KilledLogs(List<KilledLog> logs, Path errors, List<String> flags, Splitta
   }
 
   private void awaitTrapped() throws InterruptedException {
-    long untilNs = System.nanoTime() + LONGEST_LIFE_NS;
+    long untilNs = System.nanoTime() + MAX_UPTIME_NS;
     for (KilledLog log : logs) {
       log.awaitTrapped(untilNs);
     }
   }
 
   /** Chooses a time, distributed evenly on a logarithmic scale. */
-  private long lifeNs() {
-    double range = (double) LONGEST_LIFE_NS / SHORTEST_LIFE_NS;
-    return (long) (SHORTEST_LIFE_NS * Math.pow(range, random.nextDouble()));
+  private long uptimeNs() {
+    double range = (double) MAX_UPTIME_NS / MIN_UPTIME_NS;
+    return (long) (MIN_UPTIME_NS * Math.pow(range, random.nextDouble()));
   }
 
   /** Recovers the logs whose last crash has not been examined yet. */
-  void lookOnceMore() throws IOException, InterruptedException {
+  void recoverLastCrashes() throws IOException, InterruptedException {
     try (VictimProcess victim = VictimProcess.start(errors, flags)) {
       for (KilledLog log : logs) {
-        if (log.isDead()) {
-          victim.serve(log.risen(), log);
+        if (log.hasUnexaminedCrash()) {
+          victim.serve(log.recoveryTask(), log);
           log.awaitRecovered();
         }
       }

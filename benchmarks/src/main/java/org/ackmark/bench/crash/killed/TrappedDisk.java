@@ -12,19 +12,19 @@ import org.ackmark.wal.io.LogFile;
 import org.ackmark.wal.sim.Operation;
 
 /**
- * Calls {@code sprung} when a log reaches its trap, on the thread that does. The call is not
+ * Runs an action when a log reaches its trap, on the thread that reaches it. The action is not
  * expected to return, because the process is killed. As thread-safe as the disk below.
  */
 final class TrappedDisk extends ForwardingDisk {
   private final KillPoint.Trap trap;
-  private final Runnable sprung;
+  private final Runnable onTrap;
   private final AtomicInteger visits = new AtomicInteger();
   private volatile boolean recovering = true;
 
-  TrappedDisk(Disk below, KillPoint.Trap trap, Runnable sprung) {
+  TrappedDisk(Disk below, KillPoint.Trap trap, Runnable onTrap) {
     super(below);
     this.trap = trap;
-    this.sprung = sprung;
+    this.onTrap = onTrap;
   }
 
   /** Ends the recovery; later operations belong to normal work. */
@@ -33,12 +33,12 @@ final class TrappedDisk extends ForwardingDisk {
   }
 
   private void at(Moment now, Operation.Kind kind, String name) {
-    if (springs(now, kind, name)) {
-      sprung.run();
+    if (triggers(now, kind, name)) {
+      onTrap.run();
     }
   }
 
-  private boolean springs(Moment now, Operation.Kind kind, String name) {
+  private boolean triggers(Moment now, Operation.Kind kind, String name) {
     return trap.point().isAt(now, kind, name, recovering) && visits.incrementAndGet() == trap.nth();
   }
 
@@ -102,10 +102,10 @@ final class TrappedDisk extends ForwardingDisk {
     public void write(MemorySegment source, long sourceOffset, long lengthBytes, long fileOffset)
         throws IOException {
       at(Moment.BEFORE, Operation.Kind.WRITE, name);
-      if (springs(Moment.HALFWAY, Operation.Kind.WRITE, name)) {
+      if (triggers(Moment.HALFWAY, Operation.Kind.WRITE, name)) {
         long halfBytes = lengthBytes / 2 / blockBytes * blockBytes;
         super.write(source, sourceOffset, halfBytes, fileOffset);
-        sprung.run();
+        onTrap.run();
       }
       super.write(source, sourceOffset, lengthBytes, fileOffset);
       at(Moment.AFTER, Operation.Kind.WRITE, name);

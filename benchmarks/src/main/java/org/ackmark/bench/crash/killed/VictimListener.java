@@ -6,19 +6,22 @@ import org.ackmark.bench.crash.lab.RecoveryFinding;
  * Receives the reports about one log in a victim, in order. One thread calls the listeners of all
  * logs of a victim; a call that blocks will soon block the victim.
  */
-public interface VictimListener {
+interface VictimListener {
 
-  /** The log was opened and compared. If it has no fault, the victim writes to it from now on. */
+  /**
+   * Called when the log was opened and compared. If it has no fault, the victim writes to it from
+   * now on.
+   */
   void found(RecoveryFinding found);
 
   /**
-   * A record and all before it were acknowledged.
+   * Called when a record and all before it were acknowledged.
    *
    * @param ackedNs time of the acknowledgement, by {@link System#nanoTime} on this machine
    */
   void acknowledged(long lsn, long ackedNs);
 
-  /** The log has reached the trap of its orders, and has stopped there. */
+  /** Called when the log has stopped at the trap of its task. */
   default void trapped() {}
 
   void failed(String why);

@@ -16,7 +16,7 @@ import org.ackmark.wal.io.Joining;
  * A JVM that works on logs until it is killed. It ends when this process ends for any reason. For
  * one thread; listeners are called on another.
  */
-public final class VictimProcess implements AutoCloseable {
+final class VictimProcess implements AutoCloseable {
   /**
    * A victim runs for about a second, so slow optimizations do not pay. The JVM's own messages must
    * not appear among those of the victim.
@@ -32,7 +32,7 @@ public final class VictimProcess implements AutoCloseable {
 
   private final Path errors;
   private final Process process;
-  private final DataOutputStream orders;
+  private final DataOutputStream input;
   private final List<VictimListener> logs = new CopyOnWriteArrayList<>();
   private final Thread listening;
   private volatile IOException listenFailure; // why the listener ended early; null if it did not
@@ -40,12 +40,12 @@ public final class VictimProcess implements AutoCloseable {
   private VictimProcess(Path errors, Process process) {
     this.errors = errors;
     this.process = process;
-    this.orders = new DataOutputStream(process.getOutputStream());
+    this.input = new DataOutputStream(process.getOutputStream());
     this.listening = Thread.ofPlatform().daemon().name("victim-listener").start(this::listen);
   }
 
   /**
-   * Starts a victim, which waits for {@link #serve orders}.
+   * Starts a victim, which waits for {@link #serve tasks}.
    *
    * @param errors file for its standard error; replaced if it exists
    */
@@ -57,7 +57,7 @@ public final class VictimProcess implements AutoCloseable {
    * Starts a victim with the highest priority, which needs root. Otherwise other processes could
    * delay acknowledgements, and the log would seem slow.
    */
-  public static VictimProcess startPreferred(Path errors) throws IOException {
+  static VictimProcess startPreferred(Path errors) throws IOException {
     List<String> command = new ArrayList<>(List.of("nice", "-n", "-20"));
     command.addAll(command(errors, List.of()));
     return run(errors, command);
@@ -82,24 +82,24 @@ public final class VictimProcess implements AutoCloseable {
    *
    * @throws IOException if the victim has ended
    */
-  public void serve(VictimTask log, VictimListener listener) throws IOException {
+  void serve(VictimTask log, VictimListener listener) throws IOException {
     logs.add(listener);
     try {
-      orders.writeBoolean(true);
-      RecordCodec.write(log, orders);
-      orders.flush();
+      input.writeBoolean(true);
+      RecordCodec.write(log, input);
+      input.flush();
     } catch (IOException e) {
-      throw new IOException("the victim had ended: " + complaint(), e);
+      throw new IOException("the victim had ended: " + errorOutput(), e);
     }
   }
 
   /**
-   * Releases the logs whose orders {@link VictimTask#waits wait} for it. No log can be added
+   * Releases the logs whose tasks {@link VictimTask#waits wait} for it. No log can be added
    * afterwards.
    */
-  void letGo() throws IOException {
-    orders.writeBoolean(false);
-    orders.flush();
+  void release() throws IOException {
+    input.writeBoolean(false);
+    input.flush();
   }
 
   private void listen() {
@@ -117,12 +117,12 @@ public final class VictimProcess implements AutoCloseable {
    * @return time of the kill; later acknowledgements were given while it was still running
    * @throws IOException if it had ended by itself, or sent an invalid message
    */
-  public long kill() throws IOException {
+  long kill() throws IOException {
     boolean alive = process.isAlive();
     long killedNs = System.nanoTime();
     destroy();
     if (!alive) {
-      throw new IOException("the victim had ended: " + complaint());
+      throw new IOException("the victim had ended: " + errorOutput());
     }
     if (listenFailure != null) {
       throw listenFailure;
@@ -130,13 +130,13 @@ public final class VictimProcess implements AutoCloseable {
     return killedNs;
   }
 
-  private String complaint() throws IOException {
+  private String errorOutput() throws IOException {
     return Files.readString(errors, StandardCharsets.UTF_8).strip();
   }
 
   /** Lets the victim end by itself, and blocks until it has. */
   void end() throws IOException {
-    orders.close();
+    input.close();
     process.onExit().join();
     Joining.uninterruptibly(listening);
   }

@@ -4,20 +4,20 @@ import org.ackmark.bench.crash.lab.RecordScript;
 import org.ackmark.bench.crash.lab.TestedLog;
 
 /**
- * What a victim has to do with one log: recover it, compare it with the script, and write the
- * script's {@link RecordScript#resumedAfter next records} until it is killed. Immutable.
+ * A victim's task for one log: recover it, compare it with the script, and write the script's
+ * {@link RecordScript#resumedAfter next records} until it is killed. Immutable.
  *
  * @param directory existing directory of the log
  * @param script the records written so far
  * @param outstanding largest number of records that wait for their acknowledgement
  * @param snapshotEvery number of records between snapshots; 0 for none
- * @param trap where to stop; null for nowhere, which is required for a foreign log
+ * @param trap where to stop; null for no trap, which is required for a foreign log
  * @param paceNs shortest average time between two writes; 0 for none. Without it, a log that does
  *     not wait for its device could finish before its first sync
  * @param waits whether to start writing only when all logs of the victim are {@link
- *     VictimProcess#letGo released}
+ *     VictimProcess#release released}
  */
-public record VictimTask(
+record VictimTask(
     String directory,
     TestedLog subject,
     RecordScript script,
@@ -26,7 +26,7 @@ public record VictimTask(
     KillPoint.Trap trap,
     long paceNs,
     boolean waits) {
-  public VictimTask {
+  VictimTask {
     if (outstanding < 1 || snapshotEvery < 0 || paceNs < 0) {
       throw new IllegalArgumentException(
           "outstanding=%s snapshotEvery=%s paceNs=%s"

@@ -1,6 +1,7 @@
 package org.ackmark.bench.crash.lab;
 
 import java.util.Arrays;
+import org.ackmark.bench.crash.lab.StateVerdict.LostRecords;
 
 /**
  * Remembers which records were acknowledged, and when. Threads that learn of an acknowledgement
@@ -16,8 +17,8 @@ public final class AcknowledgedRecords {
   private long[] ackNs = new long[FIRST_CAPACITY]; // times of firstLsn and the records after it
 
   /**
-   * Creates a witness for the records after {@code lastLsn}. Earlier records count as acknowledged,
-   * because a caller has read them.
+   * Creates an empty list for the records after {@code lastLsn}. Earlier records count as
+   * acknowledged, because a caller has read them.
    */
   public AcknowledgedRecords(RecordScript script, long lastLsn) {
     this.script = script;
@@ -62,24 +63,33 @@ public final class AcknowledgedRecords {
   }
 
   /**
-   * Returns the acknowledged records that are missing.
+   * Compares a recovery with the acknowledgements. A log with a fault has no countable loss.
    *
-   * @param foundLsn last record found after the crash
    * @param neededLsn last record acknowledged before the crash
    */
-  public synchronized Loss loss(long foundLsn, long neededLsn, long crashNs) {
+  public StateVerdict verdict(RecoveryFinding found, long neededLsn, long crashNs) {
+    return new StateVerdict(
+        found, neededLsn, found.valid() ? loss(found.lsn(), neededLsn, crashNs) : LostRecords.NONE);
+  }
+
+  /** Returns the records after {@code foundLsn} up to {@code neededLsn}. */
+  synchronized LostRecords loss(long foundLsn, long neededLsn, long crashNs) {
     if (foundLsn >= neededLsn) {
-      return Loss.NONE;
+      return LostRecords.NONE;
     }
     long bytes = 0;
     for (long lsn = foundLsn + 1; lsn <= neededLsn; lsn++) {
       bytes += script.batch(lsn).encodedBytes();
     }
     long oldestNs = ackNs(foundLsn + 1);
-    return new Loss(neededLsn - foundLsn, bytes, ackNs(neededLsn) - oldestNs, crashNs - oldestNs);
+    return new LostRecords(
+        neededLsn - foundLsn, bytes, ackNs(neededLsn) - oldestNs, crashNs - oldestNs);
   }
 
-  /** Earlier records count as acknowledged at the same time as the first one after them. */
+  /**
+   * Returns when a record was acknowledged. Records from before this list get the time of its first
+   * record.
+   */
   private long ackNs(long lsn) {
     return ackNs[(int) Math.max(0, lsn - firstLsn)];
   }

@@ -16,14 +16,14 @@ public final class CrashNotes {
   private final Consumer<String> stages;
   private final Consumer<String> details;
   private final List<CrashRow> rows = new ArrayList<>(); // guarded by this, as is all below
-  private Runnable keeper = () -> {};
-  private int whole; // number of rows that an interruption can't have cut short
+  private Runnable onChange = () -> {};
+  private int whole; // number of rows that are known to be complete
   private final List<CrashControl> controls = new ArrayList<>();
   private final List<FailingState> failures = new ArrayList<>();
   private final List<Observation> costs = new ArrayList<>();
 
   /**
-   * Creates an empty notebook.
+   * Creates empty notes.
    *
    * @param stages receives a description when a lab begins a longer step
    * @param details receives the progress of the step, as often as the lab reports it
@@ -33,13 +33,13 @@ public final class CrashNotes {
     this.details = details;
   }
 
-  /** Called when a step begins, with a few words about it. */
+  /** Reports that a step begins, with a few words about it. */
   public void begin(String doing) {
     confirm();
     stages.accept(doing);
   }
 
-  /** Called with the progress of a step: {@code group on ext4: 340 states}. */
+  /** Reports the progress of a step: {@code group on ext4: 340 states}. */
   public void progress(String soFar) {
     confirm();
     details.accept(soFar);
@@ -59,18 +59,16 @@ public final class CrashNotes {
   }
 
   /** Sets an action to run after each row, which can store the findings so far. */
-  public synchronized void keptBy(Runnable keeper) {
-    this.keeper = keeper;
+  public synchronized void onChange(Runnable onChange) {
+    this.onChange = onChange;
   }
 
   public synchronized void add(CrashRow row) {
     rows.add(row);
-    keeper.run();
+    onChange.run();
   }
 
-  /**
-   * Adds a crash whose result was known in advance. It replaces an earlier one of the same kind.
-   */
+  /** Adds a control experiment. It replaces an earlier one of the same kind. */
   public synchronized void add(CrashControl control) {
     controls.removeIf(before ->
         before.name().equals(control.name())
@@ -83,10 +81,10 @@ public final class CrashNotes {
     failures.add(failure);
   }
 
-  /** Adds what the commits of a subject cost on the real disk. */
+  /** Adds the cost of a subject's commits on the real disk. */
   public synchronized void add(Observation cost) {
     costs.add(cost);
-    keeper.run();
+    onChange.run();
   }
 
   public synchronized List<CrashRow> rows() {

@@ -7,15 +7,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.ToLongFunction;
+import org.ackmark.bench.crash.lab.RecoveryFinding.ContentFault;
+import org.ackmark.bench.crash.lab.StateVerdict.LostRecords;
 import org.ackmark.results.crash.CrashOutcome;
 import org.ackmark.results.crash.Spread;
 
 /** Sums up the crash states of one log, one class of crashes and one file system. Thread-safe. */
 public final class CrashTally {
-  /** The states are a sample, so the worst of them may lie somewhat before the end of its run. */
+  /**
+   * The share of a run from which a loss counts as all of it. The states are a sample, so the worst
+   * one may lie somewhat before the end of the run.
+   */
   private static final double WHOLE = 0.75;
 
-  /** To lose all of a shorter run does not show that nothing limits the loss. */
+  /** Losing all of a shorter run does not show that the loss is unbounded. */
   private static final long MIN_WHOLE_RECORDS = 100;
 
   private final Set<Long> hashes = new HashSet<>(); // guarded by this, as is all below
@@ -23,11 +28,11 @@ public final class CrashTally {
   private final Map<ContentFault, Long> faults = new EnumMap<>(ContentFault.class);
   private int runs;
   private long tried;
-  private int runsLostWhole; // of those before the newest
+  private int runsLostWhole; // excludes the newest run
   private int firstOfRun; // index of the newest run's first state
   private boolean forcedSyncs;
 
-  private record State(long acknowledgedLsn, Loss loss, long recoveryNs) {}
+  private record State(long acknowledgedLsn, LostRecords loss, long recoveryNs) {}
 
   /** Begins a run, to which the following states belong. */
   public synchronized void addRun() {
@@ -37,7 +42,8 @@ public final class CrashTally {
   }
 
   /**
-   * Notes that the runs make a log sync that never would, so that they show no limit of its own.
+   * Notes that the workload forces syncs that the log would not make, so that the size of a loss
+   * says nothing about the log.
    */
   public synchronized void noteForcedSyncs() {
     forcedSyncs = true;
@@ -53,17 +59,21 @@ public final class CrashTally {
 
   /**
    * Adds a state after its recovery. A repeated state only counts as tried, unless it has a loss or
-   * a fault, because more records may have been acknowledged since.
-   *
-   * @param loss the lost records; ignored if the state has a fault
+   * a fault, because more records may have been acknowledged since. The loss of a state with a
+   * fault is not counted.
    */
-  public synchronized void add(long hash, long acknowledgedLsn, RecoveryFinding found, Loss loss) {
+  public synchronized void add(long hash, StateVerdict verdict) {
     tried++;
-    if (!hashes.add(hash) && found.sound() && loss.records() == 0) {
+    if (!hashes.add(hash) && verdict.isIntact()) {
       return;
     }
+    RecoveryFinding found = verdict.found();
     faults.merge(found.fault(), 1L, Long::sum);
-    states.add(new State(acknowledgedLsn, found.sound() ? loss : Loss.NONE, found.recoveryNs()));
+    states.add(
+        new State(
+            verdict.ackedLsn(),
+            found.valid() ? verdict.loss() : LostRecords.NONE,
+            found.recoveryNs()));
   }
 
   public synchronized long tried() {

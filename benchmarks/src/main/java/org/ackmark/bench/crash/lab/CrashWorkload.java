@@ -24,16 +24,17 @@ public final class CrashWorkload {
   private static final int[] OTHER_LEVEL_IN = {
     12, 1_000
   }; // records; with few waits, many unsynced records accumulate
-  private static final int NOBODY_WAITS_IN = 16;
+  private static final int NO_WAIT_IN = 16;
   private static final int PAUSE_IN = 150;
   private static final int CUT_IN = 50;
   private static final int JUST_WRITTEN = 4; // records; the kept records are then not yet synced
   private static final int MAX_CUT_OFF = 60; // records; about a segment
-  private static final long LOOK_MS = 2;
+  private static final long POLL_INTERVAL_MS = 2;
   private static final String WAIT = "callers wait";
-  private static final long MAX_BEHIND_NS = 1_000_000; // a larger delay is not made up for
+  private static final long MAX_BEHIND_NS =
+      1_000_000; // the pace does not catch up on a longer delay
 
-  /** Knows what was written, and receives the acknowledgements. Thread-safe. */
+  /** Provides the script, and receives the acknowledgements. Thread-safe. */
   public interface Ledger {
     /** Returns the script for the next record. It changes only by {@link #cut}. */
     RecordScript script();
@@ -41,7 +42,7 @@ public final class CrashWorkload {
     /**
      * Called when the log has reported that a record and all before it have reached a level.
      *
-     * @param level null for the log's own
+     * @param level null for the log's default level
      */
     void acknowledged(RecordScript script, long lsn, Level level);
 
@@ -57,8 +58,8 @@ public final class CrashWorkload {
     }
 
     /**
-     * Returns how long the log was stopped so far to be examined. Its delays in this time are not
-     * its own fault.
+     * Returns the total time for which checks have blocked the log. It does not count towards a
+     * timeout.
      */
     default long judgedNs() {
       return 0;
@@ -66,26 +67,27 @@ public final class CrashWorkload {
   }
 
   /**
-   * How the callers behave.
+   * The behaviour of the callers.
    *
-   * @param told share of the records that use a callback; the callers of the others block
+   * @param callbackShare share of the records that use a callback; the callers of the others block
    * @param outstanding largest number of records that wait for a callback
    * @param snapshotEvery number of records between snapshots; 0 for none
    * @param paceNs shortest average time between two writes; 0 for none
-   * @param pause how long all writers stop now and then
-   * @param demanding whether they also ask for other levels than the log's own, cut the log if that
-   *     is possible, and read it meanwhile. Even a log that never syncs syncs on request
+   * @param pause length of the occasional pauses of all writers
+   * @param demanding whether they also request other levels than the log's default, truncate its
+   *     end if that is possible, and read it meanwhile. Even a log that never syncs does so on
+   *     request
    */
   public record Habits(
       int threads,
-      double told,
+      double callbackShare,
       int outstanding,
       long snapshotEvery,
       long paceNs,
       Duration pause,
       boolean demanding) {
     private static final int[] THREADS = {1, 1, 2, 3, 5, 8};
-    private static final double[] TOLD = {0, 0.5, 1, 1};
+    private static final double[] CALLBACK_SHARES = {0, 0.5, 1, 1};
 
     public static Habits any(
         SplittableRandom random,
@@ -96,7 +98,7 @@ public final class CrashWorkload {
         boolean demanding) {
       return new Habits(
           THREADS[random.nextInt(THREADS.length)],
-          TOLD[random.nextInt(TOLD.length)],
+          CALLBACK_SHARES[random.nextInt(CALLBACK_SHARES.length)],
           outstanding,
           snapshotEvery,
           paceNs,
@@ -105,28 +107,28 @@ public final class CrashWorkload {
     }
   }
 
-  private final OpenedLog specimen;
+  private final ScriptedLog log;
   private final Ledger ledger;
   private final Habits habits;
   private final SplittableRandom seeds; // used before the threads start
   private final int otherLevelIn;
   private final AtomicLong left = new AtomicLong();
-  private volatile Semaphore room; // replaced by each cut, because cut records get no callback
+  private volatile Semaphore permits; // replaced by each cut, because cut records get no callback
   private volatile Throwable failure; // the first
   private final AtomicLong written = new AtomicLong();
-  private final AtomicLong told = new AtomicLong();
+  private final AtomicLong notified = new AtomicLong();
   private long dueNs; // guarded by this; so is writing
 
-  public CrashWorkload(OpenedLog specimen, Ledger ledger, Habits habits, SplittableRandom random) {
-    this.specimen = specimen;
+  public CrashWorkload(ScriptedLog log, Ledger ledger, Habits habits, SplittableRandom random) {
+    this.log = log;
     this.ledger = ledger;
     this.habits = habits;
     this.seeds = random;
     this.otherLevelIn = OTHER_LEVEL_IN[random.nextInt(OTHER_LEVEL_IN.length)];
-    this.room = new Semaphore(habits.outstanding());
+    this.permits = new Semaphore(habits.outstanding());
   }
 
-  /** A log neither acknowledges nor fails, so that its callers would wait for ever. */
+  /** Thrown if a log neither acknowledges nor fails, so that its callers would wait for ever. */
   public static final class StuckException extends IOException {
     private static final long serialVersionUID = 1L;
 
@@ -140,11 +142,11 @@ public final class CrashWorkload {
    *
    * @throws StuckException if the log does not close
    */
-  public static void close(OpenedLog specimen, Ledger ledger)
+  public static void close(ScriptedLog log, Ledger ledger)
       throws IOException, InterruptedException {
     FutureTask<Void> closing =
         new FutureTask<>(() -> {
-          specimen.close();
+          log.close();
           return null;
         });
     join(Thread.ofPlatform().daemon().name("closing").start(closing), ledger, () -> 0, "it closes");
@@ -160,9 +162,9 @@ public final class CrashWorkload {
 
   private static void join(Thread thread, Ledger ledger, LongSupplier progress, String who)
       throws IOException, InterruptedException {
-    StallTimer patience = patience(ledger);
-    while (!thread.join(Duration.ofNanos(StallTimer.LOOK_NS))) {
-      if (patience.isOver(progress.getAsLong())) {
+    StallTimer timer = stallTimer(ledger);
+    while (!thread.join(Duration.ofNanos(StallTimer.POLL_INTERVAL_NS))) {
+      if (timer.isOver(progress.getAsLong())) {
         throw new StuckException(who);
       }
     }
@@ -189,7 +191,7 @@ public final class CrashWorkload {
       threads.add(start("caller-" + i, () -> work(random)));
     }
     if (habits.demanding()) {
-      Follower follower = new Follower(specimen, ledger, seeds.split());
+      Follower follower = new Follower(log, ledger, seeds.split());
       threads.add(
           start("follower", () -> follower.follow(() -> failure == null && left.get() > 0)));
     }
@@ -197,7 +199,7 @@ public final class CrashWorkload {
       for (Thread thread : threads) {
         join(thread, ledger, this::progress, WAIT);
       }
-      takeRoom(habits.outstanding());
+      acquire(habits.outstanding());
     } catch (StuckException | InterruptedException e) {
       left.set(0);
       threads.forEach(Thread::interrupt);
@@ -211,12 +213,12 @@ public final class CrashWorkload {
     }
   }
 
-  private static StallTimer patience(Ledger ledger) {
+  private static StallTimer stallTimer(Ledger ledger) {
     return new StallTimer(() -> System.nanoTime() - ledger.judgedNs());
   }
 
   private long progress() {
-    return written.get() + told.get();
+    return written.get() + notified.get();
   }
 
   private Thread start(String name, Work work) {
@@ -246,15 +248,15 @@ public final class CrashWorkload {
       if (random.nextBoolean()) {
         cut(random.nextInt(random.nextBoolean() ? JUST_WRITTEN : MAX_CUT_OFF));
       } else {
-        cutSilent(1 + random.nextInt(MAX_CUT_OFF));
+        cutWhenIdle(1 + random.nextInt(MAX_CUT_OFF));
       }
     }
-    if (random.nextInt(NOBODY_WAITS_IN) == 0) {
+    if (random.nextInt(NO_WAIT_IN) == 0) {
       write(null);
     } else if (habits.demanding() && random.nextInt(otherLevelIn) == 0) {
       await(write(null), random.nextBoolean() ? Level.WRITTEN : Level.SYNCED);
-    } else if (random.nextDouble() < habits.told()) {
-      write(takeRoom(1));
+    } else if (random.nextDouble() < habits.callbackShare()) {
+      write(acquire(1));
     } else {
       await(write(null), null);
     }
@@ -266,9 +268,9 @@ public final class CrashWorkload {
 
   private void snapshot() throws IOException, InterruptedException {
     try {
-      specimen.snapshot();
+      log.snapshot();
     } catch (IOException e) {
-      specimen.requireWorking();
+      log.requireWorking();
       if (!ledger.expectsFailure()) {
         throw e;
       }
@@ -279,28 +281,28 @@ public final class CrashWorkload {
   private synchronized Written write(Semaphore taken) throws IOException {
     keepPace();
     RecordScript script = ledger.script();
-    specimen.write(
+    log.write(
         script,
         taken == null
             ? null
             : lsn -> {
               ledger.acknowledged(script, lsn, null);
-              told.incrementAndGet();
+              notified.incrementAndGet();
               taken.release();
             });
-    return new Written(script, specimen.lastLsn());
+    return new Written(script, log.lastLsn());
   }
 
   private void keepPace() {
     dueNs = Math.max(dueNs + habits.paceNs(), System.nanoTime() - MAX_BEHIND_NS);
-    LockSupport.parkNanos(dueNs - System.nanoTime()); // returns at once when that is past
+    LockSupport.parkNanos(dueNs - System.nanoTime()); // returns at once if the time has passed
   }
 
   private void await(Written record, Level level) throws IOException, InterruptedException {
     try {
-      specimen.await(record.lsn, level);
+      log.await(record.lsn, level);
     } catch (IOException | IllegalArgumentException e) {
-      if (isThere(record)) {
+      if (isPresent(record)) {
         throw e;
       }
       return; // the record was cut off
@@ -309,7 +311,7 @@ public final class CrashWorkload {
   }
 
   /** Returns whether a record was not cut off. Waits for a cut in progress. */
-  private synchronized boolean isThere(Written record) {
+  private synchronized boolean isPresent(Written record) {
     return ledger.script().generation(record.lsn) == record.script.generation(record.lsn);
   }
 
@@ -317,15 +319,15 @@ public final class CrashWorkload {
    * Waits for permits, and returns the semaphore that gave them, which a cut may have replaced
    * since.
    */
-  private Semaphore takeRoom(int permits) throws IOException, InterruptedException {
-    StallTimer patience = patience(ledger);
-    Semaphore present = room;
-    while (failure == null && !present.tryAcquire(permits, LOOK_MS, TimeUnit.MILLISECONDS)) {
-      specimen.requireWorking();
-      if (patience.isOver(progress())) {
+  private Semaphore acquire(int count) throws IOException, InterruptedException {
+    StallTimer timer = stallTimer(ledger);
+    Semaphore present = permits;
+    while (failure == null && !present.tryAcquire(count, POLL_INTERVAL_MS, TimeUnit.MILLISECONDS)) {
+      log.requireWorking();
+      if (timer.isOver(progress())) {
         throw new StuckException(WAIT);
       }
-      present = room;
+      present = permits;
     }
     return present;
   }
@@ -335,23 +337,23 @@ public final class CrashWorkload {
   }
 
   /**
-   * Cuts the log like a replica whose leader has crashed: all its records are durable, and no more
-   * have arrived.
+   * Truncates the log like a replica whose leader has crashed: all its records are durable, and the
+   * log is idle.
    */
-  private synchronized void cutSilent(int records) throws IOException, InterruptedException {
-    if (specimen.lastLsn() > 0) {
-      specimen.await(specimen.lastLsn(), Level.SYNCED);
+  private synchronized void cutWhenIdle(int records) throws IOException, InterruptedException {
+    if (log.lastLsn() > 0) {
+      log.await(log.lastLsn(), Level.SYNCED);
       pause();
     }
     cut(records);
   }
 
   private synchronized void cut(int records) throws IOException {
-    long lsn = Math.max(0, specimen.lastLsn() - records);
+    long lsn = Math.max(0, log.lastLsn() - records);
     ledger.cutting(lsn);
-    if (specimen.cutAfter(lsn)) {
+    if (log.cutAfter(lsn)) {
       ledger.cut(lsn);
-      room = new Semaphore(habits.outstanding());
+      permits = new Semaphore(habits.outstanding());
     } else {
       ledger.cutting(Long.MAX_VALUE);
     }

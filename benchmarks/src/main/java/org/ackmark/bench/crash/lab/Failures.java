@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.ackmark.bench.crash.lab.SavedState.Contents;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.FailingState;
 
@@ -13,7 +14,7 @@ import org.ackmark.results.crash.FailingState;
  */
 public final class Failures {
   /** A few states suffice, and a broken log fails in thousands of them. */
-  private static final int MOST = 3;
+  private static final int MAX_STATES = 3;
 
   private final Path folder; // null to store none
   private final List<FailingState> kept = new ArrayList<>(); // guarded by this
@@ -24,7 +25,7 @@ public final class Failures {
     this.folder = folder;
   }
 
-  /** Returns an instance that stores nothing, for logs that are meant to fail. */
+  /** Returns an instance that stores nothing, for logs that are expected to fail. */
   public static Failures forgotten() {
     return new Failures(null);
   }
@@ -41,7 +42,7 @@ public final class Failures {
       String fileSystem,
       RecoveryFinding found,
       String position) {
-    if (folder == null || kept.size() >= MOST || unwritable != null) {
+    if (folder == null || kept.size() >= MAX_STATES || unwritable != null) {
       return;
     }
     String label = state.subject().label();

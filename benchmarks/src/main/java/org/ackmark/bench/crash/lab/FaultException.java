@@ -1,22 +1,23 @@
 package org.ackmark.bench.crash.lab;
 
 import java.io.IOException;
+import org.ackmark.bench.crash.lab.RecoveryFinding.ContentFault;
 
-/** The content of a log differs from what was written. */
+/** Thrown if the content of a log differs from what was written. */
 final class FaultException extends IOException {
   private static final long serialVersionUID = 1L;
 
   private final ContentFault fault;
-  private final long soundLsn;
+  private final long validLsn;
 
   FaultException(ContentFault fault, String message) {
     this(fault, 0, message);
   }
 
-  /** Creates a fault after the record {@code soundLsn}, up to which all are right. */
-  FaultException(ContentFault fault, long soundLsn, String message) {
+  /** Creates a fault that follows {@code validLsn}, the last intact record. */
+  FaultException(ContentFault fault, long validLsn, String message) {
     super(message);
-    this.soundLsn = soundLsn;
+    this.validLsn = validLsn;
     this.fault = fault;
   }
 
@@ -24,7 +25,7 @@ final class FaultException extends IOException {
     return fault;
   }
 
-  long soundLsn() {
-    return soundLsn;
+  long validLsn() {
+    return validLsn;
   }
 }

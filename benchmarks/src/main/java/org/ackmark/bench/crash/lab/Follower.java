@@ -12,15 +12,15 @@ import java.util.function.BooleanSupplier;
 final class Follower {
   private static final int MAX_READ_BEFORE_A_PAUSE = 64; // records; some segments
   private static final long PAUSE_NS = 3_000_000; // longer than it takes to clean a log
-  private static final int IDLE_TIMES = 4; // idle at least this many times longer than reading
+  private static final int IDLE_TIMES = 4; // it idles this many times as long as it reads
 
-  private final OpenedLog specimen;
+  private final ScriptedLog log;
   private final CrashWorkload.Ledger ledger;
   private final SplittableRandom random;
   private long leftToPause;
 
-  Follower(OpenedLog specimen, CrashWorkload.Ledger ledger, SplittableRandom random) {
-    this.specimen = specimen;
+  Follower(ScriptedLog log, CrashWorkload.Ledger ledger, SplittableRandom random) {
+    this.log = log;
     this.ledger = ledger;
     this.random = random;
   }
@@ -32,7 +32,7 @@ final class Follower {
       RecordScript script = ledger.script();
       leftToPause = random.nextInt(MAX_READ_BEFORE_A_PAUSE);
       try {
-        specimen.read(script, this::pause);
+        log.read(script, this::pause);
       } catch (FaultException e) {
         if (ledger.script().equals(script)) {
           throw e;

@@ -2,15 +2,24 @@ package org.ackmark.bench.crash.lab;
 
 import java.io.IOException;
 import java.util.List;
+import org.ackmark.results.crash.CrashedLog;
 
 /** A way to crash logs, or other subjects. */
 @FunctionalInterface
-public interface Lab<S extends CrashSubject> {
+public interface Lab<S extends Lab.Subject> {
   /**
-   * Crashes each subject, and adds a row for each to the notebook. Blocks until all are done.
-   * Deletes its files, even if the thread is interrupted.
+   * Crashes each subject, and adds a row for each to the notes. Blocks until all are done. Deletes
+   * its files, even if the thread is interrupted.
    *
-   * @throws IOException if the lab itself fails; a subject that fails is a row
+   * @throws IOException if the lab itself fails; a failure of a subject is reported in its row
    */
-  void run(List<S> subjects, CrashNotes notebook) throws IOException, InterruptedException;
+  void run(List<S> subjects, CrashNotes notes) throws IOException, InterruptedException;
+
+  /** A log or a driver that acknowledges writes, and is crashed to see whether it keeps them. */
+  interface Subject {
+    String label();
+
+    /** Returns its name and its promises as they appear in crash results. */
+    CrashedLog log();
+  }
 }

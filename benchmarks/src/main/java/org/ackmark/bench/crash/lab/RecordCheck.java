@@ -2,6 +2,7 @@ package org.ackmark.bench.crash.lab;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import org.ackmark.bench.crash.lab.RecoveryFinding.ContentFault;
 import org.ackmark.wal.RecordVisitor;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.store.Bytes;

@@ -3,31 +3,34 @@ package org.ackmark.bench.crash.lab;
 import java.util.function.Supplier;
 
 /**
- * The result of a recovery after a crash, compared only with the script. The {@link
- * AcknowledgedRecords} compares it with what was acknowledged.
+ * The result of a recovery after a crash, compared only with the script. A {@link StateVerdict}
+ * also compares it with what was acknowledged.
  *
- * @param lsn last record of the unbroken log; with a fault, one up to which all are right
+ * @param lsn last record of the log; with a fault, a record up to which all are intact
  * @param detail description of the fault; empty without one
  * @param recoveryNs how long opening took
  */
 public record RecoveryFinding(long lsn, ContentFault fault, String detail, long recoveryNs) {
-  /** Stands in the detail of a hole that lies between two records of one replay. */
+  /** Marks the detail of a hole that lies between two records of one replay. */
   static final String FOLLOWS = " follows ";
 
-  static RecoveryFinding sound(long lsn, long recoveryNs) {
+  static RecoveryFinding valid(long lsn, long recoveryNs) {
     return new RecoveryFinding(lsn, ContentFault.NONE, "", recoveryNs);
   }
 
-  public boolean sound() {
+  public boolean valid() {
     return fault == ContentFault.NONE;
   }
 
-  /** Returns a result with a missing record instead, described by {@code detail}. */
+  /** Returns a copy that reports a hole, described by {@code detail}. */
   public RecoveryFinding withHole(String detail) {
     return new RecoveryFinding(lsn, ContentFault.HOLE, detail, recoveryNs);
   }
 
-  /** Calls wrong bytes a torn tail if all records up to {@code acknowledgedLsn} are right. */
+  /**
+   * Reclassifies wrong bytes as a torn tail if all records up to {@code acknowledgedLsn} are
+   * intact.
+   */
   public RecoveryFinding after(long acknowledgedLsn) {
     return fault == ContentFault.WRONG_BYTES && lsn >= acknowledgedLsn
         ? new RecoveryFinding(lsn, ContentFault.TORN_TAIL, detail, recoveryNs)
@@ -35,8 +38,8 @@ public record RecoveryFinding(long lsn, ContentFault fault, String detail, long 
   }
 
   /**
-   * Calls a gap between records a torn tail if all up to {@code neededLsn} are right. A journal
-   * that keeps records by their keys promises no order among those that it has not acknowledged.
+   * Reclassifies a gap as a torn tail if all records up to {@code neededLsn} are intact. A journal
+   * that stores records by key promises no order among unacknowledged ones.
    */
   public RecoveryFinding withGapAfter(long neededLsn) {
     return fault == ContentFault.HOLE && detail.contains(FOLLOWS) && lsn >= neededLsn
@@ -44,8 +47,30 @@ public record RecoveryFinding(long lsn, ContentFault fault, String detail, long 
         : this;
   }
 
-  /** Treats a log without faults that ends before {@code neededLsn} like one with a hole. */
+  /** Reclassifies a valid log that ends before {@code neededLsn} as one with a hole. */
   public RecoveryFinding reaching(long neededLsn, Supplier<String> detail) {
-    return !sound() || lsn >= neededLsn ? this : withHole(detail.get());
+    return !valid() || lsn >= neededLsn ? this : withHole(detail.get());
+  }
+
+  /**
+   * A defect in the recovered log that no guarantee allows, regardless of what was acknowledged.
+   */
+  public enum ContentFault {
+    /** The log holds a prefix of the script, each record as it was written. */
+    NONE,
+    /** The log does not open, although only the crash affected its files. */
+    REFUSED,
+    /** The recovery timed out. */
+    LATE,
+    /** A record is missing, but later ones exist. */
+    HOLE,
+    /** A record is in the wrong place: it belongs to another LSN, or had been truncated. */
+    PHANTOM,
+    /** The log returns bytes that were never written. */
+    WRONG_BYTES,
+    /**
+     * The log returns a partial write, but only after all acknowledged records, which are intact.
+     */
+    TORN_TAIL
   }
 }

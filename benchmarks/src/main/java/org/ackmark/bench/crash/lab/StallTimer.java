@@ -10,27 +10,27 @@ final class StallTimer {
   static final long MAX_NS = 20_000_000_000L;
 
   /**
-   * Time between two calls. A longer gap counts only this much, because the log had no processor
-   * either.
+   * The time between two calls. A longer gap counts only this much, because the log had no
+   * processor either.
    */
-  static final long LOOK_NS = 20_000_000;
+  static final long POLL_INTERVAL_NS = 20_000_000;
 
   private final LongSupplier clock;
   private long seen;
-  private long lookedNs;
+  private long polledNs;
   private long spentNs;
 
-  /** Starts now, by a clock that may stand still while the log is stopped from outside. */
+  /** Starts the timer. The clock may stand still while the log is blocked from outside. */
   StallTimer(LongSupplier clock) {
     this.clock = clock;
-    this.lookedNs = clock.getAsLong();
+    this.polledNs = clock.getAsLong();
   }
 
   /** Returns whether the log is stuck. A changed {@code progress} restarts the time. */
   boolean isOver(long progress) {
     long nowNs = clock.getAsLong();
-    spentNs = progress == seen ? spentNs + Math.clamp(nowNs - lookedNs, 0, LOOK_NS) : 0;
-    lookedNs = nowNs;
+    spentNs = progress == seen ? spentNs + Math.clamp(nowNs - polledNs, 0, POLL_INTERVAL_NS) : 0;
+    polledNs = nowNs;
     seen = progress;
     return spentNs >= MAX_NS;
   }

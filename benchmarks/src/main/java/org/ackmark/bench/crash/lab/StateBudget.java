@@ -5,7 +5,7 @@ package org.ackmark.bench.crash.lab;
  * whichever comes first. On a busy machine the time is extended if there are too few states for a
  * conclusion.
  *
- * @param byClock whether the time is fixed, even on a busy machine
+ * @param byClock whether the time is a fixed wall-clock time, even on a busy machine
  */
 public record StateBudget(long states, long timeNs, boolean byClock) {
   private static final int MAX_TIMES = 4; // the time is extended at most by this factor
@@ -20,17 +20,17 @@ public record StateBudget(long states, long timeNs, boolean byClock) {
     }
   }
 
-  /** Returns a fixed time, even on a busy machine. */
+  /** Returns a budget of a fixed time, even on a busy machine. */
   public static StateBudget ofTime(long timeNs) {
     return new StateBudget(Long.MAX_VALUE, timeNs, true);
   }
 
-  /** Returns a number of states, without a limit of time. */
+  /** Returns a budget of a number of states, without a time limit. */
   public static StateBudget ofStates(long states) {
     return new StateBudget(states, Long.MAX_VALUE);
   }
 
-  /** Returns whether the effort is spent, for a tally that began at {@code startNs}. */
+  /** Returns whether the budget is spent, for a tally that began at {@code startNs}. */
   public boolean spent(CrashTally tally, long startNs) {
     return spentAfter(tally, System.nanoTime() - startNs);
   }

@@ -21,7 +21,7 @@ import org.ackmark.wal.store.StoreOptions;
  * @param options the variant and its settings; ignored for a foreign log
  * @param foreignLog name of the provider of a foreign log; null for a variant
  */
-public record TestedLog(WalOptions options, String foreignLog) implements CrashSubject {
+public record TestedLog(WalOptions options, String foreignLog) implements Lab.Subject {
   public static TestedLog of(WalOptions options) {
     return new TestedLog(options, null);
   }
@@ -57,14 +57,6 @@ public record TestedLog(WalOptions options, String foreignLog) implements CrashS
     return spec().walGuarantee();
   }
 
-  /**
-   * Returns whether the log loses at most {@link WalOptions#lagNs} and {@link WalOptions#lagBytes}
-   * where its guarantee does not hold. Others state no limit.
-   */
-  public boolean statesWindow() {
-    return foreignLog == null && spec().lossWindow().isLimited();
-  }
-
   @Override
   @JsonIgnore
   public CrashedLog log() {
@@ -72,7 +64,7 @@ public record TestedLog(WalOptions options, String foreignLog) implements CrashS
   }
 
   /**
-   * Returns a log that recovers the same files with less effort, and then works like another
+   * Returns a log that recovers the same files with less budget, and then works like another
    * variant. All variants use the same recovery; this one fills no files with zeros for future
    * records, and maps none.
    */
@@ -83,10 +75,10 @@ public record TestedLog(WalOptions options, String foreignLog) implements CrashS
   }
 
   /** Opens the log in an existing directory. Blocks while it recovers. */
-  public OpenedLog open(Path directory) throws IOException {
+  public ScriptedLog open(Path directory) throws IOException {
     return foreignLog == null
         ? open(new PosixDisk(directory))
-        : new OpenedForeignLog(spec().provider().orElseThrow().open(directory));
+        : new ScriptedForeignLog(spec().provider().orElseThrow().open(directory));
   }
 
   /**
@@ -94,17 +86,17 @@ public record TestedLog(WalOptions options, String foreignLog) implements CrashS
    *
    * @throws IllegalStateException for a foreign log, which opens its own files
    */
-  public OpenedLog open(Disk disk) throws IOException {
+  public ScriptedLog open(Disk disk) throws IOException {
     return open(disk, StoreOptions.DEFAULTS);
   }
 
-  public OpenedLog open(Disk disk, StoreOptions how) throws IOException {
-    return OpenedWal.store(requireOurs(disk), options, how);
+  public ScriptedLog open(Disk disk, StoreOptions how) throws IOException {
+    return ScriptedWal.store(requireOurs(disk), options, how);
   }
 
   /** Opens the log of such a store without the store. */
-  public OpenedLog openLog(Disk disk) throws IOException {
-    return OpenedWal.alone(requireOurs(disk), options);
+  public ScriptedLog openLog(Disk disk) throws IOException {
+    return ScriptedWal.alone(requireOurs(disk), options);
   }
 
   private Disk requireOurs(Disk disk) {

@@ -1,18 +1,20 @@
 /**
- * Measures what an acknowledgement is worth: writes a script to a log, crashes it, and compares the
- * rest with the script and with what had been acknowledged.
+ * The parts that all labs share. A lab writes a script to a log, crashes it, and compares the
+ * recovered log with the script and with the acknowledgements.
  *
  * <pre>
- *   RecordScript --records--&gt; OpenedLog (a store over a variant, or a foreign log) --acks--&gt; AcknowledgedRecords
- *                          | crash
- *                          v
- *                       Inspection (recovery, comparison with the script) --RecoveryFinding--&gt; AcknowledgedRecords --Loss--&gt; CrashTally
+ * RecordScript ── records ──▶ ScriptedLog (a store over a variant, or a foreign log) ── acks ──┐
+ *                                │ crash                                                       │
+ *                                ▼                                                             ▼
+ *                             ScriptedLog.inspect ── RecoveryFinding ──▶ AcknowledgedRecords
+ *                                                                           │ StateVerdict
+ *                                                                           ▼
+ *                                                            CrashTally ── row ──▶ CrashNotes
  * </pre>
  *
- * <p>The classes of crashes differ only in how the crash happens: {@code killed} kills processes,
- * {@code power} records the writes of a block device with a volatile cache and builds the states it
- * may have after a crash, and {@code simulated} uses the simulated disk. One inspection judges what
- * is found, and one witness what is lost. The package {@code driver} does the same for other
- * programs, whose drivers say what was written and what is found.
+ * <p>The labs differ only in how the crash happens: {@code killed} kills processes, {@code power}
+ * records the writes of a block device with a volatile cache and builds the states that it may have
+ * after a crash, and {@code simulated} uses the simulated disk. The package {@code driver} produces
+ * the same verdicts for other programs, whose drivers report what was written and what is found.
  */
 package org.ackmark.bench.crash.lab;

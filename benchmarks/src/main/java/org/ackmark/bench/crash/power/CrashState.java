@@ -5,10 +5,10 @@ import org.ackmark.results.crash.CrashClass;
 
 /**
  * A state of the device after a crash of a recorded run: everything except some parts of the
- * unflushed writes. Immutable. Only meaningful with its {@link DeviceTape}.
+ * unflushed writes. Immutable. Only meaningful with its {@link BlockTrace}.
  *
  * @param shape rule by which the device lost data
- * @param from number of events, from the first, that are certainly durable
+ * @param from number of leading events that are certainly durable
  * @param cut first event after the crash
  * @param dropped parts of writes that the device lost, in order
  */
@@ -43,7 +43,7 @@ record CrashState(Shape shape, int from, int cut, List<Fragment> dropped) {
     return shape == Shape.KEPT ? CrashClass.KERNEL : CrashClass.POWER;
   }
 
-  /** Returns the same state for a tape without its first {@code events}. */
+  /** Returns the same state for a trace without its first {@code events}. */
   CrashState after(int events) {
     return new CrashState(
         shape,

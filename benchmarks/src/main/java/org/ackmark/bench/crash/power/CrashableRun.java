@@ -4,18 +4,19 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.ackmark.bench.crash.lab.RecoveryFinding;
+import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.results.crash.CrashedLog;
 
 /**
- * What a subject did on a recorded device. It can be crashed at any of the device's events.
+ * A run of a subject on a recorded device. It can be crashed at any of the device's events.
  * Thread-safe.
  */
 interface CrashableRun {
   CrashedLog log();
 
-  TestedFileSystem ground();
+  TestedFileSystem testedFs();
 
-  DeviceTape tape();
+  BlockTrace trace();
 
   /** Recovers the files that a crash left, and compares them with what was acknowledged. */
   StateVerdict judge(CrashState state, Path directory) throws IOException;

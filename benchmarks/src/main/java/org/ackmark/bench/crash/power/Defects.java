@@ -7,52 +7,57 @@ import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.ackmark.bench.crash.killed.KillLab;
+import org.ackmark.bench.crash.killed.VictimRunner.Load;
 import org.ackmark.bench.crash.lab.CrashNotes;
 import org.ackmark.bench.crash.lab.RecordScript;
 import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.crash.power.Recording.Defect;
 
 /**
- * Tests logs on devices that fail while the log writes. The log must fail for good, and keep all
+ * Tests logs on devices that fail while the log writes. The log must fail permanently, and keep all
  * acknowledged records. A repeated sync would succeed, but prove nothing. For one thread.
  */
-record Defects(PowerRig rig, SmallestFailures culprits, SplittableRandom random) {
+record Defects(PowerHarness harness, SmallestFailures failures, SplittableRandom random) {
   private static final int STATES = 30;
-  private static final long FREE_BYTES = 400 << 10; // some ten segments
+  private static final long FREE_BYTES = 400 << 10; // about ten segments
   private static final int VALUE_BYTES = 200;
 
   /** Tests each fault with one of the logs in turn. */
-  void run(List<TestedLog> subjects, CrashNotes notebook) throws IOException, InterruptedException {
-    Iterator<TestedLog> turns = Stream.generate(() -> subjects).flatMap(List::stream).iterator();
+  void run(List<TestedLog> subjects, CrashNotes notes) throws IOException, InterruptedException {
+    Iterator<TestedLog> cycle = Stream.generate(() -> subjects).flatMap(List::stream).iterator();
     for (Defect defect : Defect.values()) {
-      TestedLog subject = turns.next();
-      notebook.progress(
-          "%s on %s: %s".formatted(subject.label(), rig.ground().type().text(), defect.text()));
+      TestedLog subject = cycle.next();
+      notes.progress(
+          "%s on %s: %s"
+              .formatted(subject.label(), harness.testedFs().type().text(), defect.text()));
       broken(subject, defect);
     }
-    culprits.kept().forEach(notebook::add);
+    failures.kept().forEach(notes::add);
   }
 
-  /** Returns in how many of the last states a log broke its guarantee. */
+  /** Returns the number of the last states in which a log broke its guarantee. */
   int broken(TestedLog subject, Defect defect) throws IOException, InterruptedException {
     boolean full = defect == Defect.DISK_FULL;
-    TestedFileSystem ground = rig.ground();
+    TestedFileSystem testedFs = harness.testedFs();
     TestedFileSystem on =
-        full ? ground.nearlyFull(FREE_BYTES, rig.folder().resolve("full")) : ground;
-    Recorder.Drive drive = new Recorder.Drive(200, 1, 8, full ? 0 : 150, 100_000, defect);
+        full ? testedFs.nearlyFull(FREE_BYTES, harness.folder().resolve("full")) : testedFs;
+    Load load = new Load(200, 1, 8, full ? 0 : 150, 100_000);
     RecordScript script = new RecordScript(random.nextLong(), VALUE_BYTES);
-    RecordedRun run = rig.recorder().record(KillLab.small(subject), on, script, 0, drive);
-    List<StateSelection.Chosen> all = StateSelection.of(run.tape(), 10 * STATES, random.nextLong());
+    RecordedRun run =
+        harness.recorder().record(KillLab.small(subject), on, script, 0, load, defect);
+    List<StateSelection.Chosen> all =
+        StateSelection.of(run.trace(), 10 * STATES, random.nextLong());
     AtomicInteger broken = new AtomicInteger();
-    rig.lanes()
+    harness
+        .lanes()
         .judge(
             run,
             all.subList(Math.max(0, all.size() - STATES), all.size()),
             () -> false,
             (chosen, verdict, lane) -> {
-              if (verdict.breaks(run.log())) {
+              if (verdict.breaks(run.log(), chosen.state().crashClass())) {
                 broken.incrementAndGet();
-                culprits.add(run, chosen.state(), verdict, lane);
+                failures.add(run, chosen.state(), verdict, lane);
               }
             });
     return broken.get();

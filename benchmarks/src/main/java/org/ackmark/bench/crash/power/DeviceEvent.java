@@ -15,7 +15,8 @@ sealed interface DeviceEvent {
    *
    * @param content the bytes; empty if all are zeros
    */
-  @SuppressWarnings("ArrayRecordComponent") // never compared; written once, read by who replays it
+  @SuppressWarnings(
+      "ArrayRecordComponent") // never compared; written once, and only read by a replay
   record Write(long atNs, long offset, int lengthBytes, byte[] content) implements DeviceEvent {
     boolean zeros() {
       return content.length == 0;

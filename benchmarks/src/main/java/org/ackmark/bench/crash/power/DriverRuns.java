@@ -7,7 +7,6 @@ import java.util.HashMap;
 import java.util.Map;
 import org.ackmark.bench.crash.driver.Driver;
 import org.ackmark.bench.crash.driver.OperationHistory;
-import org.ackmark.bench.crash.driver.RunLength;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.results.crash.CrashedLog;
 
@@ -15,30 +14,30 @@ import org.ackmark.results.crash.CrashedLog;
 record DriverRuns(
     Driver driver, Recorder recorder, TestedFileSystem prepared, Map<String, String> held)
     implements PowerTrial.Runs {
-  private static final long MAX_OPERATION_NS = 10_000_000; // on average; a slower run ends early
   private static final long MIN_FREE_BYTES = 1 << 20;
-  private static final String DISK_FULL = "No space left on device"; // as strerror(3) says it
-  private static final int WINDOWS = 3; // a run lasts longer than the time that may be lost
+  private static final String DISK_FULL = "No space left on device"; // the text of strerror(3)
 
   /** Lets the driver prepare its files, which are synced. */
-  static DriverRuns of(Driver driver, PowerRig rig) throws IOException, InterruptedException {
+  static DriverRuns of(Driver driver, PowerHarness harness)
+      throws IOException, InterruptedException {
     Map<String, String> held = new HashMap<>();
     TestedFileSystem prepared =
-        rig.ground()
+        harness
+            .testedFs()
             .changed(
-                rig.folder().resolve("prepared"),
+                harness.folder().resolve("prepared"),
                 volume -> {
                   Path directory = volume.resolve(TestedFileSystem.DIRECTORY);
                   explained(directory, () -> held.putAll(driver.prepare(directory)));
                 });
-    return new DriverRuns(driver, rig.recorder(), prepared, held);
+    return new DriverRuns(driver, harness.recorder(), prepared, held);
   }
 
   private interface Call {
     void run() throws IOException, InterruptedException;
   }
 
-  /** Says what to do if a driver fails because its disk is full. */
+  /** Makes a call, and adds advice to its error if the driver's disk is full. */
   private static void explained(Path directory, Call call)
       throws IOException, InterruptedException {
     try {
@@ -61,17 +60,16 @@ record DriverRuns(
   @Override
   public CrashableRun next() throws IOException, InterruptedException {
     OperationHistory history = new OperationHistory(held);
-    long leastNs = WINDOWS * driver.promise().windowNs();
-    RunLength length =
-        new RunLength(driver.operations(), leastNs, driver.operations() * MAX_OPERATION_NS);
+
     try (WakeUpDelay late = new WakeUpDelay()) {
-      DeviceTape tape =
+      BlockTrace trace =
           recorder.record(
               prepared,
               (directory, recording) ->
                   explained(
-                      directory, () -> driver.run(directory, history, length, recording::cut)));
-      return new DriverRun(driver, prepared, held, history, late.mostNs(), tape);
+                      directory,
+                      () -> driver.runUntilPowerCut(directory, history, recording::cut)));
+      return new DriverRun(driver, prepared, held, history, late.maxNs(), trace);
     }
   }
 }

@@ -11,9 +11,9 @@ import java.util.Map;
 import org.ackmark.bench.crash.lab.RecordScript;
 
 /**
- * Finds without mounting where a log acknowledged a record too early, before all its parts were
- * durable. Recognizes parts by eight bytes that occur in no other record. A crash just before the
- * flush that covers them shows the loss. For one thread, once.
+ * Finds, without mounting, where a log acknowledged a record before all its parts were durable.
+ * Recognizes parts by eight bytes that occur in no other record. A crash just before the flush that
+ * covers them shows the loss. For one thread, once.
  */
 final class EarlyAcknowledgement {
   /**
@@ -23,12 +23,12 @@ final class EarlyAcknowledgement {
 
   private static final int PART_BYTES = Long.BYTES; // records are aligned to it
   private static final long AMBIGUOUS = -1;
-  private static final int MOST = 8;
+  private static final int MAX_STATES = 8;
   private static final VarHandle LONG =
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
   private final RecordedRun run;
-  private final DeviceTape tape;
+  private final BlockTrace trace;
   private final Map<Long, Long> parts = new HashMap<>(); // LSNs of the parts not yet written
   private final List<Written> pending = new ArrayList<>();
 
@@ -36,7 +36,7 @@ final class EarlyAcknowledgement {
 
   private EarlyAcknowledgement(RecordedRun run) {
     this.run = run;
-    this.tape = run.tape();
+    this.trace = run.trace();
   }
 
   /** Returns a few crashes that may reveal a loss, in order; none for a log that always waits. */
@@ -45,17 +45,17 @@ final class EarlyAcknowledgement {
   }
 
   private List<CrashState> states() {
-    long last = run.lives().ackedLsn(tape.atNs(tape.events().size() - 1));
-    for (long lsn = 1 + run.lives().servedLsn(tape.atNs(0)); lsn <= last; lsn++) {
-      addParts(run.lives().script(), lsn);
+    long last = run.acks().ackedLsn(trace.atNs(trace.events().size() - 1));
+    for (long lsn = 1 + run.acks().servedLsn(trace.atNs(0)); lsn <= last; lsn++) {
+      addParts(run.acks().script(), lsn);
     }
     List<CrashState> states = new ArrayList<>();
-    for (int i = 0; i < tape.events().size() && states.size() < MOST; i++) {
-      DeviceEvent event = tape.events().get(i);
+    for (int i = 0; i < trace.events().size() && states.size() < MAX_STATES; i++) {
+      DeviceEvent event = trace.events().get(i);
       if (event instanceof DeviceEvent.Write write) {
         find(write.content(), i);
       } else if (isHasty(event.atNs(), event instanceof DeviceEvent.Flush f ? f.covered() : i)) {
-        states.add(new FlushEpoch(tape, i).dropped());
+        states.add(new FlushEpoch(trace, i).dropped());
       }
     }
     return states;
@@ -81,12 +81,12 @@ final class EarlyAcknowledgement {
   }
 
   /**
-   * Returns whether a record was acknowledged before a flush, or the cut, although that covers a
-   * part of it, or although a part was never written. Such a part is still in the page cache, and
-   * may never leave it.
+   * Returns whether a record was acknowledged before the flush (or the cut) that covers a part of
+   * it, or although a part was never written. Such a part is still in the page cache, and may never
+   * leave it.
    */
   private boolean isHasty(long atNs, int covered) {
-    long ackedLsn = run.lives().ackedLsn(atNs);
+    long ackedLsn = run.acks().ackedLsn(atNs);
     boolean hasty = pending.stream().anyMatch(w -> w.event < covered && w.lsn <= ackedLsn);
     pending.removeIf(written -> written.event < covered);
     boolean unwritten = parts.values().removeIf(lsn -> lsn != AMBIGUOUS && lsn <= ackedLsn);

@@ -8,7 +8,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Computes hashes of the device's content for the crash states of one tape, without building the
+ * Computes hashes of the device's content for the crash states of one trace, without building the
  * states: a sum over the sectors, each combined with its position. For one thread, which must ask
  * in the order of the cuts.
  */
@@ -19,22 +19,24 @@ final class Fingerprint {
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
   private static final long MIX = 0x9E3779B97F4A7C15L;
 
-  private final DeviceTape tape;
-  private final Map<Long, Long> medium = new HashMap<>(); // by sector, of those ever written
-  private final Map<Integer, long[]> written = new HashMap<>(); // by event, of those pending
+  private final BlockTrace trace;
+  private final Map<Long, Long> medium =
+      new HashMap<>(); // hashes of the sectors that were ever written
+  private final Map<Integer, long[]> written =
+      new HashMap<>(); // sector hashes of the pending writes, by event
   private final byte[] sector = new byte[SECTOR_BYTES];
   private int played;
   private long sum;
 
-  Fingerprint(DeviceTape tape) {
-    this.tape = tape;
+  Fingerprint(BlockTrace trace) {
+    this.trace = trace;
   }
 
   /** Returns a hash that is equal for equal contents, and almost never for different ones. */
   long of(CrashState state) {
     play(state.from());
     Map<Long, Long> changed = new HashMap<>();
-    tape.kept(state).forEach(kept -> put(kept, changed));
+    trace.kept(state).forEach(kept -> put(kept, changed));
     long result = sum;
     for (Map.Entry<Long, Long> sector : changed.entrySet()) {
       result += weigh(sector.getKey(), sector.getValue());
@@ -49,8 +51,8 @@ final class Fingerprint {
     }
     Map<Long, Long> changed = new HashMap<>();
     for (int event = played; event < events; event++) {
-      if (tape.events().get(event) instanceof DeviceEvent.Write) {
-        put(tape.whole(event), changed);
+      if (trace.events().get(event) instanceof DeviceEvent.Write) {
+        put(trace.whole(event), changed);
         written.remove(event);
       }
     }
@@ -63,7 +65,7 @@ final class Fingerprint {
   }
 
   private void put(Fragment part, Map<Long, Long> sectors) {
-    long first = tape.write(part.event()).offset() / SECTOR_BYTES;
+    long first = trace.write(part.event()).offset() / SECTOR_BYTES;
     long[] hashes = written.computeIfAbsent(part.event(), this::hashes);
     for (int i = part.from() / SECTOR_BYTES; i < part.to() / SECTOR_BYTES; i++) {
       sectors.put(first + i, hashes[i]);
@@ -71,7 +73,7 @@ final class Fingerprint {
   }
 
   private long[] hashes(int event) {
-    DeviceEvent.Write write = tape.write(event);
+    DeviceEvent.Write write = trace.write(event);
     long[] hashes = new long[write.lengthBytes() / SECTOR_BYTES];
     for (int i = 0; i < hashes.length && !write.zeros(); i++) {
       hashes[i] = hash(write.content(), i * SECTOR_BYTES);
@@ -83,7 +85,7 @@ final class Fingerprint {
     return medium.computeIfAbsent(
         number,
         n -> {
-          tape.base().read(n * SECTOR_BYTES, ByteBuffer.wrap(sector));
+          trace.base().read(n * SECTOR_BYTES, ByteBuffer.wrap(sector));
           return hash(sector, 0);
         });
   }

@@ -12,8 +12,8 @@ import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 
 /**
- * The time before one completed flush, when most data is at risk. Yields all states that a crash
- * just before the flush may leave, or a fair selection if there are too many. Immutable.
+ * The interval before one completed flush, at whose end most data is at risk. Yields all states
+ * that a crash just before the flush may leave, or a fair sample if there are too many. Immutable.
  */
 final class FlushEpoch {
   /** Limit for each shape, because a cache with thousands of writes would use up all states. */
@@ -27,24 +27,24 @@ final class FlushEpoch {
    */
   private static final Set<Long> SUPERBLOCKS = Set.of(0L, (64L << 10) / BLOCK_BYTES);
 
-  private final DeviceTape tape;
+  private final BlockTrace trace;
   private final int from;
   private final int cut;
   private final List<Integer> pending;
 
-  FlushEpoch(DeviceTape tape, int cut) {
-    this.tape = tape;
+  FlushEpoch(BlockTrace trace, int cut) {
+    this.trace = trace;
     this.cut = cut;
-    this.from = tape.durable(cut);
-    this.pending = tape.writes(from, cut);
+    this.from = trace.durable(cut);
+    this.pending = trace.writes(from, cut);
   }
 
-  /** Returns the epochs of a tape in which data could be lost. */
-  static List<FlushEpoch> of(DeviceTape tape) {
+  /** Returns the epochs of a trace in which data could be lost. */
+  static List<FlushEpoch> of(BlockTrace trace) {
     List<FlushEpoch> epochs = new ArrayList<>();
-    for (int i = 0; i < tape.events().size(); i++) {
-      if (!(tape.events().get(i) instanceof DeviceEvent.Write)) {
-        FlushEpoch epoch = new FlushEpoch(tape, i);
+    for (int i = 0; i < trace.events().size(); i++) {
+      if (!(trace.events().get(i) instanceof DeviceEvent.Write)) {
+        FlushEpoch epoch = new FlushEpoch(trace, i);
         if (!epoch.pending.isEmpty()) {
           epochs.add(epoch);
         }
@@ -100,14 +100,14 @@ final class FlushEpoch {
   }
 
   private CrashState state(Shape shape, List<Integer> dropped) {
-    return new CrashState(shape, from, cut, dropped.stream().map(tape::whole).toList());
+    return new CrashState(shape, from, cut, dropped.stream().map(trace::whole).toList());
   }
 
   /** Loses each part of each write at random. */
   private CrashState torn(Shape shape, int atomBytes, RandomGenerator random) {
     List<Fragment> dropped = new ArrayList<>();
     for (int event : pending) {
-      DeviceEvent.Write write = tape.write(event);
+      DeviceEvent.Write write = trace.write(event);
       int end;
       for (int start = 0; start < write.lengthBytes(); start = end) {
         boolean whole = SUPERBLOCKS.contains((write.offset() + start) / BLOCK_BYTES);

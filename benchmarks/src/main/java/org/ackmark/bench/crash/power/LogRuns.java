@@ -4,9 +4,11 @@ import java.io.IOException;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.ackmark.bench.crash.killed.KillLab;
+import org.ackmark.bench.crash.killed.VictimRunner.Load;
 import org.ackmark.bench.crash.lab.RecordScript;
 import org.ackmark.bench.crash.lab.RecoveryFinding;
 import org.ackmark.bench.crash.lab.TestedLog;
+import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashedLog;
 import org.ackmark.wal.Guarantee;
 
@@ -23,15 +25,15 @@ final class LogRuns implements PowerTrial.Runs {
   private static final long PACE_NS = 250_000; // a log that doesn't wait then takes 150 ms
 
   private final TestedLog subject;
-  private final PowerRig rig;
+  private final PowerHarness harness;
   private final SplittableRandom random;
   private int runs;
   private RecordedRun last; // null before the first
 
   /** Creates the runs of a log from {@link KillLab#small}. */
-  LogRuns(TestedLog subject, PowerRig rig, SplittableRandom random) {
+  LogRuns(TestedLog subject, PowerHarness harness, SplittableRandom random) {
     this.subject = subject;
-    this.rig = rig;
+    this.harness = harness;
     this.random = random;
   }
 
@@ -40,12 +42,13 @@ final class LogRuns implements PowerTrial.Runs {
     return subject.log();
   }
 
-  /** Our logs get snapshots and tiny segments here, and both bring syncs with them. */
+  /**
+   * Returns true for Ackmark's logs that never sync by themselves: the snapshots and tiny segments
+   * of these runs cause syncs.
+   */
   @Override
   public boolean forcesSyncs() {
-    return subject.isOurs()
-        && !subject.statesWindow()
-        && subject.guarantee() != Guarantee.POWER_LOSS;
+    return subject.isOurs() && !subject.spec().mayLose(CrashClass.POWER).isLimited();
   }
 
   @Override
@@ -58,31 +61,32 @@ final class LogRuns implements PowerTrial.Runs {
   private RecordedRun fresh() throws IOException, InterruptedException {
     int largeBytes = runs / 2 % 2 == 1 ? KillLab.LARGE_BYTES : 0;
     RecordScript script = new RecordScript(random.nextLong(), VALUE_BYTES, largeBytes);
-    return rig.recorder().record(subject, rig.ground(), script, 0, drive());
+    return harness.recorder().record(subject, harness.testedFs(), script, 0, load());
   }
 
   /** Records a run that continues after a loss of power, with the same content of the device. */
   private RecordedRun resumed(RecordedRun before) throws IOException, InterruptedException {
-    DeviceTape tape = before.tape();
+    BlockTrace trace = before.trace();
     List<CrashState> states =
-        new FlushEpoch(tape, tape.events().size() - 1).states(random.nextLong());
+        new FlushEpoch(trace, trace.events().size() - 1).states(random.nextLong());
     CrashState state = states.getFirst();
-    TestedFileSystem left = rig.ground().holding(new TapePlayer(tape).image(state));
-    RecordScript script = before.lives().script();
-    RecoveryFinding found = rig.lanes().first().inspect(left.empty(), subject, script);
-    return found.sound()
-        ? rig.recorder().record(subject, left, script, found.lsn(), drive())
+    TestedFileSystem left = harness.testedFs().holding(new TracePlayer(trace).image(state));
+    RecordScript script = before.acks().script();
+    RecoveryFinding found = harness.lanes().first().inspect(left.empty(), subject, script);
+    return found.valid()
+        ? harness.recorder().record(subject, left, script, found.lsn(), load())
         : fresh();
   }
 
   /**
-   * In every second run, a log that waits for the device receives records faster than it can sync.
+   * Chooses the load. In every second run, a log that waits for the device receives records faster
+   * than it can sync.
    */
-  private Recorder.Drive drive() {
-    int lives = runs % 3 == 2 ? 2 : 1;
+  private Load load() {
+    int acks = runs % 3 == 2 ? 2 : 1;
     int outstanding = 2 << random.nextInt(4);
     return subject.guarantee() == Guarantee.POWER_LOSS && runs % 2 == 0
-        ? new Recorder.Drive(RECORDS, lives, MAX_OUTSTANDING, SNAPSHOT_EVERY, 0, null)
-        : new Recorder.Drive(RECORDS, lives, outstanding, SNAPSHOT_EVERY, PACE_NS, null);
+        ? new Load(RECORDS, acks, MAX_OUTSTANDING, SNAPSHOT_EVERY, 0)
+        : new Load(RECORDS, acks, outstanding, SNAPSHOT_EVERY, PACE_NS);
   }
 }

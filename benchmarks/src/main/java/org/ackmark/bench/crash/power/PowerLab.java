@@ -12,7 +12,6 @@ import java.util.SplittableRandom;
 import org.ackmark.bench.crash.driver.Driver;
 import org.ackmark.bench.crash.killed.KillLab;
 import org.ackmark.bench.crash.lab.CrashNotes;
-import org.ackmark.bench.crash.lab.CrashSubject;
 import org.ackmark.bench.crash.lab.Lab;
 import org.ackmark.bench.crash.lab.StateBudget;
 import org.ackmark.bench.crash.lab.TestedLog;
@@ -21,53 +20,53 @@ import org.ackmark.bench.process.Folders;
 
 /**
  * Runs logs on a real file system, on a device that loses unflushed data, and recovers the states
- * after crashes of the kernel and losses of power. Needs what {@link
+ * after kernel crashes and power failures. Needs what {@link
  * org.ackmark.bench.machine.device.LabRequirements} lists.
  *
  * @param seed seed for the records and the selection of states; threads may run in another order
- * @param effort effort for each log
+ * @param budget budget for each log
+ * @param spec the file system to create
  * @param folder the lab's own folder, which it creates and deletes
  * @param failed folder for states in which a log broke its guarantee; need not exist
  */
-public record PowerLab(
-    long seed, StateBudget effort, FileSystemLike likeness, Path folder, Path failed)
+public record PowerLab(long seed, StateBudget budget, FileSystemLike spec, Path folder, Path failed)
     implements Lab<TestedLog> {
   /** From this many states for each log, failing devices are tested too, which takes a minute. */
   private static final long THOROUGH_STATES = 1000;
 
   @Override
-  public void run(List<TestedLog> subjects, CrashNotes notebook)
+  public void run(List<TestedLog> subjects, CrashNotes notes)
       throws IOException, InterruptedException {
     test(
-        notebook,
-        (rig, random) -> {
+        notes,
+        (harness, random) -> {
           for (TestedLog subject : subjects) {
             SplittableRandom own = random.split();
-            new PowerTrial(rig, new SmallestFailures(failed), own)
-                .run(new LogRuns(KillLab.small(subject), rig, own), effort, notebook);
+            new PowerTrial(harness, new SmallestFailures(failed), own)
+                .run(new LogRuns(KillLab.small(subject), harness, own), budget, notes);
           }
-          if (effort.states() >= THOROUGH_STATES) {
-            SmallestFailures culprits = new SmallestFailures(failed.resolve("defects"));
-            new Defects(rig, culprits, random.split()).run(subjects, notebook);
+          if (budget.states() >= THOROUGH_STATES) {
+            SmallestFailures failures = new SmallestFailures(failed.resolve("defects"));
+            new Defects(harness, failures, random.split()).run(subjects, notes);
           }
         });
   }
 
   /** Returns a lab that tests drivers in the same way, on the same file system. */
   public Lab<Driver> ofDrivers() {
-    return (drivers, notebook) -> {
+    return (drivers, notes) -> {
       List<DriverRuns> prepared = new ArrayList<>();
       test(
-          notebook,
-          (rig, random) -> { // a driver that fails does so before the controls take their time
+          notes,
+          (harness, random) -> { // a faulty driver fails before the slow controls run
             for (Driver driver : drivers) {
-              prepared.add(DriverRuns.of(driver, rig));
+              prepared.add(DriverRuns.of(driver, harness));
             }
           },
-          (rig, random) -> {
+          (harness, random) -> {
             for (DriverRuns runs : prepared) {
-              new PowerTrial(rig, new SmallestFailures(failed), random.split())
-                  .run(runs, effort, notebook);
+              new PowerTrial(harness, new SmallestFailures(failed), random.split())
+                  .run(runs, budget, notes);
             }
           });
     };
@@ -76,80 +75,86 @@ public record PowerLab(
   /** Decides which subject is run next. For one thread. */
   public interface Schedule {
     /** Returns the subject of the next run; empty to end. The rows of the last one are complete. */
-    Optional<CrashSubject> next();
+    Optional<Lab.Subject> next();
 
     /** Returns whether to look for the smallest failures of a subject, which may take minutes. */
-    boolean needsFailures(CrashSubject subject);
+    boolean needsFailures(Lab.Subject subject);
   }
 
   private record Begun(PowerTrial.Runs runs, SmallestFailures failures) {}
 
   /**
-   * Records one run after another, of subjects that may differ, and crashes each in some states.
-   * Leaves out the controls if the notebook has some.
+   * Records runs of the subjects that the schedule chooses, and crashes each in some states. Skips
+   * the controls if the notes already have some.
    *
-   * @param states number of crash states of each run, if it has so many
+   * @param states number of crash states of each run, if it has that many
    */
-  public void run(Schedule schedule, int states, CrashNotes notebook)
+  public void run(Schedule schedule, int states, CrashNotes notes)
       throws IOException, InterruptedException {
-    Tests tests = (rig, random) -> run(schedule, states, notebook, rig, random);
-    if (notebook.controls().isEmpty()) {
-      test(notebook, tests);
+    Tests tests = (harness, random) -> run(schedule, states, notes, harness, random);
+    if (notes.controls().isEmpty()) {
+      test(notes, tests);
     } else {
       open(tests);
     }
   }
 
   private void run(
-      Schedule schedule, int states, CrashNotes notebook, PowerRig rig, SplittableRandom random)
+      Schedule schedule,
+      int states,
+      CrashNotes notes,
+      PowerHarness harness,
+      SplittableRandom random)
       throws IOException, InterruptedException {
-    Map<CrashSubject, Begun> all = new HashMap<>();
-    Optional<CrashSubject> next = schedule.next();
+    Map<Lab.Subject, Begun> all = new HashMap<>();
+    Optional<Lab.Subject> next = schedule.next();
     while (next.isPresent()) {
-      CrashSubject subject = next.get();
+      Lab.Subject subject = next.get();
       if (!all.containsKey(subject)) {
-        int most = schedule.needsFailures(subject) ? 1 : 0;
-        SmallestFailures failures = new SmallestFailures(failed, most);
-        all.put(subject, new Begun(runs(subject, rig, random.split()), failures));
+        int max = schedule.needsFailures(subject) ? 1 : 0;
+        SmallestFailures failures = new SmallestFailures(failed, max);
+        all.put(subject, new Begun(runs(subject, harness, random.split()), failures));
       }
       Begun begun = all.get(subject);
-      new PowerTrial(rig, begun.failures, random.split()).runOnce(begun.runs, states, notebook);
+      new PowerTrial(harness, begun.failures, random.split()).runOnce(begun.runs, states, notes);
       next = schedule.next();
     }
   }
 
-  private static PowerTrial.Runs runs(CrashSubject subject, PowerRig rig, SplittableRandom random)
+  private static PowerTrial.Runs runs(
+      Lab.Subject subject, PowerHarness harness, SplittableRandom random)
       throws IOException, InterruptedException {
     return switch (subject) {
-      case Driver driver -> DriverRuns.of(driver, rig);
-      case TestedLog log -> new LogRuns(KillLab.small(log), rig, random);
+      case Driver driver -> DriverRuns.of(driver, harness);
+      case TestedLog log -> new LogRuns(KillLab.small(log), harness, random);
       default -> throw new IllegalArgumentException("subject=" + subject.label());
     };
   }
 
   private interface Tests {
-    void run(PowerRig rig, SplittableRandom random) throws IOException, InterruptedException;
+    void run(PowerHarness harness, SplittableRandom random)
+        throws IOException, InterruptedException;
   }
 
-  private void test(CrashNotes notebook, Tests tests) throws IOException, InterruptedException {
-    test(notebook, (rig, random) -> {}, tests);
+  private void test(CrashNotes notes, Tests tests) throws IOException, InterruptedException {
+    test(notes, (harness, random) -> {}, tests);
   }
 
-  private void test(CrashNotes notebook, Tests beforeControls, Tests tests)
+  private void test(CrashNotes notes, Tests beforeControls, Tests tests)
       throws IOException, InterruptedException {
-    open((rig, random) -> {
-      beforeControls.run(rig, random);
+    open((harness, random) -> {
+      beforeControls.run(harness, random);
       SmallestFailures inControls = new SmallestFailures(failed.resolve("controls"));
-      new ControlCrashes(rig, inControls, random.split()).run(notebook);
-      tests.run(rig, random);
+      new ControlCrashes(harness, inControls, random.split()).run(notes);
+      tests.run(harness, random);
     });
   }
 
   private void open(Tests tests) throws IOException, InterruptedException {
     Files.createDirectories(folder);
     SplittableRandom random = new SplittableRandom(seed);
-    try (PowerRig rig = PowerRig.open(likeness, folder)) {
-      tests.run(rig, random);
+    try (PowerHarness harness = PowerHarness.open(spec, folder)) {
+      tests.run(harness, random);
     } finally {
       Folders.delete(folder);
     }

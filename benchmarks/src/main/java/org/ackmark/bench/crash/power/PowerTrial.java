@@ -4,11 +4,11 @@ import java.io.IOException;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
+import org.ackmark.bench.crash.killed.VictimRunner.LogFailedException;
 import org.ackmark.bench.crash.lab.CrashNotes;
 import org.ackmark.bench.crash.lab.CrashTally;
-import org.ackmark.bench.crash.lab.LogFailedException;
-import org.ackmark.bench.crash.lab.Loss;
 import org.ackmark.bench.crash.lab.StateBudget;
+import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashRow;
 import org.ackmark.results.crash.CrashedLog;
@@ -18,11 +18,11 @@ import org.ackmark.results.crash.CrashedLog;
  * thread.
  */
 final class PowerTrial {
-  private static final int RUNS = 4; // at least this many, whatever the number of states
+  private static final int RUNS = 4; // the minimum, however few states are wanted
   private static final int MAX_OF_A_RUN = 500;
 
-  private final PowerRig rig;
-  private final SmallestFailures culprits;
+  private final PowerHarness harness;
+  private final SmallestFailures failures;
   private final SplittableRandom random;
   private final CrashTally kernel = new CrashTally();
   private final CrashTally power = new CrashTally();
@@ -38,15 +38,15 @@ final class PowerTrial {
      */
     CrashableRun next() throws IOException, InterruptedException;
 
-    /** Returns whether a run makes a subject sync that would never do so by itself. */
+    /** Returns whether a run forces syncs that the subject would never make by itself. */
     default boolean forcesSyncs() {
       return false;
     }
   }
 
-  PowerTrial(PowerRig rig, SmallestFailures culprits, SplittableRandom random) {
-    this.rig = rig;
-    this.culprits = culprits;
+  PowerTrial(PowerHarness harness, SmallestFailures failures, SplittableRandom random) {
+    this.harness = harness;
+    this.failures = failures;
     this.random = random;
   }
 
@@ -54,40 +54,39 @@ final class PowerTrial {
     void run() throws IOException, InterruptedException;
   }
 
-  /** Records and crashes runs until the effort is spent. */
-  void run(Runs runs, StateBudget effort, CrashNotes notebook)
+  /** Records and crashes runs until the budget is spent. */
+  void run(Runs runs, StateBudget budget, CrashNotes notes)
       throws IOException, InterruptedException {
-    String where = runs.log().variant() + " on " + rig.ground().type().text();
+    String where = runs.log().variant() + " on " + harness.testedFs().type().text();
     long startNs = System.nanoTime();
-    int states = Math.clamp(effort.states() / RUNS, 1, MAX_OF_A_RUN);
+    int states = Math.clamp(budget.states() / RUNS, 1, MAX_OF_A_RUN);
     run(
         runs,
-        notebook,
+        notes,
         () -> {
           do {
-            notebook.progress(where + ": " + power.distinct() + " states");
-            judge(runs.next(), states, () -> effort.spent(power, startNs));
-          } while (!effort.spent(power, startNs));
+            notes.progress(where + ": " + power.distinct() + " states");
+            judge(runs.next(), states, () -> budget.spent(power, startNs));
+          } while (!budget.spent(power, startNs));
         });
   }
 
   /**
-   * Records one run, and crashes it in at least so many states, if it has them. Half of them are
+   * Records one run, and crashes it in at least this many states, if it has them. Half of them are
    * spread over the run, even if there are enough suspicious ones.
    */
-  void runOnce(Runs runs, int states, CrashNotes notebook)
-      throws IOException, InterruptedException {
+  void runOnce(Runs runs, int states, CrashNotes notes) throws IOException, InterruptedException {
     run(
         runs,
-        notebook,
+        notes,
         () -> {
           CrashableRun run = runs.next();
           int spread = Math.max(states / 2, states - run.suspicious().size());
-          judge(run, spread + 1, () -> false); // one state may be a suspicious one again
+          judge(run, spread + 1, () -> false); // one state may repeat a suspicious one
         });
   }
 
-  private void run(Runs runs, CrashNotes notebook, Work work)
+  private void run(Runs runs, CrashNotes notes, Work work)
       throws IOException, InterruptedException {
     if (runs.forcesSyncs()) {
       kernel.noteForcedSyncs();
@@ -97,12 +96,12 @@ final class PowerTrial {
       work.run();
     } catch (LogFailedException e) {
       power.addRun(); // the run ended without a crash
-      power.add(random.nextLong(), 0, e.found(), Loss.NONE);
-      culprits.add(rig.ground(), e);
+      power.add(random.nextLong(), new StateVerdict(e.found(), 0));
+      failures.add(harness.testedFs(), e);
     } finally { // an interrupted run keeps its findings
-      notebook.add(row(runs.log(), CrashClass.KERNEL, kernel));
-      notebook.add(row(runs.log(), CrashClass.POWER, power));
-      culprits.kept().forEach(notebook::add);
+      notes.add(row(runs.log(), CrashClass.KERNEL, kernel));
+      notes.add(row(runs.log(), CrashClass.POWER, power));
+      failures.kept().forEach(notes::add);
     }
   }
 
@@ -111,30 +110,31 @@ final class PowerTrial {
     kernel.addRun();
     power.addRun();
     long salt = random.nextLong(); // equal hashes of different runs are different states
-    judge(run, StateSelection.these(run.tape(), run.suspicious()), () -> false, salt);
-    judge(run, StateSelection.of(run.tape(), states, random.nextLong()), enough, salt);
+    judge(run, StateSelection.these(run.trace(), run.suspicious()), () -> false, salt);
+    judge(run, StateSelection.of(run.trace(), states, random.nextLong()), enough, salt);
   }
 
   private void judge(
       CrashableRun run, List<StateSelection.Chosen> chosen, BooleanSupplier enough, long salt)
       throws IOException, InterruptedException {
-    rig.lanes()
+    harness
+        .lanes()
         .judge(
             run,
             chosen,
             enough,
             (state, verdict, lane) -> {
-              CrashTally tally = verdict.crashClass() == CrashClass.KERNEL ? kernel : power;
-              Loss loss = verdict.loss();
-              tally.add(state.fingerprint() ^ salt, verdict.ackedLsn(), verdict.found(), loss);
-              if (verdict.breaks(run.log())) {
-                culprits.add(run, state.state(), verdict, lane);
+              CrashClass crashClass = state.state().crashClass();
+              CrashTally tally = crashClass == CrashClass.KERNEL ? kernel : power;
+              tally.add(state.fingerprint() ^ salt, verdict);
+              if (verdict.breaks(run.log(), crashClass)) {
+                failures.add(run, state.state(), verdict, lane);
               }
             });
   }
 
   private CrashRow row(CrashedLog log, CrashClass crashClass, CrashTally tally) {
-    String fileSystem = rig.ground().type().text();
+    String fileSystem = harness.testedFs().type().text();
     return tally.tried() == 0
         ? CrashRow.skipped(log, crashClass, fileSystem, "too few states: none was of this kind")
         : CrashRow.of(log, crashClass, fileSystem, tally.outcome(true));

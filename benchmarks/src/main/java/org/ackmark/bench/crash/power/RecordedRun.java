@@ -5,7 +5,9 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import org.ackmark.bench.crash.killed.AcknowledgementTimes;
 import org.ackmark.bench.crash.lab.RecoveryFinding;
+import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.results.crash.CrashedLog;
 import org.ackmark.wal.Guarantee;
@@ -13,10 +15,10 @@ import org.ackmark.wal.Guarantee;
 /**
  * The work of a log on a file system, and all events of its device.
  *
- * @param ground the file system before the run
+ * @param testedFs the file system before the run
  */
 record RecordedRun(
-    TestedLog subject, TestedFileSystem ground, AcknowledgementTimes lives, DeviceTape tape)
+    TestedLog subject, TestedFileSystem testedFs, AcknowledgementTimes acks, BlockTrace trace)
     implements CrashableRun {
   @Override
   public CrashedLog log() {
@@ -25,12 +27,12 @@ record RecordedRun(
 
   @Override
   public StateVerdict judge(CrashState state, Path directory) {
-    return StateVerdict.of(this, state, RecoveryLane.recover(directory, subject, lives.script()));
+    return verdict(state, RecoveryLane.recover(directory, subject, acks.script()));
   }
 
   @Override
   public StateVerdict refused(CrashState state, RecoveryFinding why) {
-    return StateVerdict.of(this, state, why);
+    return verdict(state, why);
   }
 
   @Override
@@ -43,7 +45,7 @@ record RecordedRun(
     // In an unknown format the records may not be recognized, and then all seem to be early.
     return Stream.concat(
             early.stream().limit(2),
-            StateSelection.afterAcknowledgements(tape, lives::ackedLsn).stream())
+            StateSelection.afterAcknowledgements(trace, acks::ackedLsn).stream())
         .distinct()
         .sorted(Comparator.comparingInt(CrashState::cut))
         .toList();
@@ -53,5 +55,23 @@ record RecordedRun(
   public String keep(CrashState state, StateVerdict verdict, Path file) throws IOException {
     Reproducer.of(this, state, verdict).save(file);
     return "ackmark crash --replay " + file;
+  }
+
+  /** Compares a recovery with what had been acknowledged, or read, before the crash. */
+  StateVerdict verdict(CrashState state, RecoveryFinding found) {
+    long atNs = trace.atNs(state.cut());
+    // Records that a recovery has returned to callers must remain, whatever the log guarantees.
+    long servedLsn = acks.servedLsn(atNs);
+    RecoveryFinding judged =
+        found.reaching(
+            servedLsn,
+            () ->
+                "it ends at lsn=%s, but an earlier recovery had shown lsn=%s"
+                    .formatted(found.lsn(), servedLsn));
+    long ackedLsn = acks.ackedLsn(atNs);
+    if (!subject.isOurs()) { // Ackmark's logs promise a prefix without gaps
+      judged = judged.withGapAfter(Math.max(ackedLsn, servedLsn));
+    }
+    return acks.verdict(judged.after(ackedLsn), atNs);
   }
 }

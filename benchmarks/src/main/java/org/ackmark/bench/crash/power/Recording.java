@@ -43,7 +43,10 @@ final class Recording implements BlockImage {
     }
   }
 
-  /** Like a fast device with a cache, and long enough to reveal a log that does not wait for it. */
+  /**
+   * The duration of a flush: like a fast device with a cache, yet long enough to reveal a log that
+   * does not wait for it.
+   */
   static final long FLUSH_NS = 200_000;
 
   private final PagedImage base;
@@ -78,7 +81,7 @@ final class Recording implements BlockImage {
 
   private static void failIfDue(AtomicInteger failures) throws IOException {
     if (failures.getAndUpdate(left -> Math.max(0, left - 1)) > 0) {
-      throw new IOException("the device fails, as it was told to");
+      throw new IOException("injected device failure");
     }
   }
 
@@ -105,7 +108,7 @@ final class Recording implements BlockImage {
     current.write(offset, ByteBuffer.wrap(content));
   }
 
-  /** Compares all bytes with the ones before them. */
+  /** Returns whether all bytes are zero, by comparing the array with itself shifted by one. */
   private static boolean isZeros(byte[] bytes) {
     int last = bytes.length - 1;
     return bytes[0] == 0 && Arrays.equals(bytes, 0, last, bytes, 1, bytes.length);
@@ -147,11 +150,11 @@ final class Recording implements BlockImage {
    * Ends the recording as if the power were cut now. The device itself continues to work, so that
    * its file system can be unmounted.
    */
-  synchronized DeviceTape cut() {
+  synchronized BlockTrace cut() {
     if (!cut) {
       events.add(new DeviceEvent.Cut(System.nanoTime()));
       cut = true;
     }
-    return new DeviceTape(base, events);
+    return new BlockTrace(base, events);
   }
 }

@@ -6,10 +6,11 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.ackmark.bench.crash.lab.ContentFault;
-import org.ackmark.bench.crash.lab.Inspection;
 import org.ackmark.bench.crash.lab.RecordScript;
 import org.ackmark.bench.crash.lab.RecoveryFinding;
+import org.ackmark.bench.crash.lab.RecoveryFinding.ContentFault;
+import org.ackmark.bench.crash.lab.ScriptedLog;
+import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.machine.device.MemoryDevice;
 import org.ackmark.bench.machine.device.MountedFileSystem;
@@ -21,18 +22,18 @@ import org.ackmark.wal.Variant;
  * several lanes work in parallel.
  */
 final class RecoveryLane implements AutoCloseable {
-  private final TestedFileSystem ground;
+  private final TestedFileSystem testedFs;
   private final MemoryDevice device;
   private final Path folder;
 
   /** Creates a lane that mounts at {@code folder}, which must not exist. */
-  RecoveryLane(TestedFileSystem ground, Path folder) throws IOException {
-    this.ground = ground;
-    this.device = MemoryDevice.open(folder.getFileName().toString(), ground.empty().sizeBytes());
+  RecoveryLane(TestedFileSystem testedFs, Path folder) throws IOException {
+    this.testedFs = testedFs;
+    this.device = MemoryDevice.open(folder.getFileName().toString(), testedFs.empty().sizeBytes());
     this.folder = folder;
   }
 
-  /** The file system itself can't be mounted after the crash. */
+  /** Thrown if the file system itself can't be mounted after the crash. */
   static final class UnmountableException extends IOException {
     private static final long serialVersionUID = 1L;
 
@@ -80,7 +81,7 @@ final class RecoveryLane implements AutoCloseable {
 
   static RecoveryFinding recover(Path directory, TestedLog subject, RecordScript script) {
     TestedLog reader = subject.recoveredAs(Variant.BUFFERED);
-    return Inspection.of(() -> reader.open(directory), script);
+    return ScriptedLog.inspect(() -> reader.open(directory), script);
   }
 
   /** Mounts a state, and unmounts it after the visit. */
@@ -94,8 +95,8 @@ final class RecoveryLane implements AutoCloseable {
 
   private MountedFileSystem mount() throws IOException {
     try {
-      return ground.mount(device.path(), folder);
-    } catch (InterruptedIOException | FileSystemException e) { // no fault of the state
+      return testedFs.mount(device.path(), folder);
+    } catch (InterruptedIOException | FileSystemException e) { // not caused by the state
       throw e;
     } catch (IOException e) {
       throw new UnmountableException(e);

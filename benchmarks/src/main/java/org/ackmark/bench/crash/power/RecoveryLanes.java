@@ -12,22 +12,25 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.bench.machine.device.PagedImage;
 
 /** Several lanes that work in parallel. For one thread. */
 final class RecoveryLanes implements AutoCloseable {
-  /** More than processors, because a mount waits for the kernel more than it computes. */
+  /**
+   * The number of lanes. It exceeds the processors, because a mount mostly waits for the kernel.
+   */
   private static final int COUNT = 2 * Runtime.getRuntime().availableProcessors();
 
   private final List<RecoveryLane> lanes = new ArrayList<>();
   private final ExecutorService threads = Executors.newFixedThreadPool(COUNT);
 
   /** Creates lanes that mount in new folders in {@code folder}. */
-  RecoveryLanes(TestedFileSystem ground, Path folder) throws IOException {
+  RecoveryLanes(TestedFileSystem testedFs, Path folder) throws IOException {
     try {
       for (int i = 0; i < COUNT; i++) {
         lanes.add(
-            new RecoveryLane(ground, folder.resolve("lane-" + ground.type().text() + "-" + i)));
+            new RecoveryLane(testedFs, folder.resolve("lane-" + testedFs.type().text() + "-" + i)));
       }
     } catch (IOException e) {
       close();
@@ -53,7 +56,7 @@ final class RecoveryLanes implements AutoCloseable {
       BooleanSupplier enough,
       Listener listener)
       throws IOException, InterruptedException {
-    Supplier<Built> queue = inOrder(new TapePlayer(run.tape()), states.iterator());
+    Supplier<Built> queue = inOrder(new TracePlayer(run.trace()), states.iterator());
     List<Future<Void>> working = new ArrayList<>();
     for (RecoveryLane lane : lanes) {
       working.add(
@@ -90,7 +93,7 @@ final class RecoveryLanes implements AutoCloseable {
 
   /** Builds the states in order, which is cheap. Supplies null after the last. */
   private static Supplier<Built> inOrder(
-      TapePlayer player, Iterator<StateSelection.Chosen> states) {
+      TracePlayer player, Iterator<StateSelection.Chosen> states) {
     return () -> {
       synchronized (player) {
         if (!states.hasNext()) {

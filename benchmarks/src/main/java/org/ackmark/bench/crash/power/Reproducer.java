@@ -18,6 +18,7 @@ import java.util.zip.GZIPOutputStream;
 import org.ackmark.bench.crash.driver.Driver;
 import org.ackmark.bench.crash.lab.RecordScript;
 import org.ackmark.bench.crash.lab.RecoveryFinding;
+import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.machine.device.FileSystemType;
 import org.ackmark.bench.machine.device.PagedImage;
@@ -27,7 +28,7 @@ import org.ackmark.bench.machine.device.PagedImage;
  * which of them were lost. Because the kernel's threads never run in the same order twice, a seed
  * can't reproduce a failure, but this file can. Immutable.
  */
-public record Reproducer(Note note, DeviceTape tape) {
+public record Reproducer(Note note, BlockTrace trace) {
   private static final long MAGIC = 0x41434b_504f574552L; // "ACKPOWER", shortened
   private static final JsonMapper JSON = new JsonMapper();
 
@@ -62,14 +63,14 @@ public record Reproducer(Note note, DeviceTape tape) {
     return new Reproducer(
         new Note(
             run.subject(),
-            run.ground().type(),
-            run.ground().mountOptions(),
-            run.lives().script(),
+            run.testedFs().type(),
+            run.testedFs().mountOptions(),
+            run.acks().script(),
             verdict.ackedLsn(),
             state.after(state.from()),
             verdict.text(),
             null),
-        run.tape().part(state.from(), state.cut()));
+        run.trace().part(state.from(), state.cut()));
   }
 
   void save(Path file) throws IOException {
@@ -80,8 +81,8 @@ public record Reproducer(Note note, DeviceTape tape) {
       byte[] text = JSON.writeValueAsBytes(note);
       out.writeInt(text.length);
       out.write(text);
-      writeImage(tape.base(), out);
-      for (DeviceEvent event : tape.events()) {
+      writeImage(trace.base(), out);
+      for (DeviceEvent event : trace.events()) {
         writeEvent(event, out);
       }
     }
@@ -117,7 +118,7 @@ public record Reproducer(Note note, DeviceTape tape) {
     }
   }
 
-  /** Returns whether it is the whole recording of a driver, and not one state of a log. */
+  /** Returns whether it holds the whole recording of a driver, instead of one state of a log. */
   public boolean isOfDriver() {
     return note.printed() != null;
   }
@@ -133,40 +134,40 @@ public record Reproducer(Note note, DeviceTape tape) {
   }
 
   /**
-   * Returns another state of a driver's recording: the device loses all that was not flushed.
+   * Returns another state of a driver's recording, in which all unflushed writes are lost.
    *
-   * @param event number of the event of the device before which the power fails
+   * @param event number of the device event before which the power fails
    * @throws IllegalArgumentException if there is no such event
    */
   public Reproducer at(int event) {
-    if (event < 0 || event >= tape.events().size()) {
+    if (event < 0 || event >= trace.events().size()) {
       throw new IllegalArgumentException(
-          "event=%s, must be from 0 to %s".formatted(event, tape.events().size() - 1));
+          "event=%s, must be from 0 to %s".formatted(event, trace.events().size() - 1));
     }
-    return with(new FlushEpoch(tape, event).dropped(), note.printed());
+    return with(new FlushEpoch(trace, event).dropped(), note.printed());
   }
 
   private Reproducer with(CrashState state, DriverRun.Printed printed) {
     return new Reproducer(
-        new Note(note.type(), note.mountOptions(), state, note.found(), printed), tape);
+        new Note(note.type(), note.mountOptions(), state, note.found(), printed), trace);
   }
 
-  /** Something to do with the files of a crash state. */
+  /** An action on the files of a crash state. */
   @FunctionalInterface
-  public interface Look {
+  public interface Action {
     void at(Path directory) throws IOException;
   }
 
   /**
-   * Mounts the state at {@code folder}, which must not exist, until {@code look} returns. What is
-   * changed there is lost.
+   * Mounts the state at {@code folder}, which must not exist, until the action returns. Changes to
+   * the files are discarded.
    */
-  public void mount(Path folder, Look look) throws IOException {
-    try (RecoveryLane lane = new RecoveryLane(ground(), folder)) {
+  public void mount(Path folder, Action action) throws IOException {
+    try (RecoveryLane lane = new RecoveryLane(testedFs(), folder)) {
       lane.visit(
           image(),
           directory -> {
-            look.at(directory);
+            action.at(directory);
             return null;
           });
     }
@@ -174,17 +175,17 @@ public record Reproducer(Note note, DeviceTape tape) {
 
   /** Mounts the state at {@code folder}, which must not exist, and repeats the recovery. */
   public RecoveryFinding again(Path folder) throws IOException {
-    try (RecoveryLane lane = new RecoveryLane(ground(), folder)) {
+    try (RecoveryLane lane = new RecoveryLane(testedFs(), folder)) {
       return isOfDriver() ? checked(lane) : recovered(lane);
     }
   }
 
-  private TestedFileSystem ground() {
-    return new TestedFileSystem(note.type(), note.mountOptions(), tape.base());
+  private TestedFileSystem testedFs() {
+    return new TestedFileSystem(note.type(), note.mountOptions(), trace.base());
   }
 
   private PagedImage image() {
-    return new TapePlayer(tape).image(note.state());
+    return new TracePlayer(trace).image(note.state());
   }
 
   private RecoveryFinding recovered(RecoveryLane lane) throws IOException {
@@ -196,12 +197,12 @@ public record Reproducer(Note note, DeviceTape tape) {
   }
 
   private RecoveryFinding checked(RecoveryLane lane) throws IOException {
-    DriverRun run = note.printed().on(ground(), tape);
+    DriverRun run = note.printed().on(testedFs(), trace);
     StateVerdict verdict =
         lane.judge(run, note.state(), image())
             .orElseThrow(() -> new IOException("a torn block made the file system unusable"));
     RecoveryFinding found = verdict.found();
-    if (found.sound() && verdict.breaks(run.log())) {
+    if (found.valid() && verdict.breaks(run.log(), note.state().crashClass())) {
       return found.withHole(verdict.text());
     }
     return found.detail().isEmpty()
@@ -243,7 +244,7 @@ public record Reproducer(Note note, DeviceTape tape) {
       }
       Note note = JSON.readValue(in.readNBytes(in.readInt()), Note.class);
       PagedImage base = readImage(in);
-      return new Reproducer(note, new DeviceTape(base, readEvents(in)));
+      return new Reproducer(note, new BlockTrace(base, readEvents(in)));
     } catch (JacksonException e) {
       throw new IOException(file + " holds no crash state: " + e.getOriginalMessage(), e);
     } catch (IOException e) {

@@ -9,46 +9,50 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import org.ackmark.bench.crash.lab.ContentFault;
-import org.ackmark.bench.crash.lab.LogFailedException;
+import org.ackmark.bench.crash.killed.VictimRunner.LogFailedException;
+import org.ackmark.bench.crash.lab.RecoveryFinding.ContentFault;
+import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.bench.machine.device.PagedImage;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.FailingState;
 
 /**
- * Stores the first states in which a log broke its guarantee. Finds the smallest loss of the device
- * that causes the failure, and writes what is needed to reproduce it. Thread-safe, but works on one
- * state at a time.
+ * Stores the first states in which a log broke its guarantee. Shrinks each to the smallest set of
+ * lost writes that causes the failure, and stores what is needed to reproduce it. Thread-safe, but
+ * works on one state at a time.
  */
 final class SmallestFailures {
-  /** For each kind of fault. A few states suffice, and a broken log fails in thousands. */
-  private static final int MOST = 2;
+  /**
+   * The limit for each kind of fault. A few states suffice, and a broken log fails in thousands.
+   */
+  private static final int MAX_STATES = 2;
 
   private static final int SHOWN_PARTS = 3;
 
-  private static final int TRIALS = 100; // take a second or two with a log
+  private static final int TRIALS = 100; // a second or two for a log
   private static final long MAX_NS = 20_000_000_000L; // for all trials of a slow driver
 
   private final Path folder;
-  private final int most;
+  private final int max;
   private final List<FailingState> kept = new ArrayList<>(); // guarded by this
   private final Map<ContentFault, Integer> seen = new ConcurrentHashMap<>();
 
   /** Stores states in {@code folder}, which need not exist. */
   SmallestFailures(Path folder) {
-    this(folder, MOST);
+    this(folder, MAX_STATES);
   }
 
-  /** Stores at most so many states for each kind of fault. */
-  SmallestFailures(Path folder, int most) {
+  /** Stores at most {@code max} states for each kind of fault. */
+  SmallestFailures(Path folder, int max) {
     this.folder = folder;
-    this.most = most;
+    this.max = max;
   }
 
   /** Stores a state, unless there are enough. {@code lane} must be free meanwhile. */
   void add(CrashableRun run, CrashState state, StateVerdict verdict, RecoveryLane lane)
       throws IOException {
-    if (seen.merge(verdict.found().fault(), 1, Integer::sum) <= most) { // else don't wait
+    if (seen.merge(verdict.found().fault(), 1, Integer::sum)
+        <= max) { // checked first, to avoid waiting for the lock
       keep(run, state, verdict, lane);
     }
   }
@@ -56,21 +60,21 @@ final class SmallestFailures {
   private synchronized void keep(
       CrashableRun run, CrashState state, StateVerdict verdict, RecoveryLane lane)
       throws IOException {
-    CrashState least = shrunk(run, state, lane);
+    CrashState smallest = shrunk(run, state, lane);
     StateVerdict shown =
-        broken(run, least, lane).orElse(verdict); // some states fail only sometimes
+        broken(run, smallest, lane).orElse(verdict); // some states fail only sometimes
     String name =
         "%s-%s-%s-%s"
             .formatted(
                 state.crashClass().label(),
                 run.log().variant().replaceAll("[^\\w.-]+", "-"),
-                run.ground().type().text(),
+                run.testedFs().type().text(),
                 kept.size() + 1);
     Files.createDirectories(folder);
     Path file = folder.resolve(name + ".gz");
-    String replay = run.keep(least, shown, file);
-    Files.writeString(folder.resolve(name + ".txt"), files(image(run, least), lane));
-    kept.add(failing(run, least, shown, replay));
+    String replay = run.keep(smallest, shown, file);
+    Files.writeString(folder.resolve(name + ".txt"), files(image(run, smallest), lane));
+    kept.add(failing(run, smallest, shown, replay));
   }
 
   private static String files(PagedImage state, RecoveryLane lane) throws IOException {
@@ -82,9 +86,9 @@ final class SmallestFailures {
   }
 
   /** Records a log that failed without a crash, for which there is no state to store. */
-  synchronized void add(TestedFileSystem ground, LogFailedException failure) {
-    String log = failure.subject().label();
-    String fileSystem = ground.type().text();
+  synchronized void add(TestedFileSystem testedFs, LogFailedException failure) {
+    String log = failure.label();
+    String fileSystem = testedFs.type().text();
     kept.add(
         new FailingState(
             log,
@@ -112,36 +116,37 @@ final class SmallestFailures {
 
   private static Optional<StateVerdict> broken(
       CrashableRun run, CrashState state, RecoveryLane lane) throws IOException {
-    return lane.judge(run, state, image(run, state)).filter(v -> v.breaks(run.log()));
+    return lane.judge(run, state, image(run, state))
+        .filter(v -> v.breaks(run.log(), state.crashClass()));
   }
 
   private static PagedImage image(CrashableRun run, CrashState state) {
-    return new TapePlayer(run.tape()).image(state);
+    return new TracePlayer(run.trace()).image(state);
   }
 
   private static FailingState failing(
       CrashableRun run, CrashState state, StateVerdict verdict, String replay) {
-    DeviceTape tape = run.tape();
-    int pending = tape.writes(state.from(), state.cut()).size();
+    BlockTrace trace = run.trace();
+    int pending = trace.writes(state.from(), state.cut()).size();
     long hit = state.dropped().stream().map(Fragment::event).distinct().count();
     return new FailingState(
         run.log().variant(),
         state.crashClass(),
-        run.ground().type().text(),
+        run.testedFs().type().text(),
         verdict.text(),
-        verdict.found().sound() ? verdict.found().lsn() + 1 : null,
+        verdict.found().valid() ? verdict.found().lsn() + 1 : null,
         String.format(
             Locale.ROOT,
             "before event %d of %d of the device, %d records acknowledged",
             state.cut(),
-            tape.events().size(),
+            trace.events().size(),
             verdict.ackedLsn()),
         "%s of %s unflushed writes whole".formatted(pending - hit, pending),
-        dropped(tape, state),
+        dropped(trace, state),
         replay);
   }
 
-  private static String dropped(DeviceTape tape, CrashState state) {
+  private static String dropped(BlockTrace trace, CrashState state) {
     if (state.dropped().isEmpty()) {
       return "nothing";
     }
@@ -150,7 +155,7 @@ final class SmallestFailures {
             .limit(SHOWN_PARTS)
             .map(p ->
                 "%s bytes at %s"
-                    .formatted(p.to() - p.from(), tape.write(p.event()).offset() + p.from()))
+                    .formatted(p.to() - p.from(), trace.write(p.event()).offset() + p.from()))
             .toList();
     int more = state.dropped().size() - parts.size();
     return String.join(", ", parts) + (more > 0 ? " and " + more + " more" : "");

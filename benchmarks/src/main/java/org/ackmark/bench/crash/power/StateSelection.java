@@ -8,7 +8,7 @@ import java.util.function.LongUnaryOperator;
 import org.ackmark.results.crash.CrashClass;
 
 /**
- * Selects the crash states of a tape that are worth mounting. All have different contents. They
+ * Selects the crash states of a trace that are worth mounting. All have different contents. They
  * cover the whole run, with more states where much data is at risk at a time: when segments change,
  * snapshots are written and the log is truncated, because then the file system writes its journal.
  * Pure.
@@ -21,16 +21,16 @@ final class StateSelection {
   record Chosen(CrashState state, long fingerprint) {}
 
   /** Returns these states with their hashes. They must be in the order of their cuts. */
-  static List<Chosen> these(DeviceTape tape, List<CrashState> states) {
-    Fingerprint fingerprint = new Fingerprint(tape);
+  static List<Chosen> these(BlockTrace trace, List<CrashState> states) {
+    Fingerprint fingerprint = new Fingerprint(trace);
     return states.stream().map(state -> new Chosen(state, key(fingerprint, state))).toList();
   }
 
   /** Returns at most {@code count} states, in the order of their cuts. */
-  static List<Chosen> of(DeviceTape tape, int count, long seed) {
-    List<FlushEpoch> epochs = FlushEpoch.of(tape);
+  static List<Chosen> of(BlockTrace trace, int count, long seed) {
+    List<FlushEpoch> epochs = FlushEpoch.of(trace);
     long all = epochs.stream().mapToLong(epoch -> epoch.states(seed).size()).sum();
-    Fingerprint fingerprint = new Fingerprint(tape);
+    Fingerprint fingerprint = new Fingerprint(trace);
     Set<Long> seen = new HashSet<>();
     List<Chosen> chosen = new ArrayList<>();
     double due = 0;
@@ -52,17 +52,18 @@ final class StateSelection {
   }
 
   /**
-   * Returns crashes that lose all that was not flushed, each soon after an acknowledgement. They
-   * are spread over the run. The last two are at its end, because the data of a subject that never
+   * Returns crashes that lose all unflushed writes, each soon after an acknowledgement. They are
+   * spread over the run. The last two are at its end, because the data of a subject that never
    * syncs may not have reached the device at all.
    *
-   * @param acknowledgedAt how much was acknowledged at a time
+   * @param acknowledgedAt the number of acknowledgements by a given time
    */
-  static List<CrashState> afterAcknowledgements(DeviceTape tape, LongUnaryOperator acknowledgedAt) {
+  static List<CrashState> afterAcknowledgements(
+      BlockTrace trace, LongUnaryOperator acknowledgedAt) {
     List<CrashState> after = new ArrayList<>();
     long before = 0;
-    for (FlushEpoch epoch : FlushEpoch.of(tape)) {
-      long acknowledged = acknowledgedAt.applyAsLong(tape.atNs(epoch.cut()));
+    for (FlushEpoch epoch : FlushEpoch.of(trace)) {
+      long acknowledged = acknowledgedAt.applyAsLong(trace.atNs(epoch.cut()));
       if (acknowledged > before) {
         after.add(epoch.dropped());
       }
@@ -73,13 +74,16 @@ final class StateSelection {
     for (int i = 0; i < count; i++) {
       chosen.add(after.get(after.size() * i / count));
     }
-    CrashState last = new FlushEpoch(tape, tape.events().size() - 1).dropped();
+    CrashState last = new FlushEpoch(trace, trace.events().size() - 1).dropped();
     chosen.add(new CrashState(CrashState.Shape.KEPT, last.from(), last.cut(), List.of()));
     chosen.add(last);
     return chosen;
   }
 
-  /** The same content can be two states: of a device that lost data, and of one that did not. */
+  /**
+   * Returns a hash that separates kernel crashes from power failures, even if their content is
+   * equal.
+   */
   private static long key(Fingerprint fingerprint, CrashState state) {
     long content = fingerprint.of(state);
     return state.crashClass() == CrashClass.POWER ? content : ~content;

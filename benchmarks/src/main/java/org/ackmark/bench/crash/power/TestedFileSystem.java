@@ -31,15 +31,15 @@ record TestedFileSystem(FileSystemType type, String mountOptions, PagedImage emp
   private static final int FILLED_BYTES = 1 << 16; // size of each write
 
   /** Creates a file system. Mounts it at {@code folder} for a moment. */
-  static TestedFileSystem make(FileSystemLike likeness, Path folder) throws IOException {
-    FileSystemType type = likeness.type();
-    try (MemoryDevice device = MemoryDevice.open("empty", likeness.sizeBytes())) {
-      type.make(device.path(), likeness.makeOptions());
+  static TestedFileSystem make(FileSystemLike spec, Path folder) throws IOException {
+    FileSystemType type = spec.type();
+    try (MemoryDevice device = MemoryDevice.open("empty", spec.sizeBytes())) {
+      type.make(device.path(), spec.makeOptions());
       try (MountedFileSystem volume =
-          MountedFileSystem.mount(device.path(), folder, type, likeness.mountOptions())) {
+          MountedFileSystem.mount(device.path(), folder, type, spec.mountOptions())) {
         Files.createDirectory(volume.folder().resolve(DIRECTORY));
       }
-      return new TestedFileSystem(type, likeness.mountOptions(), device.contents());
+      return new TestedFileSystem(type, spec.mountOptions(), device.contents());
     }
   }
 

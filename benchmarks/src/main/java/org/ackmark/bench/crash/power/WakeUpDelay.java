@@ -2,14 +2,14 @@ package org.ackmark.bench.crash.power;
 
 /**
  * Measures how late threads get a processor while a log is recorded: a thread sleeps repeatedly and
- * measures the delay. Callers may learn of an acknowledgement this late. Thread-safe.
+ * measures the delay. Callers may receive an acknowledgement this late. Thread-safe.
  */
 final class WakeUpDelay implements AutoCloseable {
   private static final long SLEEP_MS = 1;
 
   private final Thread thread =
       Thread.ofPlatform().daemon().name("ackmark-lateness").start(this::watch);
-  private volatile long mostNs;
+  private volatile long maxNs;
 
   private void watch() {
     while (true) {
@@ -19,12 +19,12 @@ final class WakeUpDelay implements AutoCloseable {
       } catch (InterruptedException e) {
         return; // closed
       }
-      mostNs = Math.max(mostNs, System.nanoTime() - startNs - SLEEP_MS * 1_000_000);
+      maxNs = Math.max(maxNs, System.nanoTime() - startNs - SLEEP_MS * 1_000_000);
     }
   }
 
-  long mostNs() {
-    return mostNs;
+  long maxNs() {
+    return maxNs;
   }
 
   @Override

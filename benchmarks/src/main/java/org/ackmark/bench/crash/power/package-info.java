@@ -2,10 +2,11 @@
  * Measures what logs lose on real file systems if the kernel crashes or the power fails.
  *
  * <pre>
- *   VictimProcess ── file system ── Recording ──► DeviceTape: each write, flush and time, in the device's order
- *        │ acknowledgements, with their times              │
- *        ▼                                                 ▼ StateSelection: which writes were kept, dropped, torn
- *      AcknowledgementTimes ─────────────► StateVerdict ◄── Found ── RecoveryLanes: mount, recover, compare, unmount
+ * VictimRunner ── file system ── Recording ──▶ BlockTrace: each write and flush, with its time
+ *    │                                            │
+ *    │                                         StateSelection: which writes are kept, dropped, torn
+ *    ▼                                            │
+ * AcknowledgementTimes ──▶ StateVerdict ◀── RecoveryLanes: mount, recover, compare, unmount
  * </pre>
  *
  * <p>One run is recorded, and then crashed thousands of times. A crash state is the device after

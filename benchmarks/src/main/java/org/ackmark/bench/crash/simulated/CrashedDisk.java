@@ -6,7 +6,7 @@ import org.ackmark.wal.sim.CrashClass;
 import org.ackmark.wal.sim.SimDisk;
 
 /**
- * A disk after a crash, and what must be on it.
+ * A disk after a crash, and the records that it must hold.
  *
  * @param ackedLsn last record acknowledged before the crash
  * @param safeLsn last record that must exist whatever the log guarantees, because the log had
@@ -18,7 +18,7 @@ record CrashedDisk(
     SimDisk disk,
     CrashClass died,
     RecordScript script,
-    AcknowledgedRecords witness,
+    AcknowledgedRecords acks,
     long ackedLsn,
     long safeLsn,
     long writtenLsn,
@@ -28,6 +28,6 @@ record CrashedDisk(
   CrashedDisk crashedWhileRecovering(long seed) {
     SimDisk again = disk.crash(CrashClass.POWER, seed);
     return new CrashedDisk(
-        again, CrashClass.POWER, script, witness, ackedLsn, safeLsn, writtenLsn, depth + 1);
+        again, CrashClass.POWER, script, acks, ackedLsn, safeLsn, writtenLsn, depth + 1);
   }
 }

@@ -5,72 +5,73 @@ import java.time.Duration;
 import java.util.SplittableRandom;
 import org.ackmark.bench.crash.lab.AcknowledgedRecords;
 import org.ackmark.bench.crash.lab.CrashWorkload;
-import org.ackmark.bench.crash.lab.OpenedLog;
 import org.ackmark.bench.crash.lab.RecordScript;
+import org.ackmark.bench.crash.lab.ScriptedLog;
 import org.ackmark.wal.Guarantee;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.sim.CrashClass;
 import org.ackmark.wal.sim.SimDisk;
 
 /**
- * Knows what was written to a log and what the log has acknowledged, by which every crash is
- * judged. It crashes the log itself where violations show first: just after each acknowledgement,
- * with the loss of all unsynced data. Thread-safe.
+ * Tracks what was written to a log and what the log has acknowledged; every crash is checked
+ * against that. It also simulates the crashes that reveal violations soonest: just after each
+ * acknowledgement, with the loss of all unsynced data. Thread-safe.
  */
 final class ExpectedRecords implements CrashWorkload.Ledger {
-  private static final int CLAIMS_HELD_IN = 4; // crashes
-  private static final int LESS_LOST_IN = 8; // acknowledgements
-  private static final int RECOVERED_IN = 8; // the others are only read, unless records are missing
+  private static final int CLAIMS_CHECKED_IN = 4; // one in this many crashes
+  private static final int LESS_LOST_IN = 8; // one in this many acknowledgements
+  private static final int RECOVERED_IN =
+      8; // the others are only scanned, unless records are missing
 
-  private final StateJudge inquest;
+  private final StateChecker checker;
   private final Guarantee guarantee;
   private final JudgingTime judging = new JudgingTime();
   private final SplittableRandom random; // guarded by this, as is all below
   private RecordScript script;
-  private AcknowledgedRecords witness;
+  private AcknowledgedRecords acks;
   private SimDisk disk;
-  private OpenedLog specimen; // null while it is being opened
+  private ScriptedLog log; // null while it is being opened
   private long safeLsn; // was reported as durable, or returned by a recovery
   private long writtenLsn; // was reported as written to the operating system
-  private long heldLsn; // the last acknowledgement that was tested
-  private long mostLsn = Long.MAX_VALUE; // later records are being cut off
+  private long checkedLsn; // the last acknowledgement that was tested
+  private long maxLsn = Long.MAX_VALUE; // later records are being cut off
   private boolean failing;
 
   ExpectedRecords(
-      StateJudge inquest, Guarantee guarantee, RecordScript script, SplittableRandom random) {
-    this.inquest = inquest;
+      StateChecker checker, Guarantee guarantee, RecordScript script, SplittableRandom random) {
+    this.checker = checker;
     this.guarantee = guarantee;
     this.script = script;
-    this.witness = new AcknowledgedRecords(script, 0);
+    this.acks = new AcknowledgedRecords(script, 0);
     this.random = random;
   }
 
   /** Called before a log is opened on {@code found}, the disk after its last crash, if any. */
   synchronized void opening(SimDisk found) {
     disk = found;
-    specimen = null;
+    log = null;
     failing = false;
     writtenLsn = 0;
   }
 
   /** Called when the log is open. Its records were shown to callers, so they must never be lost. */
-  synchronized void opened(OpenedLog open) throws IOException {
+  synchronized void opened(ScriptedLog open) throws IOException {
     long lsn = open.lastLsn();
     if (lsn < safeLsn) {
       throw new IOException("it opens at lsn=" + lsn + ", but had lsn=" + safeLsn);
     }
     open.compare(script);
-    specimen = open;
-    goOnAfter(lsn);
+    log = open;
+    resumeAfter(lsn);
   }
 
-  private void goOnAfter(long lsn) {
+  private void resumeAfter(long lsn) {
     script = script.resumedAfter(lsn);
-    witness = new AcknowledgedRecords(script, lsn);
+    acks = new AcknowledgedRecords(script, lsn);
     safeLsn = lsn;
     writtenLsn = lsn;
-    heldLsn = lsn;
-    mostLsn = Long.MAX_VALUE;
+    checkedLsn = lsn;
+    maxLsn = Long.MAX_VALUE;
   }
 
   /**
@@ -79,15 +80,15 @@ final class ExpectedRecords implements CrashWorkload.Ledger {
    */
   synchronized void died(CrashedDisk state) {
     safeLsn = state.safeLsn();
-    if (!StateJudge.survives(guarantee, state.died())) {
-      witness = new AcknowledgedRecords(script, safeLsn);
+    if (!StateChecker.survives(guarantee, state.died())) {
+      acks = new AcknowledgedRecords(script, safeLsn);
     }
   }
 
   /** Called after a normal close, which makes all records durable. */
   synchronized void closed() {
-    safeLsn = specimen.lastLsn();
-    witness.acknowledged(safeLsn, System.nanoTime());
+    safeLsn = log.lastLsn();
+    acks.acknowledged(safeLsn, System.nanoTime());
   }
 
   synchronized void expectFailure() {
@@ -106,18 +107,21 @@ final class ExpectedRecords implements CrashWorkload.Ledger {
 
   @Override
   public synchronized void cutting(long lsn) {
-    mostLsn = lsn;
+    maxLsn = lsn;
   }
 
-  /** The records that a cut has kept are durable, even if they were never acknowledged. */
+  /**
+   * Crashes the log after a truncation, which makes the remaining records durable even if they were
+   * never acknowledged.
+   */
   @Override
   public void cut(long lsn) {
     CrashedDisk state;
     synchronized (this) {
-      goOnAfter(lsn);
+      resumeAfter(lsn);
       state = crash(CrashClass.POWER, null);
     }
-    hold(state);
+    check(state);
   }
 
   @Override
@@ -133,20 +137,20 @@ final class ExpectedRecords implements CrashWorkload.Ledger {
       if (level == Level.SYNCED) {
         safeLsn = Math.max(safeLsn, lsn);
       } else if (level == null) {
-        witness.acknowledged(lsn, System.nanoTime());
+        acks.acknowledged(lsn, System.nanoTime());
       }
-      if (lsn > heldLsn && level != Level.WRITTEN) {
-        knownLsn = heldLsn;
-        heldLsn = lsn;
+      if (lsn > checkedLsn && level != Level.WRITTEN) {
+        knownLsn = checkedLsn;
+        checkedLsn = lsn;
         worst = crash(worstSurvived(level), null);
         other = random.nextInt(LESS_LOST_IN) == 0 ? crash() : null;
       }
     }
     if (worst != null
         && (lsn % RECOVERED_IN == 0 || !new SegmentEntries(worst.disk()).hold(knownLsn, lsn))) {
-      hold(worst);
+      check(worst);
     }
-    hold(other);
+    check(other);
   }
 
   private CrashClass worstSurvived(Level level) {
@@ -155,19 +159,21 @@ final class ExpectedRecords implements CrashWorkload.Ledger {
         : CrashClass.PROCESS;
   }
 
-  void hold(CrashedDisk state) {
+  void check(CrashedDisk state) {
     if (state != null) {
-      judging.time(() -> inquest.hold(state, state.disk().toString().hashCode()));
+      judging.time(() -> checker.check(state, state.disk().toString().hashCode()));
     }
   }
 
-  /** Mostly time in the disk's hook, during which the log can't work. */
+  /** Returns the time spent on checks. Most of it is in the disk's hook, which blocks the log. */
   @Override
   public long judgedNs() {
     return judging.ns();
   }
 
-  /** Simulates a random crash, mostly a power loss, which loses everything that others lose. */
+  /**
+   * Simulates a random crash. Most are power losses, which can lose whatever the other kinds can.
+   */
   synchronized CrashedDisk crash() {
     int any = random.nextInt(6);
     return crash(
@@ -183,32 +189,31 @@ final class ExpectedRecords implements CrashWorkload.Ledger {
   synchronized CrashedDisk crash(CrashClass died, Long seed) {
     // in this order: the crash, which is taken last, includes all that is acknowledged or durable
     // now
-    long ackedLsn = Math.min(witness.ackedLsn(), mostLsn);
-    long toldLsn = Math.min(writtenLsn, mostLsn);
-    long neededLsn = Math.max(safeLsn, specimen == null ? 0 : specimen.durableLsn());
-    // a file that an opening copies reports earlier records as durable, which is true once it has
-    // its name
-    if (specimen != null && random.nextInt(CLAIMS_HELD_IN) == 0) {
+    long ackedLsn = Math.min(acks.ackedLsn(), maxLsn);
+    long reportedLsn = Math.min(writtenLsn, maxLsn);
+    long neededLsn = Math.max(safeLsn, log == null ? 0 : log.durableLsn());
+    // While a log opens, a copied file reports records as durable that only are after its rename.
+    if (log != null && random.nextInt(CLAIMS_CHECKED_IN) == 0) {
       neededLsn =
           Math.max(neededLsn, new SegmentEntries(disk.crash(CrashClass.PROCESS, 0)).durableLsn());
     }
     SimDisk found = seed == null ? disk.crashLosingAll(died) : disk.crash(died, seed);
     found.syncDelay(Duration.ZERO); // delays matter only for concurrent writers
-    neededLsn = Math.min(neededLsn, mostLsn);
-    return new CrashedDisk(found, died, script, witness, ackedLsn, neededLsn, toldLsn, 0);
+    neededLsn = Math.min(neededLsn, maxLsn);
+    return new CrashedDisk(found, died, script, acks, ackedLsn, neededLsn, reportedLsn, 0);
   }
 
-  /** Measures the total time that all threads spend on judging crashes of a log. Thread-safe. */
+  /** Measures the total time that all threads spend on checking crashes of a log. Thread-safe. */
   private static final class JudgingTime {
     /**
-     * Share of the time that counts for a judgement in progress. Below 1, so that a recovery that
-     * never ends does not block the lab for ever.
+     * The share of the time that counts for a check in flight. It is below 1, so that a recovery
+     * that never ends does not block the lab for ever.
      */
     private static final double COUNTED = 0.9;
 
     private long doneNs; // guarded by this, as is all below
-    private long startsNs; // sum of the start times of judgements in progress
-    private int underWay;
+    private long startsNs; // sum of the start times of the checks in flight
+    private int inFlight;
 
     void time(Runnable judgement) {
       long startNs = System.nanoTime();
@@ -223,7 +228,7 @@ final class ExpectedRecords implements CrashWorkload.Ledger {
 
     private synchronized void add(long startNs, int count) {
       startsNs += startNs;
-      underWay += count;
+      inFlight += count;
     }
 
     private synchronized void done(long tookNs) {
@@ -231,7 +236,7 @@ final class ExpectedRecords implements CrashWorkload.Ledger {
     }
 
     synchronized long ns() {
-      return doneNs + (long) (COUNTED * (underWay * System.nanoTime() - startsNs));
+      return doneNs + (long) (COUNTED * (inFlight * System.nanoTime() - startsNs));
     }
   }
 }

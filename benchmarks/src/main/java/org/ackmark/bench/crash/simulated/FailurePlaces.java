@@ -16,10 +16,11 @@ import org.ackmark.wal.sim.SimDisk;
  */
 final class FailurePlaces {
   private static final StackWalker STACK = StackWalker.getInstance();
-  private static final int CALLERS = 5; // enough to tell a mark's sync from a group's
-  private static final int UNUSED = 8; // failures without a place until a new round begins
+  private static final int CALLERS = 5; // enough to distinguish a mark's sync from a group's
+  private static final int UNUSED =
+      8; // planned failures that found no place, until a new round begins
   private static final int ALONE =
-      6; // logs without another writer until a place fails nevertheless
+      6; // logs without a concurrent writer, until a place fails anyway
   private static final int MAX_HANGING_MS = 50;
   private static final String LOG = "org.ackmark.wal.";
   private static final String DISK = LOG + "sim.";
@@ -39,7 +40,7 @@ final class FailurePlaces {
   }
 
   private static final class Visits {
-    private int most; // largest number while a log was open
+    private int max; // largest number while a log was open
     private int alone; // number of logs without another writer at that time
     private int failures;
   }
@@ -70,7 +71,7 @@ final class FailurePlaces {
   /**
    * Plans a failure while a log is open.
    *
-   * @param depth whether it comes at the first visit to a place (0) or at one of the last (1)
+   * @param depth from 0 for the first visit to a place, to 1 for one of the last visits
    */
   synchronized Failure next(double depth) {
     if (++unused > UNUSED) {
@@ -82,10 +83,10 @@ final class FailurePlaces {
 
   private synchronized boolean isDue(Place place, int times, double depth) {
     Visits visits = places.computeIfAbsent(place, _ -> new Visits());
-    visits.most = Math.max(visits.most, times);
+    visits.max = Math.max(visits.max, times);
     int first = place.kind == Operation.Kind.SYNC ? 0 : 1;
-    boolean hasTurn = aim == null ? first + visits.failures <= round : aim.test(place);
-    return hasTurn && times >= (int) Math.pow(visits.most, depth);
+    boolean isChosen = aim == null ? first + visits.failures <= round : aim.test(place);
+    return isChosen && times >= (int) Math.pow(visits.max, depth);
   }
 
   /**
@@ -135,8 +136,9 @@ final class FailurePlaces {
     }
 
     /**
-     * A device hangs before it fails, until another thread has written. A sync that fails then also
-     * loses records that wait for the next sync. Returns whether there was such a thread.
+     * Blocks the failing operation until another thread has written, as a real device hangs before
+     * it fails. A sync that fails then also loses records that wait for the next sync. Returns
+     * whether there was such a thread.
      */
     private static boolean hang(Operation failing, SimDisk disk) {
       for (int ms = 0; ms < MAX_HANGING_MS && disk.operations() == failing.number(); ms++) {
@@ -147,8 +149,8 @@ final class FailurePlaces {
     }
 
     /**
-     * Lets the current operation fail. At first only this one, because a log could take the next
-     * success for a proof; in the next round all later ones of its kind, too.
+     * Lets the current operation fail. In one round only this operation fails, because a log might
+     * trust a successful retry; in the next, all later ones of its kind fail too.
      */
     void begin(Operation operation, SimDisk disk) {
       if (isLasting(Place.of(operation))) {

@@ -21,26 +21,26 @@ import org.ackmark.wal.sim.SimDisk;
 
 /**
  * Tests every log with every fault of a simulated disk, which loses unsynced data in a crash, and
- * reports the logs that did not react as they must.
+ * reports the logs that reacted incorrectly.
  *
  * @param seed determines when each fault begins
  */
-public record FaultLab(long seed) implements Lab<TestedLog> {
+record FaultLab(long seed) implements Lab<TestedLog> {
   @Override
-  public void run(List<TestedLog> subjects, CrashNotes notebook)
+  public void run(List<TestedLog> subjects, CrashNotes notes)
       throws IOException, InterruptedException {
     List<TestedLog> small =
         subjects.stream().filter(TestedLog::isOurs).map(KillLab::small).toList();
     List<FaultTrial.Result> results = results(small);
-    text(results).forEach(notebook::begin);
+    text(results).forEach(notes::begin);
     results.stream()
         .filter(result -> result.fault() != FaultScenario.SYNCS_LIE && !result.asIntended())
         .map(this::failure)
-        .forEach(notebook::add);
+        .forEach(notes::add);
     List<FaultTrial.Result> lied = of(FaultScenario.SYNCS_LIE, results);
     if (!lied.isEmpty()) {
       long lost = lied.stream().filter(FaultTrial.Result::asIntended).count();
-      notebook.add(
+      notes.add(
           new CrashControl(
               "syncs that lie",
               CrashClass.SIMULATED,
@@ -73,7 +73,7 @@ public record FaultLab(long seed) implements Lab<TestedLog> {
         CrashClass.SIMULATED,
         SimulatedLab.FILE_SYSTEM,
         result.seen(),
-        result.found().lsn() + 1,
+        result.verdict().found().lsn() + 1,
         result.fault().label(),
         null,
         null,
@@ -84,7 +84,7 @@ public record FaultLab(long seed) implements Lab<TestedLog> {
     return results.stream().filter(result -> result.fault() == fault).toList();
   }
 
-  /** Returns a line for each fault, and then one for each log that did not react as it must. */
+  /** Returns a line for each fault, and then one for each log that reacted incorrectly. */
   private static List<String> text(List<FaultTrial.Result> results) {
     List<FaultScenario> tried =
         results.stream().map(FaultTrial.Result::fault).distinct().sorted().toList();

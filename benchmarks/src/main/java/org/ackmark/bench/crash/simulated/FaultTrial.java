@@ -6,11 +6,10 @@ import java.util.SplittableRandom;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.ackmark.bench.crash.lab.AcknowledgedRecords;
-import org.ackmark.bench.crash.lab.Inspection;
-import org.ackmark.bench.crash.lab.Loss;
-import org.ackmark.bench.crash.lab.OpenedLog;
 import org.ackmark.bench.crash.lab.RecordScript;
 import org.ackmark.bench.crash.lab.RecoveryFinding;
+import org.ackmark.bench.crash.lab.ScriptedLog;
+import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.wal.io.Disk;
 
@@ -24,14 +23,14 @@ final class FaultTrial {
   private static final int ATTEMPTS = 20; // after the log has failed
   private static final long BRIEFLY_MS = 5;
   private static final Duration BETWEEN_INTERRUPTS = Duration.ofNanos(50_000);
-  private static final long PATIENCE_NS = 20_000_000_000L;
+  private static final long TIMEOUT_NS = 20_000_000_000L;
 
   private final TestedLog subject;
   private final FaultScenario fault;
   private final FailingDisk disk;
   private final SplittableRandom random;
   private final RecordScript script;
-  private final AcknowledgedRecords witness;
+  private final AcknowledgedRecords acks;
   private final Semaphore room = new Semaphore(OUTSTANDING);
   private volatile boolean failed;
   private long acknowledgedAfter;
@@ -58,29 +57,28 @@ final class FaultTrial {
    *
    * @param failed whether it refused further writes
    * @param acknowledgedAfter number of records acknowledged after it had failed
-   * @param acknowledged last acknowledged record
+   * @param verdict its content after the crash
    */
   record Result(
       String log,
       FaultScenario fault,
       boolean failed,
       long acknowledgedAfter,
-      long acknowledged,
-      RecoveryFinding found,
-      Loss loss) {
+      StateVerdict verdict) {
     boolean asIntended() {
-      boolean kept = found.sound() && loss.records() == 0;
+      boolean kept = verdict.isIntact();
       return fault == FaultScenario.SYNCS_LIE
           ? !kept
           : kept && failed == fault.ends() && acknowledgedAfter == 0;
     }
 
     String seen() {
-      if (!found.sound()) {
+      RecoveryFinding found = verdict.found();
+      if (!found.valid()) {
         return "%s: %s".formatted(found.fault(), found.detail());
       }
-      if (loss.records() > 0) {
-        return "%s of %s lost".formatted(loss.records(), acknowledged);
+      if (!verdict.isIntact()) {
+        return "%s of %s lost".formatted(verdict.loss().records(), verdict.ackedLsn());
       }
       if (acknowledgedAfter > 0) {
         return "acknowledged %s more".formatted(acknowledgedAfter);
@@ -95,50 +93,50 @@ final class FaultTrial {
     this.disk = disk;
     this.random = new SplittableRandom(seed);
     this.script = new RecordScript(seed, VALUE_BYTES);
-    this.witness = new AcknowledgedRecords(script, 0);
+    this.acks = new AcknowledgedRecords(script, 0);
   }
 
   /** Writes to the log, starts the fault, and examines the log afterwards. Blocks meanwhile. */
   Result run() throws IOException, InterruptedException {
     long acked;
     Disk found;
-    OpenedLog specimen = subject.open(disk.disk());
+    ScriptedLog log = subject.open(disk.disk());
     try {
-      write(specimen, 1 + random.nextInt(MAX_BEFORE));
+      write(log, 1 + random.nextInt(MAX_BEFORE));
       disk.begin(fault, 1 + random.nextInt(MAX_OPERATIONS));
       if (fault == FaultScenario.CALLER_IS_INTERRUPTED) {
-        writeInterrupted(specimen);
+        writeInterrupted(log);
       } else {
-        write(specimen, fault.ends() ? MAX_AFTER : MAX_BEFORE);
+        write(log, fault.ends() ? MAX_AFTER : MAX_BEFORE);
       }
       if (failed) {
-        insist(specimen);
+        insist(log);
       } else {
-        awaitAcknowledged(specimen.lastLsn());
+        awaitAcknowledged(log.lastLsn());
       }
-      acked = witness.ackedLsn(); // before the crash
+      acked = acks.ackedLsn(); // before the crash
       found = disk.crash();
     } finally {
-      close(specimen);
+      close(log);
     }
-    RecoveryFinding left = Inspection.of(() -> subject.open(found), script);
-    Loss loss = left.sound() ? witness.loss(left.lsn(), acked, System.nanoTime()) : Loss.NONE;
-    return new Result(subject.label(), fault, failed, acknowledgedAfter, acked, left, loss);
+    RecoveryFinding left = ScriptedLog.inspect(() -> subject.open(found), script);
+    StateVerdict verdict = acks.verdict(left, acked, System.nanoTime());
+    return new Result(subject.label(), fault, failed, acknowledgedAfter, verdict);
   }
 
-  private void write(OpenedLog specimen, int records) throws InterruptedException {
+  private void write(ScriptedLog log, int records) throws InterruptedException {
     for (int left = records; left > 0 && !failed; left--) {
       room.tryAcquire(BRIEFLY_MS, TimeUnit.MILLISECONDS); // failed records release no permit
-      attempt(specimen);
+      attempt(log);
     }
   }
 
-  private void attempt(OpenedLog specimen) {
+  private void attempt(ScriptedLog log) {
     try {
-      specimen.write(
+      log.write(
           script,
           lsn -> {
-            witness.acknowledged(lsn, System.nanoTime());
+            acks.acknowledged(lsn, System.nanoTime());
             room.release();
           });
     } catch (IOException e) {
@@ -147,23 +145,23 @@ final class FaultTrial {
   }
 
   /** Writes to a log that has failed, which must not acknowledge anything any more. */
-  private void insist(OpenedLog specimen) throws InterruptedException {
+  private void insist(ScriptedLog log) throws InterruptedException {
     Thread.sleep(BRIEFLY_MS); // lets pending acknowledgements arrive
-    long ackedLsn = witness.ackedLsn();
+    long ackedLsn = acks.ackedLsn();
     for (int i = 0; i < ATTEMPTS; i++) {
-      attempt(specimen);
+      attempt(log);
     }
     Thread.sleep(BRIEFLY_MS);
-    acknowledgedAfter = witness.ackedLsn() - ackedLsn;
+    acknowledgedAfter = acks.ackedLsn() - ackedLsn;
   }
 
-  private void writeInterrupted(OpenedLog specimen) throws InterruptedException {
+  private void writeInterrupted(ScriptedLog log) throws InterruptedException {
     Thread caller =
         Thread.ofPlatform()
             .name("caller")
             .start(() -> {
               for (int left = INTERRUPTED; left > 0; left--) {
-                attempt(specimen);
+                attempt(log);
               }
             });
     while (!caller.join(BETWEEN_INTERRUPTS)) {
@@ -171,18 +169,18 @@ final class FaultTrial {
     }
   }
 
-  /** A log that has not failed must acknowledge all its records. */
+  /** Waits until all records are acknowledged, as they must be if the log has not failed. */
   private void awaitAcknowledged(long lsn) throws InterruptedException {
-    long untilNs = System.nanoTime() + PATIENCE_NS;
-    while (!failed && witness.ackedLsn() < lsn) {
+    long untilNs = System.nanoTime() + TIMEOUT_NS;
+    while (!failed && acks.ackedLsn() < lsn) {
       Thread.sleep(1);
       failed = System.nanoTime() - untilNs > 0;
     }
   }
 
-  private void close(OpenedLog specimen) {
+  private void close(ScriptedLog log) {
     try {
-      specimen.close();
+      log.close();
     } catch (IOException e) {
       failed = true; // a failed log may report its failure again
     }

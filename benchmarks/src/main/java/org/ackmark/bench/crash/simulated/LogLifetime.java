@@ -7,7 +7,7 @@ import java.util.SplittableRandom;
 import java.util.function.Function;
 import org.ackmark.bench.crash.killed.KillLab;
 import org.ackmark.bench.crash.lab.CrashWorkload;
-import org.ackmark.bench.crash.lab.OpenedLog;
+import org.ackmark.bench.crash.lab.ScriptedLog;
 import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.wal.sim.CrashClass;
 import org.ackmark.wal.sim.Operation;
@@ -16,13 +16,13 @@ import org.ackmark.wal.sim.Strictness;
 import org.ackmark.wal.store.StoreOptions;
 
 /**
- * Tests one log from an empty disk on. The log is opened and used several times, and then closed,
- * killed, or stopped by a fault of its device. Crashes are simulated at any time in between. For
- * one thread.
+ * Tests one log, starting from an empty disk. In each incarnation the log is opened and used, and
+ * then closed, killed, or stopped by a fault of its device. Crashes are simulated at any time in
+ * between. For one thread.
  */
 final class LogLifetime {
   private static final int DAMAGED_BITS = 3; // for each closed log
-  private static final int LOG_ALONE_IN = 3; // one in this many chapters
+  private static final int LOG_ALONE_IN = 3; // one in this many incarnations
   private static final int COPIED_IN = 6; // one in this many closed logs
 
   /** Delays of syncs. Other threads write meanwhile, and the sync does not cover their records. */
@@ -36,11 +36,11 @@ final class LogLifetime {
 
   private final TestedLog subject;
   private final FailurePlaces places;
-  private final StateJudge inquest;
+  private final StateChecker checker;
   private final SplittableRandom random; // guarded by itself
   private final SplittableRandom copying;
   private final RecordSizes scale;
-  private final ExpectedRecords account;
+  private final ExpectedRecords expected;
   private SimDisk disk;
 
   /**
@@ -55,11 +55,11 @@ final class LogLifetime {
       TestedLog small,
       Function<SplittableRandom, RecordSizes> scales,
       FailurePlaces places,
-      StateJudge inquest,
+      StateChecker checker,
       long seed,
       boolean lying) {
     this.places = places;
-    this.inquest = inquest;
+    this.checker = checker;
     this.random = new SplittableRandom(seed);
     this.copying = new SplittableRandom(~seed);
     int sectorBytes = random.nextBoolean() ? SimDisk.SECTOR_BYTES : 4096;
@@ -67,100 +67,100 @@ final class LogLifetime {
     disk.faults().syncsLie(lying);
     this.scale = scales.apply(random);
     this.subject = scale.log(small);
-    this.account =
-        new ExpectedRecords(inquest, subject.guarantee(), scale.script(seed), random.split());
+    this.expected =
+        new ExpectedRecords(checker, subject.guarantee(), scale.script(seed), random.split());
   }
 
-  /** Runs the test, and passes each crash to the inquest. Blocks until it ends. */
-  void live() throws InterruptedException {
-    int chapters = 1 + random(scale.chapters());
-    for (int i = 0; i < chapters; i++) {
+  /** Runs the test, and passes each crash to the checker. Blocks until it ends. */
+  void run() throws InterruptedException {
+    int incarnations = 1 + random(scale.incarnations());
+    for (int i = 0; i < incarnations; i++) {
       try {
-        live(i > 0 && random(LOG_ALONE_IN) == 0);
+        run(i > 0 && random(LOG_ALONE_IN) == 0);
       } catch (IOException e) {
-        inquest.holdFailed(account.crash(CrashClass.PROCESS, 0L), e);
+        checker.addFailure(expected.crash(CrashClass.PROCESS, 0L), e);
         return;
       }
     }
   }
 
-  private void live(boolean logAlone) throws IOException, InterruptedException {
-    FailurePlaces.Failure mishap = random(2) == 0 ? places.next(split().nextDouble()) : null;
-    account.opening(disk);
+  private void run(boolean logAlone) throws IOException, InterruptedException {
+    FailurePlaces.Failure injected = random(2) == 0 ? places.next(split().nextDouble()) : null;
+    expected.opening(disk);
     SimDisk own = disk; // while this log is open
     own.hook(operation -> before(operation, null, own));
-    OpenedLog specimen = logAlone ? subject.openLog(disk) : subject.open(disk, store());
+    ScriptedLog log = logAlone ? subject.openLog(disk) : subject.open(disk, store());
     try {
-      account.opened(specimen);
-      own.hook(operation -> before(operation, mishap, own));
-      write(specimen);
+      expected.opened(log);
+      own.hook(operation -> before(operation, injected, own));
+      write(log);
     } catch (CrashWorkload.StuckException e) {
       throw e; // not closed, because closing could block for ever too
     } catch (IOException e) {
-      if (!account.expectsFailure()) {
-        IOException another = close(specimen);
+      if (!expected.expectsFailure()) {
+        IOException another = close(log);
         if (another != null) {
           e.addSuppressed(another);
         }
         throw e;
       }
     }
-    end(specimen);
+    end(log);
   }
 
-  private void write(OpenedLog specimen) throws IOException, InterruptedException {
+  private void write(ScriptedLog log) throws IOException, InterruptedException {
     SplittableRandom own = split();
     int outstanding = scale.outstanding(own);
     int snapshotEvery = own.nextInt(3) == 0 ? 0 : 1 + own.nextInt(scale.records() / 2);
     CrashWorkload.Habits habits =
         CrashWorkload.Habits.any(own, outstanding, snapshotEvery, 0, PAUSE, scale.shortened());
-    new CrashWorkload(specimen, account, habits, own).write(scale.records(own));
+    new CrashWorkload(log, expected, habits, own).write(scale.records(own));
   }
 
-  /** Some stores keep more of the log than the snapshot needs. */
+  /** Chooses the store's options. Some stores keep more of the log than the snapshot needs. */
   private StoreOptions store() {
     return random(2) == 0
         ? StoreOptions.DEFAULTS
         : StoreOptions.DEFAULTS.withLowWaterMark((snapshotLsn, ages) -> snapshotLsn / 2 + 1);
   }
 
-  private void end(OpenedLog specimen) throws IOException, InterruptedException {
-    if (account.expectsFailure() || random(2) == 0 || !closed(specimen)) {
-      CrashedDisk state = account.crash();
+  private void end(ScriptedLog log) throws IOException, InterruptedException {
+    if (expected.expectsFailure() || random(2) == 0 || !closed(log)) {
+      CrashedDisk state = expected.crash();
       disk.kill();
       disk = state.disk().crash(CrashClass.PROCESS, 0); // a copy of the same state
-      account.hold(state);
-      if (close(specimen) instanceof CrashWorkload.StuckException stuck) {
+      expected.check(state);
+      if (close(log) instanceof CrashWorkload.StuckException stuck) {
         throw stuck;
       } // any other failure is expected, because the disk has crashed
-      account.died(state);
+      expected.died(state);
       return;
     }
-    account.closed();
+    expected.closed();
     disk.hook(operation -> {});
-    account.hold(account.crash(CrashClass.POWER, null));
+    expected.check(expected.crash(CrashClass.POWER, null));
     for (int i = 0; i < DAMAGED_BITS / scale.rarer(); i++) {
-      inquest.holdDamaged(account.crash(CrashClass.PROCESS, 0L), split().nextLong());
+      checker.checkCorrupted(expected.crash(CrashClass.PROCESS, 0L), split().nextLong());
     }
     if (copying.nextInt(COPIED_IN) == 0) {
       SimDisk empty = new SimDisk("copy of " + disk);
-      new SnapshotReplica(subject, inquest, account.script(), copying.split(), empty).of(disk);
+      new SnapshotReplica(subject, checker, expected.script(), copying.split(), empty).of(disk);
     }
   }
 
   /** Closes the log normally. Returns false if the device has a fault. */
-  private boolean closed(OpenedLog specimen) throws IOException, InterruptedException {
-    IOException failure = close(specimen);
-    if (failure != null && !account.expectsFailure()) {
+  private boolean closed(ScriptedLog log) throws IOException, InterruptedException {
+    IOException failure = close(log);
+    if (failure != null && !expected.expectsFailure()) {
       throw failure;
     }
-    return !account.expectsFailure();
+    return !expected.expectsFailure();
   }
 
   /** Closes the log, and returns its failure, if any. */
-  private IOException close(OpenedLog specimen) throws InterruptedException {
+  private IOException close(ScriptedLog log) throws InterruptedException {
     try {
-      CrashWorkload.close(specimen, account);
+      CrashWorkload.close(log, expected);
       return null;
     } catch (IOException e) {
       return e;
@@ -171,7 +171,7 @@ final class LogLifetime {
    * Simulates crashes before operations, more often before rare ones, and always after a fault of
    * the device.
    */
-  private void before(Operation operation, FailurePlaces.Failure mishap, SimDisk own) {
+  private void before(Operation operation, FailurePlaces.Failure injected, SimDisk own) {
     if (!operation.kind().changes()) {
       return;
     }
@@ -180,13 +180,13 @@ final class LogLifetime {
             && operation.name().startsWith("segment-");
     own.syncDelay(Duration.ofMillis(SYNC_MS[random(SYNC_MS.length)])); // for this or the next sync
     if (random(scale.rarer() * (common ? COMMON_CRASHED_IN : RARE_CRASHED_IN)) == 0
-        || !common && account.expectsFailure()) {
-      account.hold(account.crash());
+        || !common && expected.expectsFailure()) {
+      expected.check(expected.crash());
     }
-    if (mishap != null && mishap.beginsWith(operation, own)) {
+    if (injected != null && injected.beginsWith(operation, own)) {
       // last, so that a concurrent operation does not fail instead of this one
-      account.expectFailure();
-      mishap.begin(operation, own);
+      expected.expectFailure();
+      injected.begin(operation, own);
     }
   }
 

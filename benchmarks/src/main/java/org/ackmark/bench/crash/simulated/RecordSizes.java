@@ -6,21 +6,21 @@ import org.ackmark.bench.crash.lab.TestedLog;
 
 /**
  * The sizes and counts of one test: usually small records. Some tests have a few huge records,
- * which logs and snapshots write, sync and copy in parts, or very many tiny ones that are under way
+ * which logs and snapshots write, sync and copy in parts, or very many tiny ones that are in flight
  * at the same time. Immutable.
  *
  * @param valueBytes largest size of most values
  * @param largeBytes largest size of the few large values; 0 for none
- * @param chapters largest number of chapters, each from an opening to a crash or a close
- * @param records largest number of records in a chapter
- * @param shortened whether most chapters have fewer records, but more demanding callers
- * @param rarer factor by which crashes are rarer, because each takes longer to judge
+ * @param incarnations largest number of incarnations, each from an opening to a crash or a close
+ * @param records largest number of records in an incarnation
+ * @param shortened whether most incarnations have fewer records, but more demanding callers
+ * @param rarer factor by which crashes are rarer, because each takes longer to check
  */
 record RecordSizes(
     int valueBytes,
     int largeBytes,
     long segmentBytes,
-    int chapters,
+    int incarnations,
     int records,
     boolean shortened,
     int rarer) {
@@ -29,10 +29,11 @@ record RecordSizes(
   private static final int TINY_BYTES = 2;
   private static final int CROWD = 500;
 
-  private static final int CHAPTERS = 3;
-  private static final int RECORDS =
-      160; // some segments; another life finds more than a longer one
-  private static final int[] VALUE_BYTES = {64, 64, 400}; // the last fill buffer and segments soon
+  private static final int INCARNATIONS = 3;
+  private static final int RECORDS = 160; // some segments; more tests find more than longer ones
+  private static final int[] VALUE_BYTES = {
+    64, 64, 400
+  }; // 400 soon fills the buffer and the segments
 
   /** Returns a random scale for a log from {@link SimulatedLab#small}. */
   static RecordSizes any(TestedLog small, SplittableRandom random) {
@@ -48,7 +49,7 @@ record RecordSizes(
         VALUE_BYTES[random.nextInt(VALUE_BYTES.length)],
         random.nextBoolean() ? SimulatedLab.LARGE_BYTES : 0,
         small.options().segmentBytes(),
-        CHAPTERS,
+        INCARNATIONS,
         RECORDS,
         true,
         1);

@@ -30,16 +30,16 @@ import org.ackmark.wal.WalOptions;
  * Tests logs on simulated disks, with twice as many threads as there are processors.
  *
  * @param seed gives the same tests at first, but threads may run in another order
- * @param effort effort for each log
+ * @param budget budget for each log
  * @param failed folder for states in which a log broke its guarantee; need not exist
  */
-public record SimulatedLab(long seed, StateBudget effort, Path failed) implements Lab<TestedLog> {
-  /** The disk model, which allows any order of writes, as results name it. */
+public record SimulatedLab(long seed, StateBudget budget, Path failed) implements Lab<TestedLog> {
+  /** The name of the disk model in results. The model allows any order of writes. */
   public static final String FILE_SYSTEM = "posix-worst";
 
   private static final int PROCESSORS = Runtime.getRuntime().availableProcessors();
 
-  /** A test waits for slow syncs about as long as it computes. */
+  /** Twice the processors, because a test waits for slow syncs about as long as it computes. */
   private static final int THREADS = 2 * PROCESSORS;
 
   private static final long CONTROL_STATES = 100;
@@ -71,20 +71,24 @@ public record SimulatedLab(long seed, StateBudget effort, Path failed) implement
   }
 
   @Override
-  public void run(List<TestedLog> subjects, CrashNotes notebook)
+  public void run(List<TestedLog> subjects, CrashNotes notes)
       throws IOException, InterruptedException {
-    notebook.progress("on disks that lie");
-    notebook.add(control());
+    notes.progress("on disks that lie");
+    notes.add(control());
     for (TestedLog subject : subjects) {
-      notebook.progress(subject.label() + " on simulated disks");
-      crash(subject, notebook);
+      notes.progress(subject.label() + " on simulated disks");
+      crash(subject, notes);
     }
   }
 
-  private void crash(TestedLog subject, CrashNotes notebook)
-      throws IOException, InterruptedException {
+  /** Returns a lab that tests how logs react to disk faults, with the same seed. */
+  public Lab<TestedLog> ofFaults() {
+    return new FaultLab(seed);
+  }
+
+  private void crash(TestedLog subject, CrashNotes notes) throws IOException, InterruptedException {
     if (!subject.isOurs()) {
-      notebook.add(
+      notes.add(
           CrashRow.skipped(
               subject.log(), CrashClass.SIMULATED, FILE_SYSTEM, "it opens its files itself"));
       return;
@@ -95,22 +99,22 @@ public record SimulatedLab(long seed, StateBudget effort, Path failed) implement
       crash(
           small(subject),
           failures,
-          effort,
+          budget,
           false,
           tally,
           () ->
-              notebook.progress(
+              notes.progress(
                   "%s on simulated disks: %s states".formatted(subject.label(), tally.distinct())));
     } finally { // an interrupted run keeps its findings
-      failures.kept().forEach(notebook::add);
+      failures.kept().forEach(notes::add);
       if (tally.tried() > 0) {
-        notebook.add(
+        notes.add(
             CrashRow.of(subject.log(), CrashClass.SIMULATED, FILE_SYSTEM, tally.outcome(false)));
       }
     }
   }
 
-  /** On a disk that reports syncs without doing them, even a correct log must lose records. */
+  /** Runs the control: on a disk that ignores syncs, even a correct log must lose records. */
   private CrashControl control() throws InterruptedException {
     TestedLog group = small(TestedLog.of(WalOptions.of(Variant.GROUP)));
     CrashOutcome outcome =
@@ -129,7 +133,7 @@ public record SimulatedLab(long seed, StateBudget effort, Path failed) implement
   }
 
   /**
-   * Tests a log repeatedly until the effort is spent, but at least once.
+   * Tests a log repeatedly until the budget is spent, but at least once.
    *
    * @param subject log from {@link #small}
    * @param lying whether the disks report syncs without doing them
@@ -147,7 +151,7 @@ public record SimulatedLab(long seed, StateBudget effort, Path failed) implement
       CrashTally tally,
       Runnable afterEach)
       throws InterruptedException {
-    StateJudge inquest = new StateJudge(subject, tally, failures);
+    StateChecker checker = new StateChecker(subject, tally, failures);
     FailurePlaces places = new FailurePlaces();
     Function<SplittableRandom, RecordSizes> scales = each -> RecordSizes.any(subject, each);
     SplittableRandom random = new SplittableRandom(seed);
@@ -158,7 +162,7 @@ public record SimulatedLab(long seed, StateBudget effort, Path failed) implement
       tests.add(() -> {
         do {
           tally.addRun();
-          new LogLifetime(subject, scales, places, inquest, seeds.nextLong(), lying).live();
+          new LogLifetime(subject, scales, places, checker, seeds.nextLong(), lying).run();
           afterEach.run();
         } while (!enough.spentAfter(tally, time.tookNs(enough.byClock()))
             && !Thread.currentThread().isInterrupted());
@@ -176,11 +180,11 @@ public record SimulatedLab(long seed, StateBudget effort, Path failed) implement
   }
 
   /**
-   * Measures how long this process has computed, as if it had its processors for itself. On a busy
+   * Measures the processor time of this process, divided by the number of processors. On a busy
    * machine a log is thus tested about as much as on an idle one. Immutable.
    */
   private static final class ComputingTime {
-    private static final int MAX_TIMES = 4; // the time by the clock may be longer by this factor
+    private static final int MAX_TIMES = 4; // the wall-clock time may be longer by this factor
 
     private final long startNs = System.nanoTime();
     private final Duration start = computed();
@@ -189,7 +193,7 @@ public record SimulatedLab(long seed, StateBudget effort, Path failed) implement
       return ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO);
     }
 
-    /** Returns the time so far; {@code byClock} returns the time by the clock. */
+    /** Returns the time so far; the wall-clock time if {@code byClock} is set. */
     long tookNs(boolean byClock) {
       long clockNs = System.nanoTime() - startNs;
       if (byClock) {

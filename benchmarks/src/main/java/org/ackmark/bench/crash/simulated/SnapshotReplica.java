@@ -21,7 +21,7 @@ import org.ackmark.wal.store.SnapshotCopies;
  */
 record SnapshotReplica(
     TestedLog subject,
-    StateJudge inquest,
+    StateChecker checker,
     RecordScript script,
     SplittableRandom random,
     SimDisk disk) {
@@ -84,10 +84,10 @@ record SnapshotReplica(
     try (Wal log = Wal.open(found, subject.options())) {
       complete(log, new SnapshotCopies(found), lsn);
     } catch (IOException | RuntimeException e) {
-      // the inquest will report it when it opens the store
+      // the checker reports it when it opens the store
     }
-    AcknowledgedRecords witness = new AcknowledgedRecords(script, lsn);
-    inquest.hold(new CrashedDisk(found, CrashClass.POWER, script, witness, lsn, lsn, lsn, 0), seed);
+    AcknowledgedRecords acks = new AcknowledgedRecords(script, lsn);
+    checker.check(new CrashedDisk(found, CrashClass.POWER, script, acks, lsn, lsn, lsn, 0), seed);
   }
 
   private synchronized long random(long bound) {

@@ -15,7 +15,7 @@
  * snapshot must keep it ({@code SnapshotReplica}).
  *
  * <p>{@code FaultLab} tests how a log reacts to each kind of fault, or if a caller is interrupted.
- * A failing disk must end it for good, and an interrupt must not.
+ * A failing disk must stop it permanently, and an interrupt must not.
  *
  * <p>This tests the log against a model of the kernel, not against the kernel, which {@code power}
  * does.

@@ -13,6 +13,7 @@ import java.util.Map;
 import org.ackmark.bench.crash.lab.CrashNotes;
 import org.ackmark.bench.crash.lab.CrashTally;
 import org.ackmark.bench.crash.lab.StateBudget;
+import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashOutcome;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Drivers in a real directory, which needs no rights. */
+/** Runs drivers in a real directory, which needs no privileges. */
 @Timeout(120)
 class DriverIT {
   private static final long MINUTE_NS = 60_000_000_000L;
@@ -91,7 +92,7 @@ class DriverIT {
   }
 
   @Test
-  void shouldCallARecoveryThatNeverEndsAFailure() throws Exception {
+  void shouldReportARecoveryTimeoutAsAFailure() throws Exception {
     Driver patient = driver("echo have k v; sleep 86400");
     Driver hasty =
         new Driver(patient.command(), "", patient.promise(), 1_000_000, patient.isolation(), null);
@@ -103,15 +104,15 @@ class DriverIT {
   }
 
   private CrashOutcome outcome(Driver driver) throws Exception {
-    Judgement judged = new OperationHistory(Map.of()).judge(driver.check(folder), 0, false);
+    StateVerdict judged = new OperationHistory(Map.of()).judge(driver.check(folder), 0, false);
     CrashTally tally = new CrashTally();
     tally.addRun();
-    tally.add(1, 0, judged.found(), judged.loss());
+    tally.add(1, judged);
     return tally.outcome(true);
   }
 
   @Test
-  void shouldRepeatACrashWithTheSamePromiseAndWordsForAShell() {
+  void shouldKeepPromiseAndQuotingInTheRepeatCommand() {
     Driver driver = Driver.of("./it's mine", "db", DriverPromise.parse("process,1s"), MINUTE_NS);
     assertEquals(
         "ackmark crash --class kill --exec './it'\\''s mine' --promise process,1s --user db",
@@ -134,9 +135,9 @@ class DriverIT {
   }
 
   private CrashRow killed(String commands) throws Exception {
-    CrashNotes notebook = new CrashNotes(stage -> {}, detail -> {});
+    CrashNotes notes = new CrashNotes(stage -> {}, detail -> {});
     new DriverKills(folder.resolve("killed"), "any", 1, StateBudget.ofStates(5))
-        .run(List.of(driver(commands)), notebook);
-    return notebook.rows().getFirst();
+        .run(List.of(driver(commands)), notes);
+    return notes.rows().getFirst();
   }
 }

@@ -26,7 +26,7 @@ class DriverPromiseTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"", "disk", "power,1s", "process,", "process,1", "process,11s", "kernel,0s"})
-  void shouldRefuseAPromiseThatSaysNothingOrTooMuch(String text) {
+  void shouldRejectAnEmptyOrContradictoryPromise(String text) {
     assertThrows(IllegalArgumentException.class, () -> DriverPromise.parse(text));
   }
 }

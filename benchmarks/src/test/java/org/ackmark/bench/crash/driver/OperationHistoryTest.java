@@ -7,17 +7,20 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.ackmark.bench.crash.lab.ContentFault;
+import org.ackmark.bench.crash.lab.RecoveryFinding.ContentFault;
+import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.bench.input.UsageException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a driver printed, against what it finds after a crash. */
+/** Compares a driver's output with its content after a crash. */
 class OperationHistoryTest {
   private static final long START_NS = System.nanoTime();
 
-  /** The lines of a run, read one nanosecond after another from {@link #START_NS} on. */
+  /**
+   * Returns the history of lines that were read a nanosecond apart, starting at {@link #START_NS}.
+   */
   private static OperationHistory run(Map<String, String> held, String... lines) {
     OperationHistory history = new OperationHistory(held);
     for (int i = 0; i < lines.length; i++) {
@@ -31,7 +34,7 @@ class OperationHistoryTest {
     return CheckedContent.parse(all, "", 1);
   }
 
-  private static Judgement judge(OperationHistory history, String... found) {
+  private static StateVerdict judge(OperationHistory history, String... found) {
     return history.judge(content(found), START_NS + 1_000, false);
   }
 
@@ -49,7 +52,7 @@ class OperationHistoryTest {
             "ack 2",
             "begin 4 put b v");
     assertEquals(3, history.latency().maxNs());
-    assertEquals(2, history.mostOpen());
+    assertEquals(2, history.maxInFlight());
     assertEquals(4, history.acknowledgingNs(), "from the first acknowledgement to the last");
   }
 
@@ -66,11 +69,11 @@ class OperationHistoryTest {
             "fail 3",
             "begin 4 del k");
     for (String[] found : new String[][] {{"have k b"}, {"have k c"}, {}}) {
-      Judgement judged = judge(history, found);
-      assertTrue(judged.found().sound(), judged.found().detail());
+      StateVerdict judged = judge(history, found);
+      assertTrue(judged.found().valid(), judged.found().detail());
       assertEquals(0, judged.loss().records(), judged.found().detail());
     }
-    Judgement stale = judge(history, "have k a");
+    StateVerdict stale = judge(history, "have k a");
     assertEquals(1, stale.loss().records());
     assertEquals(
         "operation 2 was acknowledged and wrote b to key k, which holds a", stale.found().detail());
@@ -87,7 +90,7 @@ class OperationHistoryTest {
             "ack 2",
             "begin 3 put b 3",
             "ack 3");
-    Judgement judged = judge(history);
+    StateVerdict judged = judge(history);
     assertEquals(3, judged.loss().records());
     assertEquals(4, judged.loss().windowNs());
     assertEquals(6, judged.loss().bytes());
@@ -120,14 +123,14 @@ class OperationHistoryTest {
   void shouldRefuseHalfAnOperation() {
     OperationHistory history =
         run(Map.of(), "begin 1 put a 1 put b 1", "ack 1", "begin 2 put a 2 put b 2");
-    assertTrue(judge(history, "have a 1", "have b 1").found().sound());
-    assertTrue(judge(history, "have a 2", "have b 2").found().sound());
+    assertTrue(judge(history, "have a 1", "have b 1").found().valid());
+    assertTrue(judge(history, "have a 2", "have b 2").found().valid());
     assertEquals(ContentFault.HOLE, judge(history, "have a 2", "have b 1").found().fault());
   }
 
-  /** Key a may hold the value of operation 1 or 3; only 1 fits to what the other keys hold. */
+  /** Key a may hold the value of operation 1 or 3; only 1 is consistent with the other keys. */
   @Test
-  void shouldGiveEqualValuesTheBenefitOfTheDoubt() {
+  void shouldNotReportALossForAmbiguousValues() {
     OperationHistory history =
         run(
             Map.of(),
@@ -136,7 +139,7 @@ class OperationHistoryTest {
             "begin 2 put a other",
             "fail 2",
             "begin 3 put a same put b 3");
-    assertTrue(judge(history, "have a same").found().sound());
+    assertTrue(judge(history, "have a same").found().valid());
     assertEquals(0, judge(history, "have a same").loss().records());
     assertEquals(ContentFault.HOLE, judge(history, "have a other", "have b 3").found().fault());
   }
@@ -149,7 +152,7 @@ class OperationHistoryTest {
     assertEquals(1, history.judge(gap, START_NS + 9, false).loss().records());
     assertEquals(ContentFault.HOLE, history.judge(gap, START_NS + 9, true).found().fault());
     CheckedContent prefix = content("have a 1");
-    assertTrue(history.judge(prefix, START_NS + 9, true).found().sound());
+    assertTrue(history.judge(prefix, START_NS + 9, true).found().valid());
   }
 
   @ParameterizedTest
@@ -158,10 +161,10 @@ class OperationHistoryTest {
     "end 2, check printed 'end 2' after 0 keys",
     "oops, 'check printed ''oops'', which is neither ''have KEY VALUE'' nor ''end COUNT'''"
   })
-  void shouldCallARecoveryThatBrokeOffAFailureAndNotALoss(String line, String why) {
+  void shouldReportAnAbortedRecoveryAsAFailureAndNotALoss(String line, String why) {
     OperationHistory history = run(Map.of(), "begin 1 put k a", "ack 1");
     CheckedContent broken = CheckedContent.parse(List.of(line), "disk full", 1);
-    Judgement judged = history.judge(broken, START_NS + 9, false);
+    StateVerdict judged = history.judge(broken, START_NS + 9, false);
     assertEquals(ContentFault.REFUSED, judged.found().fault());
     assertEquals("recovery failed: " + why, judged.found().detail());
     assertEquals(0, judged.loss().records());

@@ -14,7 +14,7 @@ import org.ackmark.wal.RecordVisitor;
 import org.ackmark.wal.spi.ForeignLog;
 import org.ackmark.wal.spi.LogProvider;
 
-/** A control: a log that acknowledges what is still in a queue of its process. */
+/** A negative control: a log that acknowledges records that are still queued in its process. */
 public final class HastyProvider implements LogProvider {
   static final String NAME = "hasty";
   private static final long WRITE_NS = 300_000;
@@ -59,7 +59,7 @@ public final class HastyProvider implements LogProvider {
     }
 
     @Override
-    public void await(long token) {} // here is the lie
+    public void await(long token) {} // the premature acknowledgement
 
     @Override
     public void replay(RecordVisitor visitor) throws IOException {

@@ -73,8 +73,8 @@ class KillLabIT {
   }
 
   /**
-   * The control: without it the test above may be blind. Some lives end before the first record, so
-   * it may take some dozens of kills.
+   * The negative control for the test above. Some incarnations end before the first record, so it
+   * may take some dozens of kills.
    */
   @Test
   void shouldCatchALogThatAcknowledgesWhatItHasNotWritten() throws Exception {
@@ -99,7 +99,7 @@ class KillLabIT {
   }
 
   @Test
-  void shouldTellWhyALogWasNeverOpened() throws Exception {
+  void shouldReportWhyALogWasNeverOpened() throws Exception {
     List<KillResults> kills =
         kill(
             List.of(TestedLog.foreign("broken")),

@@ -6,8 +6,8 @@ import java.io.IOException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
-import org.ackmark.bench.crash.lab.OpenedLog;
 import org.ackmark.bench.crash.lab.RecordScript;
+import org.ackmark.bench.crash.lab.ScriptedLog;
 import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.wal.Preallocation;
 import org.ackmark.wal.Variant;
@@ -22,20 +22,20 @@ import org.junit.jupiter.params.provider.EnumSource;
 class KillPointTest {
   private static final int RECORDS = 600;
 
-  /** A point that no log comes to any more, for files were renamed, would go unnoticed. */
+  /** Without this test, a point could become unreachable unnoticed when files are renamed. */
   @ParameterizedTest
   @EnumSource
-  void shouldBeComeToByASmallLog(KillPoint point) throws Exception {
+  void shouldBeReachedByASmallLog(KillPoint point) throws Exception {
     SimDisk sim = new SimDisk("sim");
     write(sim, subject(point), () -> false);
-    AtomicBoolean sprung = new AtomicBoolean();
+    AtomicBoolean onTrap = new AtomicBoolean();
     KillPoint.Trap trap = new KillPoint.Trap(point, point.visits());
-    write(new TrappedDisk(sim, trap, () -> sprung.set(true)), subject(point), sprung::get);
+    write(new TrappedDisk(sim, trap, () -> onTrap.set(true)), subject(point), onTrap::get);
 
-    assertTrue(sprung.get(), () -> point.label() + ", visit " + point.visits());
+    assertTrue(onTrap.get(), () -> point.label() + ", visit " + point.visits());
   }
 
-  /** One that recycles files creates none after its first moments. */
+  /** A log that recycles files creates none after its first moments. */
   private static TestedLog subject(KillPoint point) {
     Preallocation blocks =
         point == KillPoint.AFTER_CREATE ? Preallocation.ZERO_FILLED : Preallocation.RECYCLED;
@@ -46,16 +46,16 @@ class KillPointTest {
       throws IOException, InterruptedException {
     RecordScript script = new RecordScript(1, 100);
     Semaphore room = new Semaphore(8);
-    try (OpenedLog specimen = subject.open(disk)) {
+    try (ScriptedLog log = subject.open(disk)) {
       if (disk instanceof TrappedDisk trapped) {
-        specimen.compare(script); // as whoever recovers does
+        log.compare(script); // as a recovery does
         trapped.recovered();
       }
       for (int i = 1; i <= RECORDS && !enough.getAsBoolean(); i++) {
         room.acquire();
-        specimen.write(script, lsn -> room.release());
+        log.write(script, lsn -> room.release());
         if (i % 50 == 0) {
-          specimen.snapshot();
+          log.snapshot();
         }
       }
     }

@@ -22,11 +22,11 @@ class RecordCodecTest {
     requireSame(new VictimTask("", TestedLog.foreign("ä"), script, 1, 0, null, 0, false));
   }
 
-  private static void requireSame(VictimTask orders) throws Exception {
+  private static void requireSame(VictimTask task) throws Exception {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    RecordCodec.write(orders, new DataOutputStream(bytes));
+    RecordCodec.write(task, new DataOutputStream(bytes));
     DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes.toByteArray()));
-    assertEquals(orders, RecordCodec.read(VictimTask.class, in));
+    assertEquals(task, RecordCodec.read(VictimTask.class, in));
     assertEquals(-1, in.read());
   }
 }

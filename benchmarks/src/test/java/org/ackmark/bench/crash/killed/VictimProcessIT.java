@@ -24,12 +24,12 @@ class VictimProcessIT {
 
   @TempDir Path folder;
 
-  /** What a parent learns of one log. */
+  /** Collects the reports about one log. */
   private static final class Parent implements VictimListener {
     private final CountDownLatch acknowledged = new CountDownLatch(ENOUGH);
     private RecordScript script;
     private RecoveryFinding found; // read when the victim is dead, as is all below
-    private AcknowledgedRecords witness;
+    private AcknowledgedRecords acks;
     private String failure;
 
     Parent(RecordScript script) {
@@ -40,13 +40,13 @@ class VictimProcessIT {
     public void found(RecoveryFinding what) {
       found = what;
       script = script.resumedAfter(what.lsn());
-      witness = new AcknowledgedRecords(script, what.lsn());
+      acks = new AcknowledgedRecords(script, what.lsn());
     }
 
     @Override
     public void acknowledged(long lsn, long ackedNs) {
       assertTrue(lsn > found.lsn(), "acked=" + lsn + " found=" + found); // callers take turns
-      witness.acknowledged(lsn, ackedNs);
+      acks.acknowledged(lsn, ackedNs);
       acknowledged.countDown();
     }
 
@@ -57,23 +57,24 @@ class VictimProcessIT {
   }
 
   @Test
-  void shouldTellEveryAcknowledgementOfAVictimThatIsKilled() throws Exception {
+  void shouldReportEveryAcknowledgementOfAKilledVictim() throws Exception {
     TestedLog subject = TestedLog.of(WalOptions.of(Variant.BUFFERED).withSegmentBytes(1 << 16));
     RecordScript script = new RecordScript(Long.getLong("seed", 20_261_123), 100);
     long neededLsn = 0;
-    for (int life = 0; life < 3; life++) {
+    for (int incarnation = 0; incarnation < 3; incarnation++) {
       Parent parent = new Parent(script);
       try (VictimProcess victim = VictimProcess.start(folder.resolve("errors.txt"), List.of())) {
         Path log = Files.createDirectories(folder.resolve("log"));
         victim.serve(
             new VictimTask(log.toString(), subject, script, 8, 100, null, 0, false), parent);
-        assertTrue(parent.acknowledged.await(90, TimeUnit.SECONDS), () -> "life=" + parent.failure);
+        assertTrue(
+            parent.acknowledged.await(90, TimeUnit.SECONDS), () -> "failure=" + parent.failure);
         victim.kill();
       }
       assertNull(parent.failure);
-      assertTrue(parent.found.sound(), parent.found::detail);
+      assertTrue(parent.found.valid(), parent.found::detail);
       assertTrue(parent.found.lsn() >= neededLsn, "found=" + parent.found + " acked=" + neededLsn);
-      neededLsn = parent.witness.ackedLsn();
+      neededLsn = parent.acks.ackedLsn();
       script = parent.script;
     }
   }

@@ -15,9 +15,12 @@ import org.junit.jupiter.api.Test;
 class CrashWorkloadTest {
   private static final int RECORDS = 1000;
 
-  /** Two want to be told, and there is room for one: the other waits while the log is cut. */
+  /**
+   * Two callers want a callback, but there is one permit: the other waits while the log is
+   * truncated.
+   */
   @Test
-  void shouldNotWaitForRoomThatACutHasTakenAway() throws Exception {
+  void shouldNotWaitForPermitsOfTruncatedRecords() throws Exception {
     CrashWorkload.Habits habits = new CrashWorkload.Habits(2, 1, 1, 0, 0, Duration.ZERO, true);
     RecordScript[] script = {new RecordScript(1, Long.BYTES)};
     CrashWorkload.Ledger ledger =
@@ -42,8 +45,8 @@ class CrashWorkloadTest {
     }
   }
 
-  /** Acknowledges a little later what has not been cut off until then. */
-  private static final class CutLog implements OpenedLog {
+  /** A log that acknowledges its records a little later, unless they were truncated by then. */
+  private static final class CutLog implements ScriptedLog {
     private static final int ACKNOWLEDGED_AFTER_US = 100;
 
     private final ScheduledExecutorService device = Executors.newSingleThreadScheduledExecutor();

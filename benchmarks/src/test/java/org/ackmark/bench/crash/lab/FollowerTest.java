@@ -22,7 +22,7 @@ class FollowerTest {
   private final SimDisk disk = new SimDisk("sim");
   private final AtomicInteger rounds = new AtomicInteger();
   private RecordScript script = new RecordScript(1, 64);
-  private OpenedLog log;
+  private ScriptedLog log;
 
   @BeforeEach
   void write() throws Exception {
@@ -54,14 +54,14 @@ class FollowerTest {
   }
 
   @Test
-  void shouldFindNothingWrongWithASoundLog() throws Exception {
+  void shouldFindNothingWrongWithAValidLog() throws Exception {
     follow();
 
     assertEquals(3, rounds.get());
   }
 
   @Test
-  void shouldMissASegmentThatIsTakenAway() throws Exception {
+  void shouldDetectADeletedSegment() throws Exception {
     disk.rename(SegmentName.segment(2), "elsewhere");
 
     assertThrows(IOException.class, this::follow);
@@ -69,7 +69,7 @@ class FollowerTest {
   }
 
   @Test
-  void shouldSeeRecordsThatNobodyWrote() {
+  void shouldDetectRecordsThatWereNeverWritten() {
     script = new RecordScript(2, 64);
 
     assertThrows(FaultException.class, this::follow);

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import org.ackmark.bench.crash.lab.RecoveryFinding.ContentFault;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.WalOptions;
@@ -13,19 +14,19 @@ import org.ackmark.wal.sim.SimDisk;
 import org.ackmark.wal.store.StoreRecord;
 import org.junit.jupiter.api.Test;
 
-/** Whatever is wrong with what a log returns is seen, and called by its name. */
+/** Each kind of wrong content is detected and classified. */
 class InspectionTest {
   private static final WalOptions OPTIONS = WalOptions.of(Variant.SYNC).withSegmentBytes(1 << 16);
   private static final RecordScript SCRIPT = new RecordScript(20261217, 40);
 
   @Test
-  void shouldFindTheLastRecordOfASoundLog() throws Exception {
+  void shouldFindTheLastRecordOfAValidLog() throws Exception {
     assertEquals(new RecoveryFinding(20, ContentFault.NONE, "", 0), inspected(records(1, 20)));
     assertEquals(0, inspected(List.of()).lsn());
   }
 
   @Test
-  void shouldSeeARecordInThePlaceOfAnother() throws Exception {
+  void shouldDetectAMisplacedRecord() throws Exception {
     List<ByteBuffer> records = new java.util.ArrayList<>(records(1, 20));
     records.set(7, SCRIPT.record(3));
 
@@ -36,18 +37,18 @@ class InspectionTest {
   }
 
   @Test
-  void shouldSeeARecordThatWasCutOffAndIsBack() throws Exception {
+  void shouldDetectATruncatedRecordThatReturns() throws Exception {
     SimDisk disk = written(records(1, 20));
 
     RecoveryFinding found =
-        Inspection.of(() -> TestedLog.of(OPTIONS).open(disk), SCRIPT.resumedAfter(15));
+        ScriptedLog.inspect(() -> TestedLog.of(OPTIONS).open(disk), SCRIPT.resumedAfter(15));
 
     assertEquals(ContentFault.PHANTOM, found.fault(), found.detail());
     assertTrue(found.detail().contains("lsn=16 is a record that had been cut off"), found.detail());
   }
 
   @Test
-  void shouldSeeBytesThatWereNeverWritten() throws Exception {
+  void shouldDetectWrongBytes() throws Exception {
     List<ByteBuffer> records = new java.util.ArrayList<>(records(1, 20));
     records.set(4, StoreRecord.encode(new RecordScript(1, 40).batch(5)));
 
@@ -55,11 +56,11 @@ class InspectionTest {
   }
 
   @Test
-  void shouldCallALogRefusedThatDoesNotOpen() throws Exception {
+  void shouldReportALogThatDoesNotOpenAsRefused() throws Exception {
     SimDisk disk = written(records(1, 20));
     disk.corrupt("segment-000000000001", 10, 0);
 
-    RecoveryFinding found = Inspection.of(() -> TestedLog.of(OPTIONS).open(disk), SCRIPT);
+    RecoveryFinding found = ScriptedLog.inspect(() -> TestedLog.of(OPTIONS).open(disk), SCRIPT);
 
     assertEquals(ContentFault.REFUSED, found.fault(), found.detail());
   }
@@ -70,7 +71,7 @@ class InspectionTest {
 
   private static RecoveryFinding inspected(List<ByteBuffer> records) throws Exception {
     SimDisk disk = written(records);
-    RecoveryFinding found = Inspection.of(() -> TestedLog.of(OPTIONS).open(disk), SCRIPT);
+    RecoveryFinding found = ScriptedLog.inspect(() -> TestedLog.of(OPTIONS).open(disk), SCRIPT);
     return new RecoveryFinding(found.lsn(), found.fault(), found.detail(), 0);
   }
 

@@ -3,6 +3,7 @@ package org.ackmark.bench.crash.lab;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.nio.ByteBuffer;
+import org.ackmark.bench.crash.lab.RecoveryFinding.ContentFault;
 import org.junit.jupiter.api.Test;
 
 class RecordCheckTest {
@@ -10,27 +11,27 @@ class RecordCheckTest {
 
   @Test
   void shouldNotCallWrongBytesOfAnAcknowledgedRecordATornTail() {
-    RecoveryFinding found = Inspection.of(this::readWrongThirdRecord, script);
+    RecoveryFinding found = ScriptedLog.inspect(this::readWrongThirdRecord, script);
     assertEquals(ContentFault.TORN_TAIL, found.after(2).fault());
     assertEquals(ContentFault.WRONG_BYTES, found.after(3).fault());
   }
 
   @Test
   void shouldNotCallAGapAmongAcknowledgedRecordsATornTail() {
-    RecoveryFinding found = Inspection.of(this::skipSecondRecord, script);
+    RecoveryFinding found = ScriptedLog.inspect(this::skipSecondRecord, script);
     assertEquals(ContentFault.TORN_TAIL, found.withGapAfter(1).fault());
     assertEquals(ContentFault.HOLE, found.withGapAfter(2).fault());
     assertEquals(ContentFault.HOLE, found.withHole("it forgot one").withGapAfter(1).fault());
   }
 
-  private OpenedLog skipSecondRecord() throws FaultException {
+  private ScriptedLog skipSecondRecord() throws FaultException {
     RecordCheck check = new RecordCheck(script, 1);
     check.visit(1, script.record(1));
     check.visit(3, script.record(3));
     throw new AssertionError("the gap went unnoticed");
   }
 
-  private OpenedLog readWrongThirdRecord() throws FaultException {
+  private ScriptedLog readWrongThirdRecord() throws FaultException {
     RecordCheck check = new RecordCheck(script, 1);
     check.visit(1, script.record(1));
     check.visit(2, script.record(2));

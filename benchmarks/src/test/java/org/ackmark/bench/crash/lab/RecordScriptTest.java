@@ -13,7 +13,7 @@ class RecordScriptTest {
   private static final RecordScript SCRIPT = new RecordScript(20261217, 40);
 
   @Test
-  void shouldTellTheStateAfterAnyRecordWithoutHavingWrittenOne() {
+  void shouldComputeTheStateAfterAnyRecordWithoutHavingWrittenOne() {
     Map<Bytes, Bytes> state = new HashMap<>();
     for (long lsn = 1; lsn <= 300; lsn++) {
       for (Change change : SCRIPT.batch(lsn).changes()) {

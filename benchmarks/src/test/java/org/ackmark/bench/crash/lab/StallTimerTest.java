@@ -7,44 +7,45 @@ import java.util.function.LongUnaryOperator;
 import org.junit.jupiter.api.Test;
 
 class StallTimerTest {
-  private static final int LOOKS = (int) (StallTimer.MAX_NS / StallTimer.LOOK_NS);
+  private static final int LOOKS = (int) (StallTimer.MAX_NS / StallTimer.POLL_INTERVAL_NS);
   private static final int MANY = 10 * LOOKS;
 
   /**
-   * After how many looks it is over, which come so long after one another; {@link #MANY}: never.
+   * Returns the number of polls at this interval until the timeout; {@link #MANY} if it never
+   * comes.
    */
   private static int looks(long everyNs, LongUnaryOperator progressAt) {
     AtomicLong clock = new AtomicLong();
-    StallTimer patience = new StallTimer(clock::get);
-    for (int look = 1; look < MANY; look++) {
+    StallTimer timer = new StallTimer(clock::get);
+    for (int poll = 1; poll < MANY; poll++) {
       clock.addAndGet(everyNs);
-      if (patience.isOver(progressAt.applyAsLong(look))) {
-        return look;
+      if (timer.isOver(progressAt.applyAsLong(poll))) {
+        return poll;
       }
     }
     return MANY;
   }
 
   @Test
-  void shouldEndWhenNothingHappens() {
-    assertEquals(LOOKS, looks(StallTimer.LOOK_NS, look -> 0));
-    assertEquals(2 * LOOKS, looks(StallTimer.LOOK_NS / 2, look -> 0));
+  void shouldTimeOutWithoutProgress() {
+    assertEquals(LOOKS, looks(StallTimer.POLL_INTERVAL_NS, poll -> 0));
+    assertEquals(2 * LOOKS, looks(StallTimer.POLL_INTERVAL_NS / 2, poll -> 0));
   }
 
   @Test
-  void shouldNotEndWhileSomethingHappens() {
-    assertEquals(MANY, looks(StallTimer.LOOK_NS, look -> look / (LOOKS - 1)));
+  void shouldNotTimeOutDuringProgress() {
+    assertEquals(MANY, looks(StallTimer.POLL_INTERVAL_NS, poll -> poll / (LOOKS - 1)));
   }
 
-  /** On a busy machine whoever looks waits for a processor, and so does the log. */
+  /** On a busy machine the polling thread waits for a processor, and so does the log. */
   @Test
-  void shouldNotEndSoonerWhenEachLookComesLate() {
-    assertEquals(LOOKS, looks(30 * StallTimer.LOOK_NS, look -> 0));
+  void shouldNotTimeOutSoonerWhenPollsAreLate() {
+    assertEquals(LOOKS, looks(30 * StallTimer.POLL_INTERVAL_NS, poll -> 0));
   }
 
   @Test
-  void shouldNotEndWhileTheLogIsKeptFromItsWork() {
-    assertEquals(MANY, looks(0, look -> 0));
-    assertEquals(MANY, looks(-1, look -> 0)); // by several at a time
+  void shouldNotTimeOutWhileTheLogIsBlocked() {
+    assertEquals(MANY, looks(0, poll -> 0));
+    assertEquals(MANY, looks(-1, poll -> 0)); // by several at a time
   }
 }

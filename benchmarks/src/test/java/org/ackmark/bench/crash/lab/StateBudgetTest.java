@@ -9,32 +9,32 @@ import org.junit.jupiter.api.Test;
 class StateBudgetTest {
   private static final long TIME_NS = 1_000;
   private static final long STATES = 60;
-  private static final int ENOUGH = 30; // for a log without a loss to say something
+  private static final int ENOUGH = 30; // the minimum for a conclusive result without a loss
 
   private static CrashTally tally(int states) {
     CrashTally tally = new CrashTally();
     tally.addRun();
     tally.addRun();
     for (int i = 0; i < states; i++) {
-      tally.add(i, i, RecoveryFinding.sound(i, 1), Loss.NONE);
+      tally.add(i, new StateVerdict(RecoveryFinding.valid(i, 1), i));
     }
     return tally;
   }
 
-  /** Just before the time is up, when it is, and after four times as long. */
-  private static List<Boolean> spent(StateBudget effort, int states) {
+  /** Checks the budget just before its time, at its time, and after four times as long. */
+  private static List<Boolean> spent(StateBudget budget, int states) {
     return LongStream.of(TIME_NS - 1, TIME_NS, 4 * TIME_NS)
-        .mapToObj(tookNs -> effort.spentAfter(tally(states), tookNs))
+        .mapToObj(tookNs -> budget.spentAfter(tally(states), tookNs))
         .toList();
   }
 
   @Test
-  void shouldGoOnLongerWhileThereAreTooFewStatesToSayAnything() {
-    StateBudget effort = new StateBudget(STATES, TIME_NS);
+  void shouldExtendTheTimeWhileTheResultIsInconclusive() {
+    StateBudget budget = new StateBudget(STATES, TIME_NS);
 
-    assertEquals(List.of(false, false, true), spent(effort, ENOUGH - 1));
-    assertEquals(List.of(false, true, true), spent(effort, ENOUGH));
-    assertEquals(List.of(true, true, true), spent(effort, (int) STATES));
+    assertEquals(List.of(false, false, true), spent(budget, ENOUGH - 1));
+    assertEquals(List.of(false, true, true), spent(budget, ENOUGH));
+    assertEquals(List.of(true, true, true), spent(budget, (int) STATES));
   }
 
   @Test

@@ -3,6 +3,8 @@ package org.ackmark.bench.crash.lab;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import org.ackmark.bench.crash.lab.RecoveryFinding.ContentFault;
+import org.ackmark.bench.crash.lab.StateVerdict.LostRecords;
 import org.junit.jupiter.api.Test;
 
 class WholeRunTest {
@@ -10,7 +12,9 @@ class WholeRunTest {
 
   private void crash(long acknowledged, long lost) {
     RecoveryFinding found = new RecoveryFinding(acknowledged - lost, ContentFault.NONE, "", 1);
-    tally.add(tally.tried(), acknowledged, found, new Loss(lost, lost, lost, lost));
+    tally.add(
+        tally.tried(),
+        new StateVerdict(found, acknowledged, new LostRecords(lost, lost, lost, lost)));
   }
 
   private int whole() {

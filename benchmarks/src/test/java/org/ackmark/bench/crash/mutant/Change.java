@@ -12,16 +12,16 @@ import java.lang.classfile.CodeTransform;
 import java.util.function.Predicate;
 
 /**
- * A change to the code of one method of the log. It knows how many places it must find, so that a
- * method that was rewritten makes it fail and not vanish. Immutable.
+ * A change to the code of one method of the log. It knows how many places it must find, so that it
+ * fails visibly if the method is rewritten. Immutable.
  *
  * @param type the class, without {@code org.ackmark.wal.}
- * @param method its name; of one that is overloaded, all are searched; {@code lambda$} and a name
- *     for the lambdas of that method
- * @param place what is replaced
- * @param number which of those, from 1
- * @param places how many there are
- * @param replacement what stands there then
+ * @param method its name; all overloads are searched; {@code lambda$} and a name for the lambdas of
+ *     that method
+ * @param place the code to replace
+ * @param number which of the matches, from 1
+ * @param places the expected number of matches
+ * @param replacement the new code
  */
 record Change(
     String type,
@@ -39,7 +39,7 @@ record Change(
     void emit(CodeBuilder code, CodeElement replaced);
   }
 
-  /** Only the {@code nth} of {@code count} such places. */
+  /** Returns a copy that changes only the {@code nth} of {@code count} matches. */
   Change only(int nth, int count) {
     return new Change(type, method, place, nth, count, replacement);
   }
@@ -52,7 +52,7 @@ record Change(
     return "org.ackmark.wal." + type;
   }
 
-  /** A class as it was compiled; {@code type} is without {@code org.ackmark.wal.} */
+  /** Returns the compiled bytes of a class; {@code type} is without {@code org.ackmark.wal.} */
   static byte[] original(String type) throws IOException {
     String file = "org/ackmark/wal/" + type.replace('.', '/') + ".class";
     try (InputStream in = LOADER.getResourceAsStream(file)) {
@@ -61,10 +61,10 @@ record Change(
   }
 
   /**
-   * The class with this change.
+   * Returns the class with this change.
    *
    * @param original its bytes, perhaps with other changes
-   * @throws IllegalStateException when the code is not what this change was written for
+   * @throws IllegalStateException if the code differs from what this change expects
    */
   byte[] apply(byte[] original) {
     ClassFile classFile =

@@ -15,8 +15,8 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * The words that mutants are written in: {@code in("commit.LogCore", "syncLocked").without("sync")}
- * is that method without its call of any {@code sync}.
+ * A small language for mutants: {@code in("commit.LogCore", "syncLocked").without("sync")} is that
+ * method without its call of any {@code sync}.
  *
  * @param type the class, without {@code org.ackmark.wal.}
  */
@@ -27,7 +27,7 @@ record Edit(String type, String method) {
     return new Edit(type, method);
   }
 
-  /** The class of the log of that name. */
+  /** Returns the descriptor of the log's class of that name. */
   static ClassDesc log(String type) {
     return ClassDesc.of("org.ackmark.wal." + type);
   }
@@ -40,19 +40,19 @@ record Edit(String type, String method) {
     return element -> element instanceof InvokeInstruction i && i.name().equalsString(name);
   }
 
-  /** Leaves out a call; what it returned is nothing, or zero. */
+  /** Removes a call, and replaces its result by null or zero. */
   Change without(String call) {
     return change(callOf(call), (code, element) -> returned(code, (InvokeInstruction) element, 0));
   }
 
-  /** Leaves out the assignment of an object to a field. */
+  /** Removes the assignment of an object to a field. */
   Change notSetting(String field) {
     return change(
         element -> element instanceof FieldInstruction f && f.name().equalsString(field),
         (code, _) -> code.pop2());
   }
 
-  /** Does not call, and takes it that {@code result} was returned. */
+  /** Replaces a call by a constant result. */
   Change taking(int result, String call) {
     return change(
         callOf(call), (code, element) -> returned(code, (InvokeInstruction) element, result));
@@ -103,7 +103,7 @@ record Edit(String type, String method) {
         });
   }
 
-  /** Does something right before a call, with its arguments on the stack. */
+  /** Inserts code right before a call, with its arguments on the stack. */
   Change before(String call, Consumer<CodeBuilder> action) {
     return change(
         callOf(call),
@@ -113,7 +113,7 @@ record Edit(String type, String method) {
         });
   }
 
-  /** Does something right after a call, with its result on the stack. */
+  /** Inserts code right after a call, with its result on the stack. */
   Change after(String call, Consumer<CodeBuilder> action) {
     return change(
         callOf(call),
@@ -123,7 +123,7 @@ record Edit(String type, String method) {
         });
   }
 
-  /** Has one number in place of another. */
+  /** Replaces one constant by another. */
   Change number(long wrong, long right) {
     return change(
         element ->
@@ -139,7 +139,7 @@ record Edit(String type, String method) {
         });
   }
 
-  /** Leaves out what is done on one condition: the branch around it is always taken. */
+  /** Skips conditional code: the branch around it is always taken. */
   Change neverIf(Opcode condition) {
     return change(
         branch(condition),
@@ -149,7 +149,7 @@ record Edit(String type, String method) {
         });
   }
 
-  /** Does on any condition what is done on one: the branch around it is never taken. */
+  /** Makes conditional code unconditional: the branch around it is never taken. */
   Change alwaysIf(Opcode condition) {
     return change(branch(condition), (code, element) -> forget(code, condition));
   }
@@ -159,14 +159,14 @@ record Edit(String type, String method) {
   }
 
   private static void forget(CodeBuilder code, Opcode condition) {
-    if (condition.name().startsWith("IF_")) { // compares two
+    if (condition.name().startsWith("IF_")) { // it compares two operands
       code.pop2();
     } else {
       code.pop();
     }
   }
 
-  /** Takes something else than a field of an object, which is on the stack. */
+  /** Replaces the read of a field, whose object is on the stack. */
   Change reading(String field, Consumer<CodeBuilder> instead) {
     return change(
         element ->
@@ -176,7 +176,7 @@ record Edit(String type, String method) {
         (code, element) -> instead.accept(code));
   }
 
-  /** Takes what {@link Sabotage} makes of a field of an object. */
+  /** Passes the value of a field through {@link Sabotage}. */
   Change wrapping(String field, String helper) {
     return change(
         element ->
@@ -190,7 +190,7 @@ record Edit(String type, String method) {
         });
   }
 
-  /** Stores the highest number that a field had instead of the last. */
+  /** Stores the maximum value of a field instead of the latest. */
   Change raisingOnly(String field) {
     return change(
         element ->
@@ -209,7 +209,7 @@ record Edit(String type, String method) {
         });
   }
 
-  /** Does not call, and takes the call's argument, or the first of two numbers, for its result. */
+  /** Replaces a call by its argument, or by the first of two numbers. */
   Change keepingArgument(String call) {
     return change(
         callOf(call),

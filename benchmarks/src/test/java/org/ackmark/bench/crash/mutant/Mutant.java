@@ -226,7 +226,7 @@ enum Mutant {
   private final String bug;
   private final Variant variant;
 
-  @SuppressWarnings("ImmutableEnumChecker") // a list that is a copy, of code without state
+  @SuppressWarnings("ImmutableEnumChecker") // an immutable list of stateless code
   private final List<Change> changes;
 
   Mutant(String bug, Variant variant, Change... changes) {
@@ -235,17 +235,17 @@ enum Mutant {
     this.changes = List.of(changes);
   }
 
-  /** The bug in words; the log is what does it. */
+  /** Describes the bug as an action of the log. */
   String bug() {
     return bug;
   }
 
-  /** Which log has it. */
+  /** Returns the variant that shows the bug. */
   Variant variant() {
     return variant;
   }
 
-  /** The classes that are changed, by name, as they are without the bug. */
+  /** Returns the original bytes of the changed classes, by name. */
   Map<String, byte[]> originals() throws IOException {
     Map<String, byte[]> originals = new TreeMap<>();
     for (Change change : changes) {
@@ -254,7 +254,7 @@ enum Mutant {
     return originals;
   }
 
-  /** The same with the bug. */
+  /** Returns the mutated bytes of the changed classes, by name. */
   Map<String, byte[]> classes() throws IOException {
     Map<String, byte[]> classes = originals();
     for (Change change : changes) {
@@ -263,12 +263,15 @@ enum Mutant {
     return classes;
   }
 
-  /** The name in tables, such as {@code sync-left-out}. */
+  /** Returns the name for tables, such as {@code sync-left-out}. */
   String label() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  /** Whether it is in what simulated disks stand in for, so that only a real one shows it. */
+  /**
+   * Returns whether the bug is in code that simulated disks replace, so that only a real disk shows
+   * it.
+   */
   boolean needsRealFiles() {
     return changes.stream().anyMatch(change -> change.type().startsWith("io."));
   }

@@ -35,42 +35,43 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * The crash lab catches every bug that is seeded into the log, and none where there is none. {@code
- * -Dseed=2} searches for all of them again from there on, {@code -Dcrash.mutants=LAG_UNBOUNDED} has
- * only those bugs.
+ * The crash lab catches every seeded bug, and reports none in the unchanged log. {@code -Dseed=2}
+ * searches for all of them again from that seed, and {@code -Dcrash.mutants=LAG_UNBOUNDED} selects
+ * mutants.
  */
 @Timeout(value = 900, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class MutantIT {
   /**
-   * Most need one, some a hundred; a mutant that needs more than all of them is a hole in the lab.
+   * Most mutants need one lifetime, some a hundred. One that needs more than this shows a gap in
+   * the lab.
    */
-  private static final int MAX_LIVES = 1000;
+  private static final int MAX_LIFETIMES = 1000;
 
-  /** At once: a life waits about as long as it computes. */
+  /** The number of concurrent JVMs: a lifetime waits about as long as it computes. */
   private static final int JVMS = 3;
 
   /** More than most mutants need. */
-  private static final int SOUND_LIVES = 10;
+  private static final int UNCHANGED_LIFETIMES = 10;
 
   @TempDir private Path folder;
 
   @Test
-  void shouldCatchEveryMutantAndNoSoundLog() throws Exception {
+  void shouldCatchEveryMutantAndNoUnchangedLog() throws Exception {
     long seed = Long.getLong("seed", Trials.KNOWN_FIRST);
     List<String> names = names();
     String agent = "-javaagent:" + agent();
     List<Callable<List<Verdict>>> trials = new ArrayList<>();
-    trials.add(() -> trials(agent, seed, SOUND_LIVES, variants(names)));
+    trials.add(() -> trials(agent, seed, UNCHANGED_LIFETIMES, variants(names)));
     for (int i = 0; i < JVMS - 1; i++) {
       int jvm = i;
       List<String> part =
           names.stream().filter(name -> names.indexOf(name) % (JVMS - 1) == jvm).toList();
-      trials.add(() -> trials(agent, seed, MAX_LIVES, part));
+      trials.add(() -> trials(agent, seed, MAX_LIFETIMES, part));
     }
     Map<Boolean, List<Verdict>> verdicts =
         atOnce(trials).stream()
-            .collect(Collectors.partitioningBy(v -> v.mutant().equals(Verdict.SOUND)));
-    List<Verdict> sound = verdicts.get(true);
+            .collect(Collectors.partitioningBy(v -> v.mutant().equals(Verdict.UNCHANGED)));
+    List<Verdict> unchanged = verdicts.get(true);
     List<Verdict> mutants =
         verdicts.get(false).stream()
             .sorted(Comparator.comparingInt(v -> names.indexOf(v.mutant())))
@@ -82,9 +83,11 @@ class MutantIT {
     assertEquals(
         List.of(),
         mutants.stream().filter(v -> !v.caught()).toList(),
-        "survived their lives, or had none left in " + Trials.MOST.toMinutes() + " minutes");
-    assertTrue(!sound.isEmpty(), "the negative control was not held");
-    assertEquals(List.of(), sound.stream().filter(v -> !v.by().isEmpty()).toList());
+        "survived all lifetimes, or had none left in "
+            + Trials.TIME_LIMIT.toMinutes()
+            + " minutes");
+    assertTrue(!unchanged.isEmpty(), "the negative control was not held");
+    assertEquals(List.of(), unchanged.stream().filter(v -> !v.by().isEmpty()).toList());
   }
 
   private static List<String> names() {
@@ -96,7 +99,7 @@ class MutantIT {
         .toList();
   }
 
-  /** As a row of a table, with the life that showed it and the time until then. */
+  /** Formats a table row, with the lifetime that showed the bug and the time until then. */
   private static void print(Verdict verdict) {
     String by = verdict.caught() ? verdict.by() : "**survived**";
     System.out.println(
@@ -114,7 +117,7 @@ class MutantIT {
     return "| `%s` | %s | `%s` |".formatted(mutant.label(), mutant.bug(), mutant.variant().label());
   }
 
-  /** The logs that had a mutant. */
+  /** Returns the variants that have a mutant. */
   private static List<String> variants(List<String> mutants) {
     return mutants.stream().map(name -> Mutant.valueOf(name).variant().label()).distinct().toList();
   }
@@ -129,20 +132,20 @@ class MutantIT {
     return verdicts;
   }
 
-  private List<Verdict> trials(String agent, long seed, int mostLives, List<String> names)
+  private List<Verdict> trials(String agent, long seed, int maxLifetimes, List<String> names)
       throws Exception {
     List<String> flags = new ArrayList<>(JavaCommand.access());
-    // The optimising compiler costs so short a life more than it earns.
+    // The optimising compiler does not pay off in so short a run.
     flags.addAll(List.of(agent, "-Xmx1g", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
     List<String> words = new ArrayList<>();
-    words.addAll(List.of(folder.resolve("failed").toString(), "" + seed, "" + mostLives));
+    words.addAll(List.of(folder.resolve("failed").toString(), "" + seed, "" + maxLifetimes));
     words.addAll(names);
     return run(JavaCommand.of(flags, Trials.class.getName(), words)).stream()
         .flatMap(line -> Verdict.parse(line).stream())
         .toList();
   }
 
-  /** What another JVM prints. */
+  /** Returns the output of another JVM. */
   private static List<String> run(List<String> command) throws Exception {
     Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
     try {
@@ -154,7 +157,7 @@ class MutantIT {
     }
   }
 
-  /** A jar that only names the class which may redefine others. */
+  /** Creates an agent jar that only names the class that may redefine others. */
   private Path agent() throws IOException {
     Manifest manifest = new Manifest();
     Attributes attributes = manifest.getMainAttributes();
@@ -166,7 +169,9 @@ class MutantIT {
     return jar;
   }
 
-  /** System calls are not simulated: takes root, FUSE, and {@code -Dcrash.mutants.real=true}. */
+  /**
+   * System calls are not simulated. This needs root, FUSE, and {@code -Dcrash.mutants.real=true}.
+   */
   @ParameterizedTest
   @EnumSource(names = {"DSYNC_FLAG_MISSING", "MSYNC_TOO_SHORT"})
   void shouldCatchBugsInSystemCallsOnARealFileSystem(Mutant mutant) throws Exception {
@@ -214,7 +219,7 @@ class MutantIT {
         () -> Edit.in("commit.LogCore", "syncInOrder").without("sync").only(1, 2).apply(log));
   }
 
-  /** At once, and not when the log that lacks its bug has survived all its lives. */
+  /** Fails at once, instead of after an unchanged log has survived all its lifetimes. */
   @Test
   void shouldFindThePlaceOfEverySeededBug() throws Exception {
     for (Mutant mutant : Mutant.values()) {

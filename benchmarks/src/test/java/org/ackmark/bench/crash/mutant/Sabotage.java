@@ -14,18 +14,18 @@ import org.ackmark.wal.io.LogFile;
 import org.ackmark.wal.store.Batch;
 import org.ackmark.wal.store.Change;
 
-/** What mutated code calls, where a bug takes more than to leave something out. Stateless. */
+/** The methods that mutated code calls if a bug needs more than an omission. Stateless. */
 public final class Sabotage {
   private static final long LONG_ENOUGH_NS = 300_000;
 
   private Sabotage() {}
 
-  /** Gives those who were told too early the time to act on it. */
+  /** Pauses, so that callers who were notified too early have time to act on it. */
   public static void dawdle() {
     LockSupport.parkNanos(LONG_ENOUGH_NS);
   }
 
-  /** Takes a second sync that succeeds for proof. */
+  /** Retries a failed sync, and trusts its success. */
   public static void syncAgain(LogFile file) throws IOException {
     try {
       file.sync();
@@ -34,7 +34,7 @@ public final class Sabotage {
     }
   }
 
-  /** Goes on whatever the device says. */
+  /** Ignores the errors of the device. */
   public static void syncPerhaps(LogFile file) {
     try {
       file.sync();
@@ -43,7 +43,7 @@ public final class Sabotage {
     }
   }
 
-  /** Goes on whatever the device says. */
+  /** Ignores the errors of the device. */
   public static void writePerhaps(
       LogFile file, MemorySegment source, long sourceOffset, long lengthBytes, long fileOffset) {
     try {
@@ -53,7 +53,7 @@ public final class Sabotage {
     }
   }
 
-  /** A disk that makes no name durable. */
+  /** Returns a disk that never syncs its directory. */
   public static Disk namesUnsynced(Disk disk) {
     return new ForwardingDisk(disk) {
       @Override
@@ -63,12 +63,12 @@ public final class Sabotage {
     };
   }
 
-  /** A disk that makes no file durable. */
+  /** Returns a disk that never syncs a file. */
   public static Disk filesUnsynced(Disk disk) {
     return syncing(disk, file -> {});
   }
 
-  /** A disk that goes on when a file was not made durable. */
+  /** Returns a disk that ignores a failed sync of a file. */
   public static Disk filesSyncedPerhaps(Disk disk) {
     return syncing(disk, Sabotage::syncPerhaps);
   }
@@ -87,12 +87,12 @@ public final class Sabotage {
     };
   }
 
-  /** Cleans a log, before there is a reason to. */
+  /** Cleans a log too early. */
   public static void cleanUpTo(long lsn, Wal log) throws IOException {
     log.truncateBefore(lsn + 1);
   }
 
-  /** A batch without its last change, if it has several. */
+  /** Returns a batch without its last change, if it has several. */
   public static Batch half(Batch batch) {
     List<Change> changes = batch.changes();
     return changes.size() == 1

@@ -8,7 +8,7 @@ import java.lang.classfile.CodeBuilder;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.MethodTypeDesc;
 
-/** Code that mutants have in place of other code; comments say what is on the stack. */
+/** Replacement code for mutants. Each comment says what is on the stack. */
 final class Snippet {
   private static final ClassDesc PROGRESS = log("commit.Progress");
 
@@ -29,56 +29,56 @@ final class Snippet {
     Edit.sabotage(code, "dawdle", CD_void);
   }
 
-  /** With a failure; the method's argument says whether a mark was synced. */
+  /** Expects a failure; the method's argument says whether a mark was synced. */
   static void throwIfMarked(CodeBuilder code) {
     code.iload(1).ifThen(marked -> marked.dup().athrow());
   }
 
-  /** For a number. */
+  /** Expects a number. */
   static void takeWrittenLsn(CodeBuilder code) {
     writtenLsn(code.pop2());
   }
 
-  /** For a number. */
+  /** Expects a number. */
   static void takeAnyNumber(CodeBuilder code) {
     code.pop2().loadConstant(Long.MAX_VALUE / 2);
   }
 
-  /** To a number. */
+  /** Expects a number. */
   static void addOne(CodeBuilder code) {
     code.lconst_1().ladd();
   }
 
-  /** For the way in which a file is written. */
+  /** Expects a file method. */
   static void takeFdatasync(CodeBuilder code) {
     ClassDesc method = log("io.FileMethod");
     code.pop().getstatic(method, "FDATASYNC", method);
   }
 
-  /** Of a progress. */
+  /** Expects the log's progress. */
   static void appendedLsn(CodeBuilder code) {
     code.invokevirtual(PROGRESS, "appendedLsn", MethodTypeDesc.of(CD_long));
   }
 
-  /** Of an interval's syncs. */
+  /** Expects the syncs of an interval policy. */
   static void writtenBytes(CodeBuilder code) {
     ClassDesc core = log("commit.LogCore");
     code.invokevirtual(log("commit.IntervalSync"), "core", MethodTypeDesc.of(core))
         .invokevirtual(core, "writtenBytes", MethodTypeDesc.of(CD_long));
   }
 
-  /** Of a mapped file. */
+  /** Expects a mapped file. */
   static void wholePagesTo(CodeBuilder code) {
     code.getfield(log("io.MappedLogFile"), "dirtyTo", CD_long).loadConstant(-4096L).land();
   }
 
-  /** For a batch. */
+  /** Expects a batch. */
   static void half(CodeBuilder code) {
     ClassDesc batch = log("store.Batch");
     Edit.sabotage(code, "half", batch, batch);
   }
 
-  /** Up to a snapshot's state, which is then written. */
+  /** Expects the arguments up to a snapshot's state, which is then written. */
   static void cleanFirst(CodeBuilder code) {
     ClassDesc state = log("store.StoreState");
     ClassDesc wal = log("Wal");

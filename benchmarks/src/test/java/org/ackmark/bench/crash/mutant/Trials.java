@@ -15,32 +15,35 @@ import java.util.Properties;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.ackmark.bench.crash.simulated.SeededLives;
-import org.ackmark.bench.crash.simulated.SeededLives.Caught;
+import org.ackmark.bench.crash.simulated.SeededLifetimes;
+import org.ackmark.bench.crash.simulated.SeededLifetimes.Caught;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.sim.Operation;
 
 /**
- * A JVM that gives the log one bug after another, and has it live and crash until that shows, or
- * holds sound logs. Classes are redefined in place: all stays compiled, so that a mutant costs half
- * a second and not five. Prints a {@link Verdict} for each.
+ * A JVM that seeds one bug after another into the log, and crashes it until the bug shows, or that
+ * tests unchanged logs. Classes are redefined in place, so all other code stays compiled and a
+ * mutant costs half a second instead of five. Prints a {@link Verdict} for each.
  */
 final class Trials {
-  /** In place of a first seed: a mutant has the lives first that have caught it before. */
+  /** Replaces a first seed: each mutant starts with the seeds that have caught it before. */
   static final long KNOWN_FIRST = 0;
 
-  /** Threads take turns as they like: the same life may not show a bug at once. */
+  /** Thread scheduling varies, so the same seed may need several tries to show a bug. */
   private static final int TRIES = 3;
 
-  /** For all mutants of a JVM: several times what they need. No life begins after it. */
-  static final Duration MOST = Duration.ofMinutes(4);
+  /**
+   * The time limit for all mutants of a JVM, several times what they need. No lifetime begins after
+   * it.
+   */
+  static final Duration TIME_LIMIT = Duration.ofMinutes(4);
 
-  /** Where the device must fail for a bug to show. */
+  /** The place where the device must fail for a bug to show. */
   private record Aim(Operation.Kind kind, String caller) {}
 
   /**
-   * No seed can stand for these: where a device fails depends on all lives before, and dozens pass
-   * until a place has its turn. If an aim misses, because a method has another name now, the mutant
+   * Seeds can't replace these aims: where a device fails depends on all earlier lifetimes, and
+   * dozens pass until a place is chosen. If an aim misses, because a method was renamed, the mutant
    * is searched for like the others.
    */
   private static final Map<Mutant, Aim> AIMS =
@@ -53,19 +56,19 @@ final class Trials {
           Mutant.FAILED_WRITE_IGNORED, new Aim(Operation.Kind.WRITE, "EntryWriter.writeRun"),
           Mutant.SNAPSHOT_FAILURE_IGNORED, new Aim(Operation.Kind.SYNC, "SnapshotFiles.write"));
 
-  private static final int AIMED_LIVES = 100;
+  private static final int AIMED_LIFETIMES = 100;
 
   private static Instrumentation instrumentation;
 
   private final Path folder;
   private final long seed;
-  private final int mostLives;
+  private final int maxLifetimes;
   private final long bornNs = System.nanoTime();
 
-  private Trials(Path folder, long seed, int mostLives) {
+  private Trials(Path folder, long seed, int maxLifetimes) {
     this.folder = folder;
     this.seed = seed;
-    this.mostLives = mostLives;
+    this.maxLifetimes = maxLifetimes;
   }
 
   /** Called by the JVM before {@link #main}. */
@@ -74,8 +77,9 @@ final class Trials {
   }
 
   /**
-   * Takes a folder for what fails, the first seed, the most lives, and either mutants or variants,
-   * which are held as they are: a mutant leaves threads that would keep a sound log waiting.
+   * Takes a folder for failures, the first seed, the maximum number of lifetimes, and either
+   * mutants or unchanged variants. They are not mixed, because a mutant leaves threads that would
+   * delay a correct log.
    */
   public static void main(String[] arguments) throws Exception {
     Trials trials =
@@ -90,8 +94,8 @@ final class Trials {
     for (Variant variant : Variant.values()) {
       if (names.contains(variant.label())) {
         long startNs = System.nanoTime();
-        Optional<Caught> caught = trials.live(variant, trials.search(), variant.label());
-        Verdict.of(Verdict.SOUND, variant, caught, System.nanoTime() - startNs).print();
+        Optional<Caught> caught = trials.run(variant, trials.search(), variant.label());
+        Verdict.of(Verdict.UNCHANGED, variant, caught, System.nanoTime() - startNs).print();
       }
     }
     Runtime.getRuntime().halt(0); // a mutant may have left a thread
@@ -102,9 +106,9 @@ final class Trials {
     try {
       long startNs = System.nanoTime();
       Optional<Caught> caught = seed == KNOWN_FIRST ? liveAimed(mutant) : Optional.empty();
-      if (caught.filter(c -> !c.by().equals(SeededLives.BY_ITSELF)).isEmpty()) {
+      if (caught.filter(c -> !c.by().equals(SeededLifetimes.BY_ITSELF)).isEmpty()) {
         LongStream known = seed == KNOWN_FIRST ? known(mutant) : LongStream.empty();
-        caught = live(mutant.variant(), inTime(LongStream.concat(known, search())), mutant.label());
+        caught = run(mutant.variant(), inTime(LongStream.concat(known, search())), mutant.label());
       }
       long tookNs = System.nanoTime() - startNs;
       Verdict.of(mutant.name(), mutant.variant(), caught, tookNs).print();
@@ -118,22 +122,24 @@ final class Trials {
     if (aim == null) {
       return Optional.empty();
     }
-    return new SeededLives(mutant.variant(), folder.resolve(mutant.label()), aim.kind, aim.caller)
-        .live(inTime(LongStream.range(0, AIMED_LIVES)));
+    return new SeededLifetimes(
+            mutant.variant(), folder.resolve(mutant.label()), aim.kind, aim.caller)
+        .run(inTime(LongStream.range(0, AIMED_LIFETIMES)));
   }
 
-  /** A search that was asked for by a seed takes as long as it needs. */
+  /** Returns whether the time is over. A search from a given seed has no time limit. */
   private LongStream inTime(LongStream seeds) {
-    return seeds.takeWhile(_ -> seed != KNOWN_FIRST || System.nanoTime() - bornNs < MOST.toNanos());
+    return seeds.takeWhile(
+        _ -> seed != KNOWN_FIRST || System.nanoTime() - bornNs < TIME_LIMIT.toNanos());
   }
 
-  private Optional<Caught> live(Variant variant, LongStream seeds, String name)
+  private Optional<Caught> run(Variant variant, LongStream seeds, String name)
       throws InterruptedException {
-    return new SeededLives(variant, folder.resolve(name)).live(seeds);
+    return new SeededLifetimes(variant, folder.resolve(name)).run(seeds);
   }
 
   private LongStream search() {
-    return LongStream.range(seed, seed + mostLives);
+    return LongStream.range(seed, seed + maxLifetimes);
   }
 
   static LongStream known(Mutant mutant) throws IOException {

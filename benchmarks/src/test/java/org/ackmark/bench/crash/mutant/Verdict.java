@@ -1,22 +1,22 @@
 package org.ackmark.bench.crash.mutant;
 
 import java.util.Optional;
-import org.ackmark.bench.crash.simulated.SeededLives;
-import org.ackmark.bench.crash.simulated.SeededLives.Caught;
+import org.ackmark.bench.crash.simulated.SeededLifetimes;
+import org.ackmark.bench.crash.simulated.SeededLifetimes.Caught;
 import org.ackmark.wal.Variant;
 
 /**
- * What became of a log in its trial, as a line from the JVM that held it.
+ * The result of a log's trial, as a line of output of the JVM that ran it.
  *
- * @param mutant its name, or {@link #SOUND}
+ * @param mutant its name, or {@link #UNCHANGED}
  * @param variant the log's label
- * @param by what it did not survive; empty when it survived
- * @param how what was wrong then
- * @param seed of the life that showed it; empty when none did
- * @param tookMs of all its lives
+ * @param by the event that it did not survive; empty if it survived
+ * @param how the failure
+ * @param seed seed of the lifetime that showed it; empty if none did
+ * @param tookMs time of all its lifetimes
  */
 record Verdict(String mutant, String variant, String by, String how, String seed, long tookMs) {
-  static final String SOUND = "sound";
+  static final String UNCHANGED = "unchanged";
 
   private static final String MARK = "verdict:";
 
@@ -34,7 +34,7 @@ record Verdict(String mutant, String variant, String by, String how, String seed
     System.out.println(String.join("\t", MARK, mutant, variant, by, how, seed, "" + tookMs));
   }
 
-  /** Reads what {@link #print} wrote; empty for any other line. */
+  /** Parses a line from {@link #print}; empty for any other line. */
   static Optional<Verdict> parse(String line) {
     String[] fields = line.split("\t", -1);
     return fields.length == 7 && fields[0].equals(MARK)
@@ -44,8 +44,8 @@ record Verdict(String mutant, String variant, String by, String how, String seed
         : Optional.empty();
   }
 
-  /** Whether a crash has shown a bug: one that fails by itself shows in any test. */
+  /** Returns whether a crash revealed the bug. A log that fails by itself would fail any test. */
   boolean caught() {
-    return !by.isEmpty() && !by.equals(SeededLives.BY_ITSELF);
+    return !by.isEmpty() && !by.equals(SeededLifetimes.BY_ITSELF);
   }
 }

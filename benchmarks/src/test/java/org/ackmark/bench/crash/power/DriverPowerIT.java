@@ -33,17 +33,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Controls in three languages under a loss of power on ext4: each driver as it should be, and with
- * one mistake, as a user might make it.
+ * Cuts the power of drivers in three languages on ext4: each correct, and with one mistake that a
+ * user might make.
  */
-@Timeout(300) // some seconds, on a machine that does nothing else
+@Timeout(300) // takes some seconds on an idle machine
 class DriverPowerIT {
   private static final Path DRIVERS = Path.of("drivers").toAbsolutePath();
   private static final long STATES = 10;
   private static final long SEED = Long.getLong("seed", 20_261_221);
 
   @TempDir private static Path folder;
-  private static PowerRig rig; // null if this machine can't cut the power
+  private static PowerHarness harness; // null if this machine can't cut the power
 
   enum Mistake {
     NONE("rightly"),
@@ -59,7 +59,7 @@ class DriverPowerIT {
   }
 
   enum Language {
-    /** The published driver, with lines removed or moved. */
+    /** Returns the published driver, with lines removed or moved. */
     SHELL {
       private static final String SYNC_FILE = "    sync new\n";
       private static final String SYNC_FOLDER =
@@ -84,7 +84,7 @@ class DriverPowerIT {
       }
     },
 
-    /** Compiled here. */
+    /** A driver that is compiled here. */
     C {
       @Override
       String driver(Mistake mistake) throws Exception {
@@ -123,7 +123,7 @@ class DriverPowerIT {
   }
 
   private static String python(Path driver, String arguments) throws Exception {
-    // a manager of versions takes seconds to start Python, so the system's own is better
+    // a version manager takes seconds to start Python, so prefer the system's
     String python =
         Files.isExecutable(Path.of("/usr/bin/python3")) ? "/usr/bin/python3" : "python3";
     assumeSucceeds("Python 3 with sqlite3", python + " -c 'import sqlite3'");
@@ -140,13 +140,13 @@ class DriverPowerIT {
     String missing = LabRequirements.missing(List.of(FileSystemType.EXT4)).orElse("");
     assumeTrue(missing.isEmpty(), "SKIPPED: " + missing);
     FileSystemLike ext4 = new FileSystemLike(FileSystemType.EXT4, List.of(), "", List.of());
-    rig = PowerRig.open(ext4, folder.resolve("rig"));
+    harness = PowerHarness.open(ext4, folder.resolve("harness"));
   }
 
   @AfterAll
   static void close() throws IOException {
-    if (rig != null) {
-      rig.close();
+    if (harness != null) {
+      harness.close();
     }
   }
 
@@ -157,27 +157,27 @@ class DriverPowerIT {
 
   private static CrashNotes crash(String command) throws Exception {
     Driver driver = Driver.of(command, "", DriverPromise.POWER, 60_000_000_000L);
-    CrashNotes notebook = new CrashNotes(stage -> {}, detail -> {});
+    CrashNotes notes = new CrashNotes(stage -> {}, detail -> {});
     Path failed = Files.createTempDirectory(folder, "failed");
-    new PowerTrial(rig, new SmallestFailures(failed), new SplittableRandom(SEED))
-        .run(DriverRuns.of(driver, rig), StateBudget.ofStates(STATES), notebook);
-    CrashRow power = notebook.rows().getLast();
+    new PowerTrial(harness, new SmallestFailures(failed), new SplittableRandom(SEED))
+        .run(DriverRuns.of(driver, harness), StateBudget.ofStates(STATES), notes);
+    CrashRow power = notes.rows().getLast();
     assertEquals(CrashClass.POWER, power.crashClass());
     assertTrue(power.outcome().acknowledgedRecords().max() > 0, "nothing was acknowledged");
-    return notebook;
+    return notes;
   }
 
-  private static void assertCaught(CrashNotes notebook) {
-    assertTrue(notebook.rows().getLast().broken(), () -> notebook.rows() + " seed=" + SEED);
-    assertFalse(notebook.failures().isEmpty());
+  private static void assertCaught(CrashNotes notes) {
+    assertTrue(notes.rows().getLast().broken(), () -> notes.rows() + " seed=" + SEED);
+    assertFalse(notes.failures().isEmpty());
   }
 
   @ParameterizedTest
   @EnumSource
   void shouldFindNoLossInADriverThatSyncsBeforeItAcknowledges(Language language) throws Exception {
-    CrashNotes notebook = crash(language, Mistake.NONE);
-    assertEquals(List.of(), notebook.failures(), () -> "seed=" + SEED);
-    assertFalse(notebook.rows().getLast().broken(), () -> notebook.rows() + " seed=" + SEED);
+    CrashNotes notes = crash(language, Mistake.NONE);
+    assertEquals(List.of(), notes.failures(), () -> "seed=" + SEED);
+    assertFalse(notes.rows().getLast().broken(), () -> notes.rows() + " seed=" + SEED);
   }
 
   @ParameterizedTest
@@ -192,7 +192,7 @@ class DriverPowerIT {
     assertCaught(crash(language, Mistake.ACKNOWLEDGES_FIRST));
   }
 
-  /** Neither ext4 nor xfs writes a new name before somebody syncs it. */
+  /** Neither ext4 nor xfs makes a new name durable before a sync. */
   @ParameterizedTest
   @EnumSource
   void shouldCatchADriverThatForgetsToSyncTheDirectory(Language language) throws Exception {
@@ -200,7 +200,7 @@ class DriverPowerIT {
   }
 
   @Test
-  void shouldTellASettingOfSqliteThatLosesFromOneThatDoesNot() throws Exception {
+  void shouldFindALossOnlyInTheUnsafeSettingOfSqlite() throws Exception {
     assertEquals(List.of(), crash(python(DRIVERS.resolve("sqlite"), "wal full")).failures());
     assertCaught(crash(python(DRIVERS.resolve("sqlite"), "wal off")));
   }
@@ -210,9 +210,9 @@ class DriverPowerIT {
     FailingState failure = crash(Language.SHELL, Mistake.FORGETS_DIRECTORY).failures().getFirst();
     Path file = Path.of(failure.replay().replace("ackmark crash --replay ", ""));
     Reproducer stored = Reproducer.read(file);
-    assertFalse(stored.again(folder.resolve("again")).sound());
+    assertFalse(stored.again(folder.resolve("again")).valid());
     RecoveryFinding first = stored.at(0).again(folder.resolve("first"));
-    assertTrue(first.sound(), first.detail());
+    assertTrue(first.valid(), first.detail());
     assertEquals("all 0 acknowledged operations are there", first.detail());
     assertThrows(IllegalArgumentException.class, () -> stored.at(Integer.MAX_VALUE));
     List<String> names = new ArrayList<>();

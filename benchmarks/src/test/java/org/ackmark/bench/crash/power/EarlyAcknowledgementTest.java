@@ -4,9 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.nio.ByteBuffer;
 import java.util.List;
-import org.ackmark.bench.crash.lab.ContentFault;
+import org.ackmark.bench.crash.killed.AcknowledgementTimes;
 import org.ackmark.bench.crash.lab.RecordScript;
 import org.ackmark.bench.crash.lab.RecoveryFinding;
+import org.ackmark.bench.crash.lab.RecoveryFinding.ContentFault;
 import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
@@ -14,30 +15,30 @@ import org.junit.jupiter.api.Test;
 
 class EarlyAcknowledgementTest {
   private static final int LARGE_BYTES = 20_000; // several pages
-  private final Recording device = Tapes.recording();
-  private final AcknowledgementTimes lives =
+  private final Recording device = Traces.recording();
+  private final AcknowledgementTimes acks =
       new AcknowledgementTimes(new RecordScript(5, LARGE_BYTES), 0, true);
   private long offset;
 
   EarlyAcknowledgementTest() {
-    lives.found(new RecoveryFinding(0, ContentFault.NONE, "", 0));
+    acks.found(new RecoveryFinding(0, ContentFault.NONE, "", 0));
   }
 
   /** Writes some of the bytes of a record where a log might. */
   private void write(long lsn, double share) throws Exception {
-    ByteBuffer record = lives.script().record(lsn);
+    ByteBuffer record = acks.script().record(lsn);
     ByteBuffer bytes = ByteBuffer.allocate((record.remaining() / 512 + 1) * 512).put(record);
     device.write(offset, bytes.clear().limit(512 * (int) (share * bytes.capacity() / 512)));
     offset += bytes.capacity();
   }
 
   private void acknowledge(long lsn) {
-    lives.acknowledged(lsn, System.nanoTime());
+    acks.acknowledged(lsn, System.nanoTime());
   }
 
   private List<CrashState> found() {
     TestedLog subject = TestedLog.of(WalOptions.of(Variant.GROUP));
-    return EarlyAcknowledgement.states(new RecordedRun(subject, null, lives, device.cut()));
+    return EarlyAcknowledgement.states(new RecordedRun(subject, null, acks, device.cut()));
   }
 
   @Test
@@ -68,7 +69,7 @@ class EarlyAcknowledgementTest {
     device.flush();
     acknowledge(1);
     offset = 0;
-    write(1, 1); // the page cache writes it back some time
+    write(1, 1); // the page cache writes it back later
     device.flush();
     assertEquals(1, found().size());
   }

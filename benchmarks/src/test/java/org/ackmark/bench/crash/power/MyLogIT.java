@@ -14,6 +14,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.ackmark.bench.crash.killed.VictimRunner.Load;
 import org.ackmark.bench.crash.lab.RecordScript;
 import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.machine.device.FileSystemLike;
@@ -28,12 +29,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The template of a log of one's own, which is in no build: users compile it. */
+/** Tests the template for a user's own log. It is in no build, because users compile it. */
 @Timeout(300)
 class MyLogIT {
   private static final String NAME = "my-log";
   private static final int STATES = 10;
-  private static final Recorder.Drive SHORT = new Recorder.Drive(50, 1, 8, 0, 100_000, null);
+  private static final Load SHORT = new Load(50, 1, 8, 0, 100_000);
   private static final FileSystemLike EXT4 =
       new FileSystemLike(FileSystemType.EXT4, List.of(), "", List.of());
 
@@ -49,25 +50,27 @@ class MyLogIT {
     ClassPath.add(List.of());
   }
 
-  /** Returns in how many states after a loss of power the log lacks an acknowledged record. */
+  /** Returns the number of power-loss states in which the log lacks an acknowledged record. */
   private int broken() throws Exception {
     String missing = LabRequirements.missing(List.of(FileSystemType.EXT4)).orElse("");
     assumeTrue(missing.isEmpty(), "SKIPPED: " + missing);
     AtomicInteger broken = new AtomicInteger();
-    try (PowerRig rig = PowerRig.open(EXT4, folder)) {
+    try (PowerHarness harness = PowerHarness.open(EXT4, folder)) {
       RecordScript script = new RecordScript(seed, 100);
       RecordedRun run =
-          rig.recorder().record(TestedLog.foreign(NAME), rig.ground(), script, 0, SHORT);
+          harness.recorder().record(TestedLog.foreign(NAME), harness.testedFs(), script, 0, SHORT);
       List<StateSelection.Chosen> states =
-          new ArrayList<>(StateSelection.of(run.tape(), STATES, seed));
+          new ArrayList<>(StateSelection.of(run.trace(), STATES, seed));
       assertFalse(states.isEmpty());
-      states.addAll(StateSelection.these(run.tape(), EarlyAcknowledgement.states(run)));
-      rig.lanes()
+      states.addAll(StateSelection.these(run.trace(), EarlyAcknowledgement.states(run)));
+      harness
+          .lanes()
           .judge(
               run,
               states,
               () -> false,
-              (state, verdict, lane) -> broken.addAndGet(verdict.breaks(run.log()) ? 1 : 0));
+              (state, verdict, lane) ->
+                  broken.addAndGet(verdict.breaks(run.log(), state.state().crashClass()) ? 1 : 0));
     }
     return broken.get();
   }

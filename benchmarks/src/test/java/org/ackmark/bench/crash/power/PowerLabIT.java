@@ -11,10 +11,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.ackmark.bench.crash.killed.KillLab;
+import org.ackmark.bench.crash.killed.VictimRunner.Load;
 import org.ackmark.bench.crash.lab.CrashNotes;
 import org.ackmark.bench.crash.lab.RecordScript;
 import org.ackmark.bench.crash.lab.RecoveryFinding;
 import org.ackmark.bench.crash.lab.StateBudget;
+import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.crash.power.Recording.Defect;
 import org.ackmark.bench.machine.device.FileSystemLike;
@@ -30,13 +32,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** From a log on a real file system to a row of the loss table. */
-@Timeout(300) // some seconds, on a machine that does nothing else
+/** Tests the whole path from a log on a real file system to a row of the loss table. */
+@Timeout(300) // takes some seconds on an idle machine
 class PowerLabIT {
   private static final FileSystemLike EXT4 =
       new FileSystemLike(FileSystemType.EXT4, List.of(), "", List.of());
   private static final TestedLog GROUP = TestedLog.of(WalOptions.of(Variant.GROUP));
-  private static final Recorder.Drive SHORT = new Recorder.Drive(200, 1, 8, 150, 100_000, null);
+  private static final Load SHORT = new Load(200, 1, 8, 150, 100_000);
 
   @TempDir private Path folder;
   private final long seed = Long.getLong("seed", 20_261_123);
@@ -48,86 +50,88 @@ class PowerLabIT {
   }
 
   @Test
-  void shouldFindThatGroupCommitLosesNothingAndThatItsControlsDo() throws Exception {
-    CrashNotes notebook = new CrashNotes(stage -> {}, detail -> {});
+  void shouldFindLossesOnlyInTheControlsOfGroupCommit() throws Exception {
+    CrashNotes notes = new CrashNotes(stage -> {}, detail -> {});
     Path failed = folder.resolve("failed");
     Path work = folder.resolve("work");
 
-    new PowerLab(seed, StateBudget.ofStates(40), EXT4, work, failed).run(List.of(GROUP), notebook);
+    new PowerLab(seed, StateBudget.ofStates(40), EXT4, work, failed).run(List.of(GROUP), notes);
 
-    assertEquals(List.of(), notebook.failures(), () -> "seed=" + seed);
-    assertEquals(7, notebook.controls().size());
-    for (CrashControl control : notebook.controls()) {
+    assertEquals(List.of(), notes.failures(), () -> "seed=" + seed);
+    assertEquals(7, notes.controls().size());
+    for (CrashControl control : notes.controls()) {
       assertTrue(control.asIntended(), () -> control + " seed=" + seed);
     }
-    assertEquals(2, notebook.rows().size());
-    for (CrashRow row : notebook.rows()) {
+    assertEquals(2, notes.rows().size());
+    for (CrashRow row : notes.rows()) {
       assertEquals(CrashVerdict.KEPT, row.verdict(), () -> row + " seed=" + seed);
     }
     assertFalse(Files.exists(work), "it left something");
   }
 
-  /** What is kept of a failure fails again, and lost no more than it takes. */
+  /** A kept state fails again, and drops no more writes than the failure needs. */
   @Test
   void shouldReproduceALossThatItShrank() throws Exception {
-    TestedFileSystem ground = TestedFileSystem.make(EXT4, folder.resolve("empty"));
+    TestedFileSystem testedFs = TestedFileSystem.make(EXT4, folder.resolve("empty"));
     TestedLog unsynced = KillLab.small(TestedLog.of(WalOptions.of(Variant.DIRECT_UNSYNCED)));
     Path failed = folder.resolve("failed");
     try (Recorder recorder = new Recorder(folder);
-        RecoveryLane lane = new RecoveryLane(ground, folder.resolve("lane"))) {
-      RecordedRun run = recorder.record(unsynced, ground, new RecordScript(seed, 100), 0, SHORT);
-      RecordedRun claimed = new RecordedRun(GROUP, ground, run.lives(), run.tape());
+        RecoveryLane lane = new RecoveryLane(testedFs, folder.resolve("lane"))) {
+      RecordedRun run = recorder.record(unsynced, testedFs, new RecordScript(seed, 100), 0, SHORT);
+      RecordedRun claimed = new RecordedRun(GROUP, testedFs, run.acks(), run.trace());
       CrashState state = losing(claimed, lane);
       StateVerdict verdict = verdict(claimed, state, lane);
-      assertTrue(verdict.breaks(GROUP.log()), () -> "nothing was lost, seed=" + seed);
+      assertTrue(
+          verdict.breaks(GROUP.log(), state.crashClass()), () -> "nothing was lost, seed=" + seed);
 
-      SmallestFailures culprits = new SmallestFailures(failed);
-      culprits.add(claimed, state, verdict, lane);
+      SmallestFailures failures = new SmallestFailures(failed);
+      failures.add(claimed, state, verdict, lane);
 
-      assertEquals(1, culprits.kept().size());
+      assertEquals(1, failures.kept().size());
     }
     Reproducer saved = Reproducer.read(failed.resolve("power-group-ext4-1.gz"));
     assertEquals(1, saved.note().state().dropped().size(), "one lost write is enough");
-    assertFalse(saved.again(folder.resolve("again")).sound());
+    assertFalse(saved.again(folder.resolve("again")).valid());
     assertTrue(Files.readString(failed.resolve("power-group-ext4-1.txt")).contains("segment"));
   }
 
-  /** A control that meets a log it did not expect to be broken must not hide it. */
+  /** A control must not hide a log that is unexpectedly broken. */
   @Test
   void shouldReportALogThatFailsDuringAControl() throws Exception {
-    CrashNotes notebook = new CrashNotes(stage -> {}, detail -> {});
-    try (PowerRig rig = PowerRig.open(EXT4, folder)) {
+    CrashNotes notes = new CrashNotes(stage -> {}, detail -> {});
+    try (PowerHarness harness = PowerHarness.open(EXT4, folder)) {
       TestedFileSystem damaged =
-          rig.ground()
+          harness
+              .testedFs()
               .changed(
                   folder.resolve("changed"),
                   volume ->
                       Files.writeString(
                           volume.resolve("log/segment-000000000001"), "x".repeat(5_000)));
-      PowerRig broken = new PowerRig(rig.recorder(), damaged, rig.lanes(), folder);
-      SmallestFailures culprits = new SmallestFailures(folder.resolve("failed"));
-      new ControlCrashes(broken, culprits, new SplittableRandom(seed)).run(notebook);
+      PowerHarness broken = new PowerHarness(harness.recorder(), damaged, harness.lanes(), folder);
+      SmallestFailures failures = new SmallestFailures(folder.resolve("failed"));
+      new ControlCrashes(broken, failures, new SplittableRandom(seed)).run(notes);
     }
-    assertEquals(1, notebook.failures().size());
+    assertEquals(1, notes.failures().size());
   }
 
   private static StateVerdict verdict(RecordedRun run, CrashState state, RecoveryLane lane)
       throws IOException {
     RecoveryFinding found =
-        lane.inspect(new TapePlayer(run.tape()).image(state), run.subject(), run.lives().script());
-    return StateVerdict.of(run, state, found);
+        lane.inspect(new TracePlayer(run.trace()).image(state), run.subject(), run.acks().script());
+    return run.verdict(state, found);
   }
 
-  /** Of the states in which the device lost all that it could, one that lost a record. */
+  /** Returns a state that drops all unflushed writes and loses a record. */
   private CrashState losing(RecordedRun run, RecoveryLane lane) throws IOException {
     CrashState last = null;
-    for (FlushEpoch epoch : FlushEpoch.of(run.tape()).reversed()) {
+    for (FlushEpoch epoch : FlushEpoch.of(run.trace()).reversed()) {
       for (CrashState state : epoch.states(seed)) {
         if (state.shape() == CrashState.Shape.DROPPED) {
           last = state;
         }
       }
-      if (verdict(run, last, lane).breaks(run.log())) {
+      if (verdict(run, last, lane).breaks(run.log(), last.crashClass())) {
         break;
       }
     }
@@ -136,14 +140,14 @@ class PowerLabIT {
 
   @Test
   void shouldKeepWhatWasAcknowledgedBeforeADeviceFailed() throws Exception {
-    try (PowerRig rig = PowerRig.open(EXT4, folder)) {
-      SmallestFailures culprits = new SmallestFailures(folder.resolve("failed"));
-      Defects defects = new Defects(rig, culprits, new SplittableRandom(seed));
+    try (PowerHarness harness = PowerHarness.open(EXT4, folder)) {
+      SmallestFailures failures = new SmallestFailures(folder.resolve("failed"));
+      Defects defects = new Defects(harness, failures, new SplittableRandom(seed));
       for (Defect defect : Defect.values()) {
         assertEquals(
             0,
             defects.broken(GROUP, defect),
-            () -> defect.text() + ": " + culprits.kept() + " seed=" + seed);
+            () -> defect.text() + ": " + failures.kept() + " seed=" + seed);
       }
       TestedLog direct = TestedLog.of(WalOptions.of(Variant.DIRECT)); // a block for each record
       assertEquals(0, defects.broken(direct, Defect.DISK_FULL), () -> "seed=" + seed);

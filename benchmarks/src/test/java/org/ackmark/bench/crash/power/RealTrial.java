@@ -13,11 +13,11 @@ import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
 
 /**
- * A JVM that records one log on a real ext4 and takes the power from it, with whatever classes are
- * first on its class path. Prints what the first failing state lacks.
+ * A JVM that records one log on a real ext4 and cuts its power, with whatever classes are first on
+ * its class path. Prints what the first failing state lacks.
  */
 public final class RealTrial {
-  /** Before what was wrong. */
+  /** The prefix of a line that describes a failure. */
   public static final String LOST = "lost: ";
 
   /** A line for a log that lost nothing. */
@@ -33,15 +33,15 @@ public final class RealTrial {
     Path folder = Path.of(arguments[0]);
     TestedLog subject = TestedLog.of(WalOptions.of(Variant.labelled(arguments[1]).orElseThrow()));
     SplittableRandom random = new SplittableRandom(Long.parseLong(arguments[2]));
-    CrashNotes notebook = new CrashNotes(stage -> {}, detail -> {});
-    try (PowerRig rig = PowerRig.open(EXT4, folder)) {
-      new PowerTrial(rig, new SmallestFailures(folder.resolve("failed")), random)
+    CrashNotes notes = new CrashNotes(stage -> {}, detail -> {});
+    try (PowerHarness harness = PowerHarness.open(EXT4, folder)) {
+      new PowerTrial(harness, new SmallestFailures(folder.resolve("failed")), random)
           .run(
-              new LogRuns(KillLab.small(subject), rig, random),
+              new LogRuns(KillLab.small(subject), harness, random),
               StateBudget.ofStates(Long.parseLong(arguments[3])),
-              notebook);
+              notes);
     }
     System.out.println(
-        notebook.failures().stream().findFirst().map(f -> LOST + f.found()).orElse(KEPT));
+        notes.failures().stream().findFirst().map(f -> LOST + f.found()).orElse(KEPT));
   }
 }

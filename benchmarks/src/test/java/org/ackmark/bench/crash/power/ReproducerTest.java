@@ -23,12 +23,12 @@ class ReproducerTest {
 
   @Test
   void shouldReadWhatItSaved() throws IOException {
-    Recording device = Tapes.recording();
-    Tapes.write(device, 0, "abcd");
+    Recording device = Traces.recording();
+    Traces.write(device, 0, "abcd");
     device.flush();
-    Tapes.write(device, 1, "xy");
+    Traces.write(device, 1, "xy");
     device.zero(0, 512);
-    DeviceTape tape = device.cut();
+    BlockTrace trace = device.cut();
     CrashState state =
         new CrashState(Shape.TORN_SECTORS, 2, 4, List.of(new Fragment(2, 512, 1024)));
     TestedLog subject = TestedLog.of(WalOptions.of(Variant.GROUP));
@@ -44,16 +44,17 @@ class ReproducerTest {
             null);
     Path file = folder.resolve("state.gz");
 
-    new Reproducer(note, tape.part(2, 4)).save(file);
+    new Reproducer(note, trace.part(2, 4)).save(file);
 
     assertTrue(Reproducer.isAt(file));
     Reproducer read = Reproducer.read(file);
     assertEquals(note, read.note());
-    assertEquals(".xcd", Tapes.sectors(new TapePlayer(read.tape()).image(read.note().state()), 4));
+    assertEquals(
+        ".xcd", Traces.sectors(new TracePlayer(read.trace()).image(read.note().state()), 4));
   }
 
   @Test
-  void shouldSayThatAnotherFileIsNone() throws IOException {
+  void shouldRejectAFileThatIsNoCrashState() throws IOException {
     Path file = Files.writeString(folder.resolve("text"), "hello");
     assertFalse(Reproducer.isAt(file));
     assertFalse(Reproducer.isAt(folder));

@@ -34,7 +34,7 @@ class ShrinkingTest {
   }
 
   @Test
-  void shouldStopAfterSoManyTrialsWithWhatStillFails() throws IOException {
+  void shouldReturnAFailingSetWhenTrialsRunOut() throws IOException {
     AtomicInteger trials = new AtomicInteger();
     List<Integer> found =
         Shrinking.smallest(

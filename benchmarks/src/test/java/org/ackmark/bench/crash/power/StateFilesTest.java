@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class StateFilesTest {
-  /** Has the size of a page, and not even root may read it. */
+  /** A file that reports the size of a page, and that not even root may read. */
   private static final Path UNREADABLE = Path.of("/sys/bus/cpu/uevent");
 
   @TempDir private Path folder;
@@ -27,7 +27,7 @@ class StateFilesTest {
   }
 
   @Test
-  void shouldSayThatTheCrashHasTakenTheDirectory() {
+  void shouldReportAMissingDirectory() {
     String text = StateFiles.describe(folder.resolve("log"));
 
     assertTrue(text.startsWith("log can't be read: "), text);

@@ -18,14 +18,14 @@ class StateSelectionTest {
 
   private final long seed = Long.getLong("seed", 20_261_123);
 
-  /** Some hundred writes over few sectors, so that many states are the same. */
-  private DeviceTape tape() throws Exception {
+  /** Returns some hundred writes over few sectors, so that many states are equal. */
+  private BlockTrace trace() throws Exception {
     Random random = new Random(seed);
-    Recording device = Tapes.recording();
+    Recording device = Traces.recording();
     for (int i = 0; i < 300; i++) {
       int length = 1 + random.nextInt(3);
       String letters = "ab".repeat(2).substring(0, length);
-      Tapes.write(device, random.nextInt(SECTORS - length), letters);
+      Traces.write(device, random.nextInt(SECTORS - length), letters);
       if (random.nextInt(4) == 0) {
         device.flush();
       }
@@ -34,16 +34,16 @@ class StateSelectionTest {
   }
 
   @Test
-  void shouldChooseStatesOfWhichEachHoldsSomethingElse() throws Exception {
-    DeviceTape tape = tape();
-    TapePlayer playback = new TapePlayer(tape);
+  void shouldChooseDistinctStates() throws Exception {
+    BlockTrace trace = trace();
+    TracePlayer playback = new TracePlayer(trace);
     Map<String, Set<Long>> fingerprints = new HashMap<>();
 
-    List<StateSelection.Chosen> chosen = StateSelection.of(tape, 400, seed);
+    List<StateSelection.Chosen> chosen = StateSelection.of(trace, 400, seed);
 
     for (StateSelection.Chosen each : chosen) {
       String held =
-          each.state().crashClass() + Tapes.sectors(playback.image(each.state()), SECTORS);
+          each.state().crashClass() + Traces.sectors(playback.image(each.state()), SECTORS);
       fingerprints.computeIfAbsent(held, k -> new HashSet<>()).add(each.fingerprint());
     }
     assertEquals(chosen.size(), fingerprints.size(), () -> "two are the same, seed=" + seed);
@@ -51,15 +51,15 @@ class StateSelectionTest {
   }
 
   @Test
-  void shouldTellContentsApartExactlyWhereTheyDiffer() throws Exception {
-    DeviceTape tape = tape();
-    Fingerprint fingerprint = new Fingerprint(tape);
-    TapePlayer playback = new TapePlayer(tape);
+  void shouldGiveEqualHashesOnlyToEqualContents() throws Exception {
+    BlockTrace trace = trace();
+    Fingerprint fingerprint = new Fingerprint(trace);
+    TracePlayer playback = new TracePlayer(trace);
     Map<String, Long> known = new HashMap<>();
     int repeated = 0;
-    for (FlushEpoch epoch : FlushEpoch.of(tape)) {
+    for (FlushEpoch epoch : FlushEpoch.of(trace)) {
       for (CrashState state : epoch.states(seed)) {
-        String held = Tapes.sectors(playback.image(state), SECTORS);
+        String held = Traces.sectors(playback.image(state), SECTORS);
         long now = fingerprint.of(state);
         Long before = known.putIfAbsent(held, now);
         repeated += before == null ? 0 : 1;
@@ -72,13 +72,13 @@ class StateSelectionTest {
 
   @Test
   void shouldSpreadStatesOverTheWholeRunInItsOrderAndTryEveryShape() throws Exception {
-    DeviceTape tape = tape();
+    BlockTrace trace = trace();
 
-    List<StateSelection.Chosen> chosen = StateSelection.of(tape, 300, seed);
+    List<StateSelection.Chosen> chosen = StateSelection.of(trace, 300, seed);
 
     List<Integer> from = chosen.stream().map(c -> c.state().from()).toList();
     assertEquals(from.stream().sorted().toList(), from);
-    int events = tape.events().size();
+    int events = trace.events().size();
     for (int tenth = 0; tenth < 9; tenth++) {
       int start = events * tenth / 10;
       int end = events * (tenth + 1) / 10 + 1;
@@ -92,13 +92,13 @@ class StateSelectionTest {
 
   @Test
   void shouldNeverTearASuperblock() throws Exception {
-    Recording device = Tapes.recording();
-    Tapes.write(device, 0, "abcdefghijkl"); // the first eight are in the first block
-    DeviceTape tape = device.cut();
+    Recording device = Traces.recording();
+    Traces.write(device, 0, "abcdefghijkl"); // the first eight are in the first block
+    BlockTrace trace = device.cut();
     Set<String> held = new HashSet<>();
     for (long s = 0; s < 200; s++) {
-      for (CrashState state : new FlushEpoch(tape, 1).states(s)) {
-        held.add(Tapes.sectors(new TapePlayer(tape).image(state), 12));
+      for (CrashState state : new FlushEpoch(trace, 1).states(s)) {
+        held.add(Traces.sectors(new TracePlayer(trace).image(state), 12));
       }
     }
     assertEquals(

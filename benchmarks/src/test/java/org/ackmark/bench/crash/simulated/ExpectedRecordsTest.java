@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.ackmark.bench.crash.lab.CrashTally;
 import org.ackmark.bench.crash.lab.Failures;
-import org.ackmark.bench.crash.lab.OpenedLog;
 import org.ackmark.bench.crash.lab.RecordScript;
+import org.ackmark.bench.crash.lab.ScriptedLog;
 import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.Wal;
@@ -20,37 +20,37 @@ import org.ackmark.wal.sim.SimDisk;
 import org.junit.jupiter.api.Test;
 
 class ExpectedRecordsTest {
-  private static final int LOOKS = 30; // one in four believes what the log says
+  private static final int LOOKS = 30; // one crash in four trusts the log's durable LSN
 
   private final TestedLog subject = SimulatedLab.small(TestedLog.of(WalOptions.of(Variant.GROUP)));
-  private final ExpectedRecords account =
+  private final ExpectedRecords expected =
       new ExpectedRecords(
-          new StateJudge(subject, new CrashTally(), Failures.forgotten()),
+          new StateChecker(subject, new CrashTally(), Failures.forgotten()),
           subject.guarantee(),
           new RecordScript(1, 64),
           new SplittableRandom(1));
 
-  /** On a busy machine that takes longer than a log may let its callers wait. */
+  /** On a busy machine a check takes longer than the timeout of the log's callers. */
   @Test
-  void shouldNotHoldItAgainstALogThatItIsJudgedMeanwhile() throws Exception {
+  void shouldNotCountCheckingTimeAgainstALog() throws Exception {
     SimDisk disk = new SimDisk("sim");
-    account.opening(disk);
-    try (OpenedLog log = subject.open(disk)) {
-      account.opened(log);
-      long beforeNs = account.judgedNs();
+    expected.opening(disk);
+    try (ScriptedLog log = subject.open(disk)) {
+      expected.opened(log);
+      long beforeNs = expected.judgedNs();
       long startNs = System.nanoTime();
 
-      account.hold(account.crash());
+      expected.check(expected.crash());
 
-      long judgedNs = account.judgedNs() - beforeNs;
+      long judgedNs = expected.judgedNs() - beforeNs;
       long tookNs = System.nanoTime() - startNs;
       assertTrue(judgedNs > 0 && judgedNs <= tookNs, judgedNs + " of " + tookNs + " ns");
     }
   }
 
-  /** An opening copies records to a new segment, which says that they are durable: soon. */
+  /** Opening copies records to a new segment, which reports them as durable before its rename. */
   @Test
-  void shouldNotBelieveASegmentThatAnOpeningHasNotNamedForGood() throws Exception {
+  void shouldNotTrustASegmentBeforeItsRenameIsDurable() throws Exception {
     WalOptions options =
         SimulatedLab.small(TestedLog.of(WalOptions.of(Variant.BUFFERED))).options();
     SimDisk disk = new SimDisk("written, not synced");
@@ -60,13 +60,13 @@ class ExpectedRecordsTest {
     }
     SimDisk left = disk.crash(CrashClass.PROCESS, 0);
     log.close();
-    account.opening(left);
+    expected.opening(left);
     List<Long> needed = new ArrayList<>();
     List<Long> said = new ArrayList<>();
     left.hook(operation -> {
       said.add(new SegmentEntries(left.crash(CrashClass.PROCESS, 0)).durableLsn());
       for (int i = 0; i < LOOKS; i++) {
-        needed.add(account.crash(CrashClass.POWER, null).safeLsn());
+        needed.add(expected.crash(CrashClass.POWER, null).safeLsn());
       }
     });
 

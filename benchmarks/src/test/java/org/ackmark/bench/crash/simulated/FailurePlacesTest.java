@@ -19,7 +19,7 @@ class FailurePlacesTest {
   private final FailurePlaces places = new FailurePlaces();
   private volatile String step;
 
-  /** Returns during which step of a log's work a sync would fail; "none" if none would. */
+  /** Returns the step of a log's work during which a sync would fail; "none" if none would. */
   private String failing(int opening) throws Exception {
     SimDisk disk = new SimDisk("opening " + opening);
     FailurePlaces.Failure failure = places.next(0);

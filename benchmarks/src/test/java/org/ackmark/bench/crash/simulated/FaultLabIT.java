@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code -Dcrash.faults=100} has each trouble befall each log more often than the build does. */
+/** {@code -Dcrash.faults=100} tests each log with each fault more often than the build does. */
 @Timeout(3600)
 class FaultLabIT {
   private static final int TIMES = Integer.getInteger("crash.faults", 1);
@@ -39,7 +39,7 @@ class FaultLabIT {
   }
 
   @Test
-  void shouldSeeLogsKeepWhatTheyAcknowledgedOnSimulatedDisksThatFail() throws Exception {
+  void shouldKeepAcknowledgedRecordsOnFailingSimulatedDisks() throws Exception {
     for (int i = 0; i < TIMES; i++) {
       requireAllAsIntended(
           new FaultLab(seed() + i)
@@ -49,7 +49,7 @@ class FaultLabIT {
   }
 
   @Test
-  void shouldSeeLogsKeepWhatTheyAcknowledgedOnARealDiskThatFails() throws Exception {
+  void shouldKeepAcknowledgedRecordsOnAFailingRealDisk() throws Exception {
     SplittableRandom random = new SplittableRandom(seed());
     List<FaultTrial.Result> results = new ArrayList<>();
     for (TestedLog subject : small(Variant.BUFFERED, Variant.GROUP)) {
@@ -63,7 +63,7 @@ class FaultLabIT {
     requireAllAsIntended(results);
   }
 
-  /** The control: a log that promises more than it does must be seen to. */
+  /** The negative control: a log that promises more than it keeps must be detected. */
   @Test
   void shouldCatchALogThatLoses() throws Exception {
     TestedLog buffered = small(Variant.BUFFERED).getFirst();
@@ -72,6 +72,6 @@ class FaultLabIT {
         new FaultTrial(buffered, FaultScenario.WRITE_FAILS_ONCE, power, 1).run();
 
     assertFalse(result.asIntended());
-    assertTrue(result.loss().records() > 0, result::seen);
+    assertTrue(result.verdict().loss().records() > 0, result::seen);
   }
 }

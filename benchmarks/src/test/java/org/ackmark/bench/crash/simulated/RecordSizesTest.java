@@ -11,22 +11,22 @@ import org.ackmark.wal.WalOptions;
 import org.junit.jupiter.api.Test;
 
 class RecordSizesTest {
-  private static final long LIVES = 200;
+  private static final long LIFETIMES = 200;
   private static final long COPIED_AT_ONCE_BYTES = 1 << 20; // by a recovery
   private static final long SYNCED_AT_ONCE_BYTES = 4 << 20; // of a snapshot
 
   private final TestedLog small = SimulatedLab.small(TestedLog.of(WalOptions.of(Variant.GROUP)));
   private final List<RecordSizes> scales =
-      LongStream.range(0, LIVES)
+      LongStream.range(0, LIFETIMES)
           .mapToObj(seed -> RecordSizes.any(small, new SplittableRandom(seed)))
           .toList();
 
-  /** What is done in parts goes wrong between two of them. */
+  /** Work that is done in parts can go wrong between two of them. */
   @Test
   void shouldGiveSomeLogsMoreThanTheyHandleAtOnce() {
     List<RecordSizes> huge =
         scales.stream().filter(scale -> scale.valueBytes() >= COPIED_AT_ONCE_BYTES).toList();
-    assertTrue(huge.size() > LIVES / 50 && huge.size() < LIVES / 8, "huge=" + huge.size());
+    assertTrue(huge.size() > LIFETIMES / 50 && huge.size() < LIFETIMES / 8, "huge=" + huge.size());
 
     List<Long> snapshots =
         LongStream.range(0, 4).map(seed -> snapshotBytes(huge.getFirst(), seed)).boxed().toList();
@@ -46,9 +46,11 @@ class RecordSizesTest {
         .sum();
   }
 
-  /** A log has a place for each record that waits, and for its bytes: either may run out first. */
+  /**
+   * A log has a slot for each waiting record, and a buffer for its bytes: either may run out first.
+   */
   @Test
-  void shouldGiveSomeLogsMoreRecordsThanHaveAPlace() {
+  void shouldGiveSomeLogsMoreRecordsThanSlots() {
     int places = small.options().bufferBytes() / 64;
     assertTrue(
         scales.stream()

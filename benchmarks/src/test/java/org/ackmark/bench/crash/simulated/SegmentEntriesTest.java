@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import org.ackmark.bench.crash.lab.OpenedLog;
 import org.ackmark.bench.crash.lab.RecordScript;
+import org.ackmark.bench.crash.lab.ScriptedLog;
 import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
@@ -19,7 +19,7 @@ class SegmentEntriesTest {
   private final SimDisk disk = new SimDisk("sim");
 
   private void write() throws Exception {
-    try (OpenedLog log =
+    try (ScriptedLog log =
         SimulatedLab.small(TestedLog.of(WalOptions.of(Variant.GROUP))).open(disk)) {
       for (int i = 0; i < RECORDS; i++) {
         log.write(new RecordScript(1, 64), null);
@@ -28,7 +28,7 @@ class SegmentEntriesTest {
   }
 
   @Test
-  void shouldTellWhatIsThere() throws Exception {
+  void shouldListTheRecordsInSegments() throws Exception {
     write();
 
     SegmentEntries entries = new SegmentEntries(disk);
@@ -37,9 +37,9 @@ class SegmentEntriesTest {
     assertEquals(RECORDS, entries.durableLsn());
   }
 
-  /** A log may leave such a file: that is for its recovery to find, and no error of the lab. */
+  /** A log may leave such a file. Its recovery must report that; the lab must not fail. */
   @Test
-  void shouldMissTheRecordsOfASegmentUnderAWrongName() throws Exception {
+  void shouldIgnoreASegmentWithAWrongName() throws Exception {
     write();
     disk.rename(SegmentName.segment(1), SegmentName.segment(7));
 

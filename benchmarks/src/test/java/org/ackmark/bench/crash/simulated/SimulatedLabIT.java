@@ -36,13 +36,16 @@ class SimulatedLabIT {
 
   private CrashOutcome outcome(TestedLog subject, Failures failures, boolean lying, long seed)
       throws InterruptedException {
-    StateBudget effort = StateBudget.ofStates(STATES);
-    return new SimulatedLab(seed, effort, folder)
-        .crash(subject, failures, effort, lying)
+    StateBudget budget = StateBudget.ofStates(STATES);
+    return new SimulatedLab(seed, budget, folder)
+        .crash(subject, failures, budget, lying)
         .outcome(false);
   }
 
-  /** One of each policy, on each kind of file. {@code ackmark crash} tries all of them in CI. */
+  /**
+   * Returns one variant of each policy and kind of file. {@code ackmark crash} tries all of them in
+   * CI.
+   */
   static Stream<Variant> variants() {
     return System.getProperty("crash.states") == null
         ? Stream.of(
@@ -73,7 +76,7 @@ class SimulatedLabIT {
   }
 
   @Test
-  void shouldSeeEveryLogLoseOnADiskThatLies() throws Exception {
+  void shouldDetectLossesOnADiskThatIgnoresSyncs() throws Exception {
     TestedLog subject = SimulatedLab.small(TestedLog.of(WalOptions.of(Variant.GROUP)));
     Failures failures = new Failures(folder);
 
@@ -84,6 +87,6 @@ class SimulatedLabIT {
     Path saved = Path.of(first.replay().substring(first.replay().indexOf('/')));
     Path scratch = Files.createDirectory(folder.resolve("scratch"));
     RecoveryFinding again = SavedState.read(saved).again(saved, scratch);
-    assertTrue(!again.sound(), "found again in its files: " + first + " " + again);
+    assertTrue(!again.valid(), "found again in its files: " + first + " " + again);
   }
 }

@@ -7,8 +7,8 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CountDownLatch;
 import org.ackmark.bench.crash.lab.CrashTally;
 import org.ackmark.bench.crash.lab.Failures;
-import org.ackmark.bench.crash.lab.OpenedLog;
 import org.ackmark.bench.crash.lab.RecordScript;
+import org.ackmark.bench.crash.lab.ScriptedLog;
 import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.results.crash.CrashOutcome;
 import org.ackmark.wal.Variant;
@@ -25,7 +25,7 @@ class SnapshotReplicaTest {
   private final SimDisk replica = new SimDisk("replica");
 
   private CrashOutcome copied() throws Exception {
-    try (OpenedLog store = subject.open(sender)) {
+    try (ScriptedLog store = subject.open(sender)) {
       CountDownLatch visible = new CountDownLatch(RECORDS);
       for (int i = 0; i < RECORDS; i++) {
         store.write(script, lsn -> visible.countDown());
@@ -35,8 +35,8 @@ class SnapshotReplicaTest {
     }
     CrashTally tally = new CrashTally();
     tally.addRun();
-    StateJudge inquest = new StateJudge(subject, tally, Failures.forgotten());
-    new SnapshotReplica(subject, inquest, script, new SplittableRandom(1), replica).of(sender);
+    StateChecker checker = new StateChecker(subject, tally, Failures.forgotten());
+    new SnapshotReplica(subject, checker, script, new SplittableRandom(1), replica).of(sender);
     return tally.outcome(false);
   }
 
@@ -50,7 +50,7 @@ class SnapshotReplicaTest {
 
   /** As if the copy had never been synced. */
   @Test
-  void shouldMissASnapshotThatIsNotOnTheReplicasDevice() throws Exception {
+  void shouldDetectAnUnsyncedSnapshotCopy() throws Exception {
     replica.faults().syncsLie(true);
 
     assertTrue(copied().damaged() > 0);

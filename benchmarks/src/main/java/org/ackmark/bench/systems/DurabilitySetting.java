@@ -26,13 +26,13 @@ import org.ackmark.wal.Variant;
  * @param note further advice; absent if there is none
  * @param lines lines to write into the configuration; empty if it is not set there
  */
-record Setting(
+record DurabilitySetting(
     Map<String, String> set,
     @JsonProperty("default") boolean usual,
     Variant.Policy policy,
     SyncCall sync,
     int syncs,
-    Loss loses,
+    LossByCrash loses,
     Copies copies,
     String variant,
     boolean equal,
@@ -41,7 +41,7 @@ record Setting(
     Evidence evidence,
     List<String> lines) {
 
-  Setting {
+  DurabilitySetting {
     set = Collections.unmodifiableMap(new LinkedHashMap<>(set));
     lines = List.copyOf(lines);
   }
@@ -83,12 +83,12 @@ record Setting(
         >= 0;
   }
 
-  /** Returns whether a longer {@link #title} names all of this. */
+  /** Returns whether another {@link #title} contains all names and values of this setting. */
   boolean isPartOf(String title) {
     return List.of(title.split(", ")).containsAll(List.of(title().split(", ")));
   }
 
-  /** Returns whether a system that is configured so has this setting. */
+  /** Returns whether a configuration includes this setting. */
   boolean appliesTo(Map<String, String> configured) {
     return configured.entrySet().containsAll(set.entrySet());
   }
@@ -111,7 +111,7 @@ record Setting(
   }
 
   Stream<String> names() {
-    return set.keySet().stream().flatMap(Setting::names);
+    return set.keySet().stream().flatMap(DurabilitySetting::names);
   }
 
   /**
@@ -158,17 +158,17 @@ record Setting(
 
   /** The call by which a system makes its log durable. */
   enum SyncCall {
-    /** It makes none; the kernel writes when it likes. */
+    /** No sync; the kernel decides when to write. */
     NONE("none"),
-    /** Data, and the metadata without which it can't be found. */
+    /** Syncs the data, and the metadata that is needed to find it. */
     FDATASYNC("fdatasync"),
-    /** Data and all metadata. */
+    /** Syncs the data and all metadata. */
     FSYNC("fsync"),
     /** Each write returns when it is durable. */
     DSYNC("O_DSYNC"),
-    /** The same, past the page cache. */
+    /** Like {@link #DSYNC}, but bypasses the page cache. */
     DIRECT_DSYNC("O_DIRECT|O_DSYNC"),
-    /** The pages of a mapped file. */
+    /** Syncs the pages of a mapped file. */
     MSYNC("msync");
 
     private final String label;

@@ -7,28 +7,29 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
 import org.ackmark.bench.crash.lab.AcknowledgedRecords;
-import org.ackmark.bench.crash.lab.ContentFault;
-import org.ackmark.bench.crash.lab.Contents;
 import org.ackmark.bench.crash.lab.CrashTally;
 import org.ackmark.bench.crash.lab.Failures;
-import org.ackmark.bench.crash.lab.Inspection;
-import org.ackmark.bench.crash.lab.Loss;
-import org.ackmark.bench.crash.lab.OpenedLog;
 import org.ackmark.bench.crash.lab.RecordScript;
 import org.ackmark.bench.crash.lab.RecoveryFinding;
+import org.ackmark.bench.crash.lab.RecoveryFinding.ContentFault;
 import org.ackmark.bench.crash.lab.SavedState;
+import org.ackmark.bench.crash.lab.SavedState.Contents;
+import org.ackmark.bench.crash.lab.ScriptedLog;
+import org.ackmark.bench.crash.lab.StateVerdict;
+import org.ackmark.bench.crash.lab.StateVerdict.LostRecords;
 import org.ackmark.bench.crash.lab.TestedLog;
+import org.ackmark.results.crash.LossBound;
 import org.ackmark.wal.Guarantee;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.format.EntryHeader;
 import org.ackmark.wal.sim.CrashClass;
 
 /**
- * Recovers the states of one log after crashes and judges them. Crashes some of them again during
+ * Recovers the states of one log after crashes and checks them. Crashes some of them again during
  * or after the recovery. Thread-safe.
  */
-final class StateJudge {
-  private static final int DEEPEST = 2; // number of crashes after the first
+final class StateChecker {
+  private static final int MAX_DEPTH = 2; // number of crashes after the first
   private static final int RECOVERY_CRASHED_IN = 8; // one in this many recoveries
   private static final int WRITTEN_ON_IN = 4; // one in this many logs without a fault
   private static final int MAX_WRITTEN_ON = 12;
@@ -37,74 +38,78 @@ final class StateJudge {
   private final TestedLog subject;
   private final TestedLog recovering;
   private final Guarantee guarantee;
-  private final long mostLostBytes; // according to the log
+  private final LossBound window; // according to the log
   private final CrashTally tally;
   private final Failures failures;
   private final Map<Long, RecoveryFinding> seen = new ConcurrentHashMap<>();
 
-  StateJudge(TestedLog subject, CrashTally tally, Failures failures) {
+  StateChecker(TestedLog subject, CrashTally tally, Failures failures) {
     this.subject = subject;
     this.recovering = subject.recoveredAs(Variant.SYNC);
     this.guarantee = subject.guarantee();
-    this.mostLostBytes = subject.statesWindow() ? subject.options().lagBytes() : Long.MAX_VALUE;
+    this.window = subject.spec().lossWindow();
     this.tally = tally;
     this.failures = failures;
   }
 
-  /** Recovers a state, judges it, and adds it to the tally. Blocks meanwhile. */
-  void hold(CrashedDisk state, long seed) {
+  /** Recovers a state, checks it, and adds it to the tally. Blocks meanwhile. */
+  void check(CrashedDisk state, long seed) {
     Contents contents = contents(state);
     long hash = contents.hash();
     RecoveryFinding known = seen.get(hash);
     RecoveryFinding found = known == null ? recovered(state, new SplittableRandom(seed)) : known;
     seen.put(hash, found);
-    Loss loss =
-        state.died() == CrashClass.POWER && found.sound()
-            ? state.witness().loss(found.lsn(), state.ackedLsn(), System.nanoTime())
-            : Loss.NONE;
-    RecoveryFinding judged = judged(state, found, loss);
-    tally.add(hash, state.ackedLsn(), judged, loss);
-    if (!judged.sound() || loss.records() > 0 && guarantee == Guarantee.POWER_LOSS) {
-      keep(state, contents, judged, loss);
+    LostRecords loss =
+        state.died() == CrashClass.POWER
+            ? state.acks().verdict(found, state.ackedLsn(), System.nanoTime()).loss()
+            : LostRecords.NONE;
+    StateVerdict verdict = new StateVerdict(judged(state, found, loss), state.ackedLsn(), loss);
+    tally.add(hash, verdict);
+    if (!verdict.found().valid() || loss.records() > 0 && guarantee == Guarantee.POWER_LOSS) {
+      keep(state, contents, verdict);
     }
   }
 
   /**
    * Records a log that failed on a disk without faults, which is as bad as one that does not open.
    */
-  void holdFailed(CrashedDisk state, IOException failure) {
+  void addFailure(CrashedDisk state, IOException failure) {
     RecoveryFinding found =
         new RecoveryFinding(
             0,
             ContentFault.REFUSED,
             "failed without a fault of the disk: " + failure.getMessage(),
             0);
+    addFault(state, found);
+  }
+
+  private void addFault(CrashedDisk state, RecoveryFinding found) {
     Contents contents = contents(state);
-    tally.add(contents.hash(), state.ackedLsn(), found, Loss.NONE);
-    keep(state, contents, found, Loss.NONE);
+    StateVerdict verdict = new StateVerdict(found, state.ackedLsn());
+    tally.add(contents.hash(), verdict);
+    keep(state, contents, verdict);
   }
 
   /**
-   * Changes one bit of a log that was closed normally. The log may refuse to open. If it opens, it
+   * Flips one bit of a log that was closed normally. The log may refuse to open. If it opens, it
    * must not have lost anything: durable records must never be taken for a torn tail.
    */
-  void holdDamaged(CrashedDisk state, long seed) {
+  void checkCorrupted(CrashedDisk state, long seed) {
     SplittableRandom random = new SplittableRandom(seed);
     Contents whole = contents(state);
     List<String> names = whole.files().keySet().stream().filter(n -> n.startsWith("seg")).toList();
     String name = names.get(random.nextInt(names.size()));
     int offset = random.nextInt(whole.files().get(name).length);
     corrupt(state, name, offset, random.nextInt(Byte.SIZE));
-    RecoveryFinding found = Inspection.of(() -> recovering.open(state.disk()), state.script());
+    RecoveryFinding found =
+        ScriptedLog.inspect(() -> recovering.open(state.disk()), state.script());
     if (found.fault() != ContentFault.REFUSED
-        && (!found.sound() || found.lsn() < state.safeLsn())) {
+        && (!found.valid() || found.lsn() < state.safeLsn())) {
       RecoveryFinding cut =
           found.withHole(
               "%s was damaged at offset=%s; it opens all the same, and ends at lsn=%s of %s %s"
                   .formatted(name, offset, found.lsn(), state.safeLsn(), found.detail()));
-      Contents damaged = contents(state);
-      tally.add(damaged.hash(), state.ackedLsn(), cut, Loss.NONE);
-      keep(state, damaged, cut, Loss.NONE);
+      addFault(state, cut);
     }
   }
 
@@ -116,14 +121,11 @@ final class StateJudge {
     }
   }
 
-  private void keep(CrashedDisk state, Contents contents, RecoveryFinding found, Loss loss) {
-    String wrong =
-        found.sound()
-            ? "%s acknowledged records are missing".formatted(loss.records())
-            : found.detail();
-    long neededLsn = found.sound() ? state.ackedLsn() : state.safeLsn();
+  private void keep(CrashedDisk state, Contents contents, StateVerdict verdict) {
+    RecoveryFinding found = verdict.found();
+    long neededLsn = found.valid() ? state.ackedLsn() : state.safeLsn();
     failures.add(
-        new SavedState(subject, state.script(), neededLsn, wrong),
+        new SavedState(subject, state.script(), neededLsn, verdict.text()),
         contents,
         org.ackmark.results.crash.CrashClass.SIMULATED,
         SimulatedLab.FILE_SYSTEM,
@@ -140,41 +142,41 @@ final class StateJudge {
   }
 
   private RecoveryFinding recovered(CrashedDisk state, SplittableRandom random) {
-    if (state.depth() < DEEPEST && random.nextInt(RECOVERY_CRASHED_IN) == 0) {
+    if (state.depth() < MAX_DEPTH && random.nextInt(RECOVERY_CRASHED_IN) == 0) {
       long at = 1L + random.nextInt(RECOVERY_OPERATIONS);
       long seed = random.nextLong();
       state
           .disk()
           .hook(operation -> {
             if (operation.number() == at && operation.kind().changes()) {
-              hold(state.crashedWhileRecovering(seed), seed);
+              check(state.crashedWhileRecovering(seed), seed);
             }
           });
     }
-    boolean goesOn = state.depth() < DEEPEST && random.nextInt(WRITTEN_ON_IN) == 0;
+    boolean continues = state.depth() < MAX_DEPTH && random.nextInt(WRITTEN_ON_IN) == 0;
     boolean recycles =
-        goesOn && random.nextBoolean(); // else it deletes files, which a crash may undo
+        continues && random.nextBoolean(); // else it deletes files, which a crash may undo
     Closed[] closed = new Closed[1];
     RecoveryFinding found =
-        Inspection.of(
+        ScriptedLog.inspect(
             () -> (recycles ? subject : recovering).open(state.disk()),
             state.script(),
-            specimen -> {
+            log -> {
               state.disk().hook(operation -> {}); // the recovery has ended
-              closed[0] = goesOn ? writeOn(state, specimen, random) : null;
+              closed[0] = continues ? continueWriting(state, log, random) : null;
             });
-    return found.sound() && closed[0] != null ? openedAgain(state, found, closed[0]) : found;
+    return found.valid() && closed[0] != null ? openedAgain(state, found, closed[0]) : found;
   }
 
   private record Closed(RecordScript script, long lastLsn) {}
 
   /** Opens the log a second time, which must return all its records. */
   private RecoveryFinding openedAgain(CrashedDisk state, RecoveryFinding first, Closed closed) {
-    RecoveryFinding again = Inspection.of(() -> recovering.open(state.disk()), closed.script);
+    RecoveryFinding again = ScriptedLog.inspect(() -> recovering.open(state.disk()), closed.script);
     String detail =
         "it was closed at lsn=%s after a recovery, and opens again at lsn=%s: %s"
             .formatted(closed.lastLsn, again.lsn(), again.detail());
-    if (!again.sound()) {
+    if (!again.valid()) {
       return new RecoveryFinding(first.lsn(), again.fault(), detail, first.recoveryNs());
     }
     return again.lsn() == closed.lastLsn ? first : first.withHole(detail);
@@ -184,48 +186,47 @@ final class StateJudge {
    * Continues to write. Records that were returned once must remain, and cut records must not
    * return.
    */
-  private Closed writeOn(CrashedDisk state, OpenedLog specimen, SplittableRandom random)
+  private Closed continueWriting(CrashedDisk state, ScriptedLog log, SplittableRandom random)
       throws IOException {
-    long served = specimen.lastLsn();
+    long served = log.lastLsn();
     RecordScript script = state.script().resumedAfter(served);
-    AcknowledgedRecords witness = new AcknowledgedRecords(script, served);
+    AcknowledgedRecords acks = new AcknowledgedRecords(script, served);
     for (int left = random.nextInt(MAX_WRITTEN_ON); left > 0; left--) {
-      specimen.write(script, lsn -> witness.acknowledged(lsn, System.nanoTime()));
+      log.write(script, lsn -> acks.acknowledged(lsn, System.nanoTime()));
     }
-    if (specimen.lastLsn() > served && random.nextBoolean()) {
-      awaitLast(specimen, witness);
+    if (log.lastLsn() > served && random.nextBoolean()) {
+      awaitLast(log, acks);
     }
-    long ackedLsn = witness.ackedLsn(); // read before the crash, and so is the next value
-    long safeLsn = Math.max(served, specimen.durableLsn());
+    long ackedLsn = acks.ackedLsn(); // read before the crash, and so is the next value
+    long safeLsn = Math.max(served, log.durableLsn());
     long seed = random.nextLong();
-    hold(
+    check(
         new CrashedDisk(
             state.disk().crash(CrashClass.POWER, seed),
             CrashClass.POWER,
             script,
-            witness,
+            acks,
             ackedLsn,
             safeLsn,
             safeLsn,
             state.depth() + 1),
         seed);
-    return new Closed(script, specimen.lastLsn());
+    return new Closed(script, log.lastLsn());
   }
 
-  private static void awaitLast(OpenedLog specimen, AcknowledgedRecords witness)
-      throws IOException {
+  private static void awaitLast(ScriptedLog log, AcknowledgedRecords acks) throws IOException {
     try {
-      specimen.await(specimen.lastLsn(), null);
-      witness.acknowledged(specimen.lastLsn(), System.nanoTime());
+      log.await(log.lastLsn(), null);
+      acks.acknowledged(log.lastLsn(), System.nanoTime());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt(); // the lab is being stopped, which is no finding
     }
   }
 
   /** Treats the loss of a record that must survive any crash as a hole. */
-  private RecoveryFinding judged(CrashedDisk state, RecoveryFinding found, Loss loss) {
-    long neededLsn = Math.max(state.safeLsn(), survivesForSure(state));
-    if (!found.sound() || loss.records() > 0 && guarantee == Guarantee.POWER_LOSS) {
+  private RecoveryFinding judged(CrashedDisk state, RecoveryFinding found, LostRecords loss) {
+    long neededLsn = Math.max(state.safeLsn(), requiredLsn(state));
+    if (!found.valid() || loss.records() > 0 && guarantee == Guarantee.POWER_LOSS) {
       return found;
     }
     if (found.lsn() < neededLsn) {
@@ -236,19 +237,19 @@ final class StateJudge {
     // checked here, because the limit is scaled down with the log, while results contain the real
     // one
     long logBytes = loss.bytes() + loss.records() * EntryHeader.BYTES;
-    return logBytes <= mostLostBytes
+    return logBytes <= window.bytes()
         ? found
-        : found.withHole("lost bytes=%s, at most %s".formatted(logBytes, mostLostBytes));
+        : found.withHole("lost bytes=%s, at most %s".formatted(logBytes, window.bytes()));
   }
 
   /**
-   * Returns the last record that must exist. A power loss does not count here, because its losses
-   * are counted.
+   * Returns the last record that must exist. Power losses are excluded, because their losses are
+   * measured instead.
    */
-  private long survivesForSure(CrashedDisk state) {
-    long toldLsn = state.died() == CrashClass.PROCESS ? state.writtenLsn() : 0;
+  private long requiredLsn(CrashedDisk state) {
+    long writtenLsn = state.died() == CrashClass.PROCESS ? state.writtenLsn() : 0;
     boolean promised = state.died() != CrashClass.POWER && survives(guarantee, state.died());
-    return Math.max(toldLsn, promised ? state.ackedLsn() : 0);
+    return Math.max(writtenLsn, promised ? state.ackedLsn() : 0);
   }
 
   /** Returns whether a guarantee covers a kind of crash. */

@@ -9,11 +9,13 @@ import org.ackmark.results.crash.LossBound;
 import org.ackmark.results.report.Words;
 
 /**
- * The largest loss of acknowledged writes in a crash: {@code none}, a time such as {@code 600ms},
- * {@code writeback}, {@code all}, or a few words. Immutable.
+ * The documented loss of acknowledged writes in each kind of crash, as a file of systems words it:
+ * {@code none}, a time such as {@code 600ms}, {@code writeback}, {@code all}, or a few words.
+ * Immutable.
  */
-record Loss(String process, String os, String power) {
+record LossByCrash(String process, String os, String power) {
   static final String NONE = "none";
+  private static final String LAST_COMMIT = "the last commit";
 
   /** Everything that the kernel has not written back yet. */
   static final String WRITEBACK = "writeback";
@@ -28,7 +30,7 @@ record Loss(String process, String os, String power) {
     return power.equals(NONE) ? Guarantee.POWER_LOSS : Guarantee.OS_CRASH;
   }
 
-  /** Returns the largest loss in a kind of crash, if it is nothing or a time; else unlimited. */
+  /** Returns the bound on the loss in a kind of crash. */
   LossBound bound(CrashKind crash) {
     String amount =
         switch (crash) {
@@ -36,13 +38,19 @@ record Loss(String process, String os, String power) {
           case KERNEL -> os;
           case POWER -> power;
         };
-    if (amount.equals(NONE)) {
-      return LossBound.NOTHING;
-    }
-    return isTime(amount) ? LossBound.ofTime(Quantity.ns(amount)) : LossBound.ANYTHING;
+    return bound(amount);
   }
 
-  /** Returns in words what is survived, and what other crashes may destroy. */
+  /** Returns the bound that an amount states. Words that give no number state none. */
+  static LossBound bound(String amount) {
+    return switch (amount) {
+      case NONE -> LossBound.NOTHING;
+      case LAST_COMMIT -> LossBound.of(1L, null, null);
+      default -> isTime(amount) ? LossBound.ofTime(Quantity.ns(amount)) : LossBound.ANYTHING;
+    };
+  }
+
+  /** Describes which crash the writes survive, and what worse crashes may lose. */
   String worth() {
     String survived = Words.survived(guarantee());
     List<String> crashes = new ArrayList<>();
@@ -65,10 +73,10 @@ record Loss(String process, String os, String power) {
 
   static String words(String amount) {
     return switch (amount) {
-      case NONE -> "nothing";
+      case NONE -> LossBound.NOTHING.inWords();
       case WRITEBACK -> "what the kernel has not written back";
       case "all" -> "everything";
-      default -> isTime(amount) ? amount.replaceFirst("(?<=\\d)(?=[a-z])", " ") : amount;
+      default -> isTime(amount) ? bound(amount).inWords() : amount;
     };
   }
 

@@ -2,13 +2,14 @@ package org.ackmark.bench.crash.lab;
 
 import java.io.IOException;
 import java.util.function.LongConsumer;
+import org.ackmark.bench.crash.lab.RecoveryFinding.ContentFault;
 import org.ackmark.wal.Level;
 
 /**
  * An open log or store under test. It accepts the records of a script in order, and is compared
  * with the script. One thread writes at a time; any number of others may wait.
  */
-public interface OpenedLog extends AutoCloseable {
+public interface ScriptedLog extends AutoCloseable {
   long lastLsn();
 
   /**
@@ -23,7 +24,7 @@ public interface OpenedLog extends AutoCloseable {
   /**
    * Blocks until a record has reached a level, if the log has levels.
    *
-   * @param level null for the log's own, which is that of its acknowledgements
+   * @param level null for the level at which the log acknowledges
    * @throws IOException if the log has failed
    */
   void await(long lsn, Level level) throws IOException, InterruptedException;
@@ -37,7 +38,10 @@ public interface OpenedLog extends AutoCloseable {
   /** Writes a snapshot, if there are snapshots. */
   void snapshot() throws IOException, InterruptedException;
 
-  /** Cuts off what is after {@code lsn} while nobody writes. Returns false if it can't. */
+  /**
+   * Truncates the records after {@code lsn}; no thread may write meanwhile. Returns false if that
+   * is not possible.
+   */
   default boolean cutAfter(long lsn) throws IOException {
     return false;
   }
@@ -61,4 +65,40 @@ public interface OpenedLog extends AutoCloseable {
 
   @Override
   void close() throws IOException;
+
+  @FunctionalInterface
+  interface Opening {
+    ScriptedLog open() throws IOException;
+  }
+
+  /** A further test of a valid log, before it is closed. */
+  @FunctionalInterface
+  interface Sequel {
+    void with(ScriptedLog log) throws IOException;
+  }
+
+  /** Recovers and reads a log. All errors become part of the result. */
+  static RecoveryFinding inspect(Opening opening, RecordScript script) {
+    return inspect(opening, script, log -> {});
+  }
+
+  /**
+   * Recovers and reads a log. Passes it to {@code sequel} before closing it, if it has no fault.
+   */
+  static RecoveryFinding inspect(Opening opening, RecordScript script, Sequel sequel) {
+    long startNs = System.nanoTime();
+    try (ScriptedLog log = opening.open()) {
+      long recoveryNs = System.nanoTime() - startNs;
+      long lsn = log.lastLsn();
+      log.compare(script);
+      sequel.with(log);
+      return RecoveryFinding.valid(lsn, recoveryNs);
+    } catch (FaultException e) {
+      return new RecoveryFinding(
+          e.validLsn(), e.fault(), e.getMessage(), System.nanoTime() - startNs);
+    } catch (IOException | RuntimeException | Error e) { // any error counts as a refusal
+      return new RecoveryFinding(
+          0, ContentFault.REFUSED, e.toString(), System.nanoTime() - startNs);
+    }
+  }
 }

@@ -5,11 +5,14 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import org.ackmark.bench.machine.device.PagedImage;
 
-/** Short recordings, and what a device then holds: one letter for each of its first sectors. */
-final class Tapes {
+/**
+ * Builds short block traces, and shows a device's content as one letter for each of its first
+ * sectors.
+ */
+final class Traces {
   static final int SECTOR_BYTES = 512;
 
-  private Tapes() {}
+  private Traces() {}
 
   static Recording recording() {
     return new Recording(PagedImage.ofSize(1 << 16), 0);
@@ -25,7 +28,7 @@ final class Tapes {
     device.write((long) sector * SECTOR_BYTES, ByteBuffer.wrap(bytes));
   }
 
-  /** A letter for each sector, a dot for zeros, a question mark for a mixture. */
+  /** Returns a letter for each sector, a dot for zeros, and a question mark for a mixture. */
   static String sectors(PagedImage image, int count) {
     StringBuilder text = new StringBuilder();
     byte[] sector = new byte[SECTOR_BYTES];

@@ -7,18 +7,19 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
-import org.ackmark.bench.crash.lab.ContentFault;
-import org.ackmark.bench.crash.lab.Loss;
 import org.ackmark.bench.crash.lab.RecoveryFinding;
+import org.ackmark.bench.crash.lab.RecoveryFinding.ContentFault;
+import org.ackmark.bench.crash.lab.StateVerdict;
+import org.ackmark.bench.crash.lab.StateVerdict.LostRecords;
 
 /**
- * Finds out which operations are there after a crash. For one thread, once.
+ * Determines which operations survived a crash. For one thread, once.
  *
  * <p>Several operations may have written the same value. Each key then counts as holding the newest
- * of them that is possible, so that a doubt never becomes a loss.
+ * of them that is possible, so that an ambiguity is never reported as a loss.
  */
-final class ContentJudge {
-  private static final int GONE = -1; // not even the version from before the run is there
+final class ContentChecker {
+  private static final int GONE = -1; // not even the version from before the run exists
 
   private final Map<String, List<Operation>> versions;
   private final CheckedContent content;
@@ -26,27 +27,28 @@ final class ContentJudge {
   private final Map<String, Integer> present = new HashMap<>(); // index of the version of each key
 
   /** Creates a judge for all operations on each key, the oldest first. */
-  ContentJudge(Map<String, List<Operation>> versions, CheckedContent content, int begun) {
+  ContentChecker(Map<String, List<Operation>> versions, CheckedContent content, int begun) {
     this.versions = versions;
     this.content = content;
     this.begun = begun;
   }
 
-  Judgement judge(long atNs, boolean ordered) {
+  /** Judges a crash at {@code atNs}, by when {@code acknowledged} operations were acknowledged. */
+  StateVerdict judge(long atNs, long acknowledged, boolean ordered) {
     Optional<RecoveryFinding> wrong = invented().or(this::partial);
     if (wrong.isPresent()) {
-      return new Judgement(wrong.get(), Loss.NONE);
+      return new StateVerdict(wrong.get(), acknowledged);
     }
     TreeSet<Operation> lost = lost(atNs);
     if (lost.isEmpty()) {
-      return new Judgement(finding(begun, ContentFault.NONE, ""), Loss.NONE);
+      return new StateVerdict(finding(begun, ContentFault.NONE, ""), acknowledged);
     }
     return lost.stream()
         .filter(missing -> ordered)
         .flatMap(missing -> overtaking(missing).stream())
         .findFirst()
-        .map(hole -> new Judgement(hole, Loss.NONE))
-        .orElseGet(() -> new Judgement(missing(lost), loss(lost, atNs)));
+        .map(hole -> new StateVerdict(hole, acknowledged))
+        .orElseGet(() -> new StateVerdict(missing(lost), acknowledged, loss(lost, atNs)));
   }
 
   private RecoveryFinding finding(int lsn, ContentFault fault, String detail) {
@@ -89,9 +91,9 @@ final class ContentJudge {
   }
 
   /**
-   * Finds an operation that is there only in part. A version is impossible if its operation wrote
-   * another key, too, and that one is certainly older; then an earlier version with the same value
-   * is tried, until nothing changes.
+   * Finds a partly applied operation. A version is impossible if its operation also wrote another
+   * key, and that key is certainly older. An earlier version with the same value is then tried,
+   * until nothing changes.
    */
   private Optional<RecoveryFinding> partial() {
     boolean changed = true;
@@ -114,7 +116,10 @@ final class ContentJudge {
     return Optional.empty();
   }
 
-  /** Returns another key of the operation that a key holds, which lacks that operation. */
+  /**
+   * Returns another key that the current version of {@code key} also wrote, but that lacks that
+   * write.
+   */
   private Optional<String> without(String key) {
     Operation operation = versions.get(key).get(present.get(key));
     return operation.keys().stream()
@@ -144,7 +149,7 @@ final class ContentJudge {
     return lost;
   }
 
-  /** Finds an operation that is there although it began after a missing one was acknowledged. */
+  /** Finds an operation that survived although it began after a missing one was acknowledged. */
   private Optional<RecoveryFinding> overtaking(Operation missing) {
     return present.entrySet().stream()
         .filter(each -> each.getValue() > 0)
@@ -180,7 +185,7 @@ final class ContentJudge {
     return finding(Math.max(0, first.number() - 1), ContentFault.NONE, detail);
   }
 
-  private static Loss loss(TreeSet<Operation> lost, long atNs) {
+  private static LostRecords loss(TreeSet<Operation> lost, long atNs) {
     long oldestNs = atNs;
     long newestNs = lost.getFirst().ackedNs();
     long bytes = 0;
@@ -189,6 +194,6 @@ final class ContentJudge {
       newestNs = operation.ackedNs() - newestNs > 0 ? operation.ackedNs() : newestNs;
       bytes += operation.sizeBytes();
     }
-    return new Loss(lost.size(), bytes, newestNs - oldestNs, atNs - oldestNs);
+    return new LostRecords(lost.size(), bytes, newestNs - oldestNs, atNs - oldestNs);
   }
 }

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongConsumer;
 import java.util.regex.Pattern;
+import org.ackmark.bench.crash.lab.RecoveryFinding.ContentFault;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.WalOptions;
@@ -17,20 +18,20 @@ import org.ackmark.wal.store.LogStore;
 import org.ackmark.wal.store.StoreOptions;
 
 /** The log of a variant, within a store or alone. */
-abstract sealed class OpenedWal implements OpenedLog {
+abstract sealed class ScriptedWal implements ScriptedLog {
   private static final Pattern SNAPSHOT = Pattern.compile("snapshot-\\d{20}");
 
   final Wal log;
   long lastLsn;
   volatile Throwable failed; // set once, when the log has failed
 
-  private OpenedWal(Wal log, long lastLsn) {
+  private ScriptedWal(Wal log, long lastLsn) {
     this.log = log;
     this.lastLsn = lastLsn;
   }
 
   /** Opens the store as any user would. Blocks while it recovers. */
-  static OpenedWal store(Disk disk, WalOptions options, StoreOptions how) throws IOException {
+  static ScriptedWal store(Disk disk, WalOptions options, StoreOptions how) throws IOException {
     Wal[] log = new Wal[1];
     LogOpener opener = LogOpener.of(options);
     LogStore store =
@@ -43,7 +44,7 @@ abstract sealed class OpenedWal implements OpenedLog {
    * affected by the store's listeners. Never cuts or truncates records that the store's snapshot
    * needs, so that the store can be opened again afterwards.
    */
-  static OpenedWal alone(Disk disk, WalOptions options) throws IOException {
+  static ScriptedWal alone(Disk disk, WalOptions options) throws IOException {
     long snapshotLsn =
         disk.list().stream()
             .filter(name -> SNAPSHOT.matcher(name).matches())
@@ -89,7 +90,7 @@ abstract sealed class OpenedWal implements OpenedLog {
     RecordCheck.beside(log, script, reading);
   }
 
-  private static final class InStore extends OpenedWal {
+  private static final class InStore extends ScriptedWal {
     private final LogStore store;
 
     InStore(LogStore store, Wal log) {
@@ -143,7 +144,7 @@ abstract sealed class OpenedWal implements OpenedLog {
     }
   }
 
-  private static final class Alone extends OpenedWal {
+  private static final class Alone extends ScriptedWal {
     private final long snapshotLsn;
     private final AtomicInteger cuts = new AtomicInteger();
 
@@ -175,8 +176,8 @@ abstract sealed class OpenedWal implements OpenedLog {
     }
 
     /**
-     * Writes no snapshot, but truncates the log up to the middle between its start and the last
-     * one.
+     * Writes no snapshot, but truncates the first half of the records that the last snapshot
+     * covers.
      */
     @Override
     public void snapshot() throws IOException {

@@ -6,21 +6,22 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.LongConsumer;
+import org.ackmark.bench.crash.lab.RecoveryFinding.ContentFault;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.spi.ForeignLog;
 
 /**
- * A foreign log. It holds the records of the script themselves, counted from 1, and has no
- * snapshots. One thread waits for all callbacks, because foreign logs only have blocking calls.
+ * A third-party log. It holds the plain records of the script, numbered from 1, and has no
+ * snapshots. One thread waits for all callbacks, because such logs only have blocking calls.
  */
-final class OpenedForeignLog implements OpenedLog {
+final class ScriptedForeignLog implements ScriptedLog {
   private final ForeignLog log;
   private final ExecutorService waiter =
       Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().name("waiter").factory());
   private final Map<Long, Long> tokens = new ConcurrentHashMap<>(); // by LSN
   private long lastLsn;
 
-  OpenedForeignLog(ForeignLog log) throws IOException {
+  ScriptedForeignLog(ForeignLog log) throws IOException {
     this.log = log;
     log.replay((lsn, record) -> lastLsn = lsn);
   }
@@ -44,7 +45,7 @@ final class OpenedForeignLog implements OpenedLog {
     }
   }
 
-  /** Foreign logs have a single level. */
+  /** Ignores the level, because third-party logs have only one. */
   @Override
   public void await(long lsn, Level level) throws IOException, InterruptedException {
     log.await(tokens.remove(lsn));

@@ -9,22 +9,23 @@ import java.util.stream.Collectors;
 import org.ackmark.bench.machine.device.PagedImage;
 
 /**
- * The original content of a device, and all its events until its power was cut. Immutable.
+ * A block trace: the original content of a device, and all its events until its power was cut.
+ * Immutable.
  *
  * <p>A crash can happen before any event: {@code cut} is always the index of the first event after
  * the crash.
  */
-final class DeviceTape {
+final class BlockTrace {
   private final PagedImage base;
   private final List<DeviceEvent> events;
   private final int[] durable; // number of certainly durable events before each event
 
   /**
-   * Creates a tape. {@code base} must not change from now on, and the last event must be the cut.
+   * Creates a trace. {@code base} must not change from now on, and the last event must be the cut.
    */
-  DeviceTape(PagedImage base, List<DeviceEvent> events) {
+  BlockTrace(PagedImage base, List<DeviceEvent> events) {
     if (events.isEmpty() || !(events.getLast() instanceof DeviceEvent.Cut)) {
-      throw new IllegalArgumentException("a tape ends with a cut: events=" + events.size());
+      throw new IllegalArgumentException("a block trace ends with a cut: events=" + events.size());
     }
     this.base = base;
     this.events = List.copyOf(events);
@@ -53,7 +54,7 @@ final class DeviceTape {
     return pages * PagedImage.PAGE_BYTES + written;
   }
 
-  /** Returns how many events, from the first, a crash at {@code cut} can't undo. */
+  /** Returns the number of leading events that a crash at {@code cut} can't undo. */
   int durable(int cut) {
     return durable[cut];
   }
@@ -101,8 +102,8 @@ final class DeviceTape {
     return kept;
   }
 
-  /** Returns a tape with only what a crash depends on: the events {@code from} to {@code cut}. */
-  DeviceTape part(int from, int cut) {
+  /** Returns a trace with only what a crash depends on: the events {@code from} to {@code cut}. */
+  BlockTrace part(int from, int cut) {
     List<DeviceEvent> part = new ArrayList<>();
     for (DeviceEvent event : events.subList(from, cut)) {
       part.add(
@@ -111,14 +112,14 @@ final class DeviceTape {
               : event);
     }
     part.add(new DeviceEvent.Cut(atNs(cut)));
-    return new DeviceTape(new TapePlayer(this).medium(from), part);
+    return new BlockTrace(new TracePlayer(this).medium(from), part);
   }
 
   /**
    * Returns the same run on a device that completes flushes without effect from event {@code from}
    * on.
    */
-  DeviceTape lyingFrom(int from) {
+  BlockTrace lyingFrom(int from) {
     List<DeviceEvent> lies = new ArrayList<>();
     for (DeviceEvent event : events) {
       lies.add(
@@ -126,6 +127,6 @@ final class DeviceTape {
               ? new DeviceEvent.Flush(flush.atNs(), Math.min(flush.covered(), from))
               : event);
     }
-    return new DeviceTape(base, lies);
+    return new BlockTrace(base, lies);
   }
 }

@@ -10,13 +10,13 @@ import org.ackmark.bench.machine.device.FileSystemLike;
  *
  * @param folder folder for all mounts
  */
-record PowerRig(Recorder recorder, TestedFileSystem ground, RecoveryLanes lanes, Path folder)
+record PowerHarness(Recorder recorder, TestedFileSystem testedFs, RecoveryLanes lanes, Path folder)
     implements AutoCloseable {
-  static PowerRig open(FileSystemLike likeness, Path folder) throws IOException {
+  static PowerHarness open(FileSystemLike spec, Path folder) throws IOException {
     Recorder recorder = new Recorder(folder);
     try {
-      TestedFileSystem ground = TestedFileSystem.make(likeness, folder.resolve("empty"));
-      return new PowerRig(recorder, ground, new RecoveryLanes(ground, folder), folder);
+      TestedFileSystem testedFs = TestedFileSystem.make(spec, folder.resolve("empty"));
+      return new PowerHarness(recorder, testedFs, new RecoveryLanes(testedFs, folder), folder);
     } catch (IOException e) {
       recorder.close();
       throw e;

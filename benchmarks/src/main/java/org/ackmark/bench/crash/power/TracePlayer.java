@@ -4,31 +4,31 @@ import java.nio.ByteBuffer;
 import org.ackmark.bench.machine.device.PagedImage;
 
 /**
- * Builds crash states from a tape. This is cheap if they are requested in the order of their cuts.
+ * Builds crash states from a trace. This is cheap if they are requested in the order of their cuts.
  * Thread-safe.
  */
-final class TapePlayer {
-  private final DeviceTape tape;
+final class TracePlayer {
+  private final BlockTrace trace;
   private PagedImage medium;
   private int played; // number of events applied to the medium
 
-  TapePlayer(DeviceTape tape) {
-    this.tape = tape;
+  TracePlayer(BlockTrace trace) {
+    this.trace = trace;
     rewind();
   }
 
   private void rewind() {
-    medium = tape.base().copy();
+    medium = trace.base().copy();
     played = 0;
   }
 
-  /** Returns the device after the first {@code events}, if all were flushed. */
+  /** Returns the content of the device after the first {@code events}, as if all were flushed. */
   synchronized PagedImage medium(int events) {
     if (events < played) {
       rewind();
     }
     for (; played < events; played++) {
-      if (tape.events().get(played) instanceof DeviceEvent.Write write) {
+      if (trace.events().get(played) instanceof DeviceEvent.Write write) {
         apply(write, 0, write.lengthBytes(), medium);
       }
     }
@@ -37,8 +37,8 @@ final class TapePlayer {
 
   PagedImage image(CrashState state) {
     PagedImage image = medium(state.from());
-    for (Fragment kept : tape.kept(state)) {
-      apply(tape.write(kept.event()), kept.from(), kept.to(), image);
+    for (Fragment kept : trace.kept(state)) {
+      apply(trace.write(kept.event()), kept.from(), kept.to(), image);
     }
     return image;
   }

@@ -5,8 +5,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import org.ackmark.bench.crash.lab.CrashNotes;
-import org.ackmark.bench.crash.lab.Lab;
 import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.process.Folders;
 import org.ackmark.results.Cost;
@@ -17,27 +15,23 @@ import org.ackmark.results.Point;
 import org.ackmark.results.ThreadKind;
 
 /**
- * Measures what the commits of drivers cost in a real directory, without a crash. The time of a
- * commit is that from the arrival of the line {@code begin ID} to that of {@code ack ID}. So it
- * contains what the driver does between them, and some microseconds for the pipe.
+ * Measures the cost of a driver's commits in a real directory, without a crash. A commit lasts from
+ * the arrival of the line {@code begin ID} to that of {@code ack ID}. It therefore includes the
+ * driver's own work, and some microseconds for the pipe.
  *
  * @param folder folder for the files, which is created and finally deleted
- * @param timeNs time for each driver, from its first acknowledgement
+ * @param timeNs how long to measure, from the first acknowledgement
  */
-public record DriverCosts(Path folder, long timeNs) implements Lab<Driver> {
-  @Override
-  public void run(List<Driver> drivers, CrashNotes notebook)
-      throws IOException, InterruptedException {
-    for (Driver driver : drivers) {
-      try {
-        notebook.add(cost(driver));
-      } finally {
-        Folders.delete(folder);
-      }
+record CostTrial(Driver driver, Path folder, long timeNs) {
+  Observation run() throws IOException, InterruptedException {
+    try {
+      return measure();
+    } finally {
+      Folders.delete(folder);
     }
   }
 
-  private Observation cost(Driver driver) throws IOException, InterruptedException {
+  private Observation measure() throws IOException, InterruptedException {
     OperationHistory history =
         new OperationHistory(driver.prepare(Files.createDirectories(folder)));
     MeasuredDirectory.of(folder).settle(List.of(folder));
@@ -48,7 +42,7 @@ public record DriverCosts(Path folder, long timeNs) implements Lab<Driver> {
             "commit",
             driver.label(),
             driver.promise().guarantee(),
-            history.mostOpen(),
+            history.maxInFlight(),
             ThreadKind.PLATFORM,
             0,
             Parameters.none());

@@ -19,18 +19,20 @@ import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.sim.CrashClass;
 import org.ackmark.wal.sim.Operation;
 
-/** One log after another from given seeds, until one breaks its promise; on one thread. */
-public final class SeededLives {
+/**
+ * Tests one lifetime of a log for each given seed, until one breaks its promise. For one thread.
+ */
+public final class SeededLifetimes {
   private static final Map<CrashClass, String> DEATHS =
       Map.of(
           CrashClass.PROCESS, "process death",
           CrashClass.OS, "kernel death",
           CrashClass.POWER, "power loss");
 
-  /** What a log is caught by that fails though nothing has befallen it. */
+  /** The cause that is reported for a log that fails without a crash or a fault. */
   public static final String BY_ITSELF = "nothing";
 
-  /** A life that is aimed at a failure needs only the records around it. */
+  /** A lifetime that aims at a failure needs only the records around it. */
   private static final int AIMED_SHORTER = 4;
 
   private final TestedLog subject;
@@ -39,25 +41,25 @@ public final class SeededLives {
   private final int shorter;
 
   /**
-   * What a log did not survive.
+   * A failure of a log.
    *
-   * @param by what had happened to it
-   * @param how what was wrong then
-   * @param seed of that life
+   * @param by the event that it did not survive
+   * @param how the failure
+   * @param seed seed of that lifetime
    */
   public record Caught(String by, String how, long seed) {}
 
-  /** Of a variant; {@code folder}, which need not exist, gets the states that failed. */
-  public SeededLives(Variant variant, Path folder) {
+  /** Tests a variant. Failing states are stored in {@code folder}, which need not exist. */
+  public SeededLifetimes(Variant variant, Path folder) {
     this(variant, folder, new FailurePlaces(), 1);
   }
 
-  /** As the other, but the device fails only in that kind of operation below that method. */
-  public SeededLives(Variant variant, Path folder, Operation.Kind kind, String caller) {
+  /** Tests a variant whose device fails only in one kind of operation below one method. */
+  public SeededLifetimes(Variant variant, Path folder, Operation.Kind kind, String caller) {
     this(variant, folder, FailurePlaces.only(kind, caller), AIMED_SHORTER);
   }
 
-  private SeededLives(Variant variant, Path folder, FailurePlaces places, int shorter) {
+  private SeededLifetimes(Variant variant, Path folder, FailurePlaces places, int shorter) {
     this.shorter = shorter;
     this.places = places;
     this.subject = SimulatedLab.small(TestedLog.of(WalOptions.of(variant)));
@@ -65,13 +67,13 @@ public final class SeededLives {
   }
 
   /**
-   * Lives one life of each seed; empty when all kept their promise. One that fails by itself, as
-   * the log has noticed its own bug, is not the end: a crash may show what that does.
+   * Runs one lifetime for each seed; empty if all kept their promise. It continues after a log that
+   * noticed its own bug, because a crash may show the bug's effect.
    */
-  public Optional<Caught> live(LongStream seeds) throws InterruptedException {
+  public Optional<Caught> run(LongStream seeds) throws InterruptedException {
     Optional<Caught> byItself = Optional.empty();
     for (PrimitiveIterator.OfLong next = seeds.iterator(); next.hasNext(); ) {
-      for (Caught each : live(next.nextLong())) {
+      for (Caught each : run(next.nextLong())) {
         if (!each.by.equals(BY_ITSELF)) {
           return Optional.of(each);
         }
@@ -81,10 +83,10 @@ public final class SeededLives {
     return byItself;
   }
 
-  private List<Caught> live(long seed) throws InterruptedException {
+  private List<Caught> run(long seed) throws InterruptedException {
     Failures failures = new Failures(folder);
-    StateJudge inquest = new StateJudge(subject, new CrashTally(), failures);
-    new LogLifetime(subject, this::sizes, places, inquest, seed, false).live();
+    StateChecker checker = new StateChecker(subject, new CrashTally(), failures);
+    new LogLifetime(subject, this::sizes, places, checker, seed, false).run();
     try {
       return failures.kept().stream().map(state -> caught(state, seed)).toList();
     } catch (IOException e) {
@@ -98,7 +100,7 @@ public final class SeededLives {
         usual.valueBytes(),
         usual.largeBytes(),
         usual.segmentBytes(),
-        usual.chapters(),
+        usual.incarnations(),
         usual.records() / shorter,
         usual.shortened(),
         usual.rarer());
@@ -108,7 +110,7 @@ public final class SeededLives {
     String by =
         state.found().contains("was damaged")
             ? "damaged bit"
-            : state.found().contains("for ever") // callers wait, or it closes
+            : state.found().contains("for ever") // callers are waiting, or the log is closing
                 ? "callers who wait"
                 : state.found().contains("gave up by itself")
                     ? BY_ITSELF

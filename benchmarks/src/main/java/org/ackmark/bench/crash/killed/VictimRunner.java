@@ -1,0 +1,149 @@
+package org.ackmark.bench.crash.killed;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.ackmark.bench.crash.lab.RecoveryFinding;
+import org.ackmark.bench.crash.lab.RecoveryFinding.ContentFault;
+import org.ackmark.bench.crash.lab.TestedLog;
+
+/**
+ * Writes to a log in victim processes, for a lab that causes a crash of its own while they write.
+ * The victims have the highest priority, which needs root. For one thread.
+ */
+public final class VictimRunner implements AutoCloseable {
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
+  private static final int POLL_INTERVAL_MS = 2;
+
+  /**
+   * The writes of one run.
+   *
+   * @param records number of records that each process acknowledges
+   * @param incarnations number of successive processes; each recovers what the one before left
+   * @param outstanding largest number of records that wait for their acknowledgement
+   * @param snapshotEvery number of records between snapshots; 0 for none
+   * @param paceNs shortest time between two writes
+   */
+  public record Load(
+      long records, int incarnations, int outstanding, long snapshotEvery, long paceNs) {}
+
+  /** Causes the lab's crash. */
+  @FunctionalInterface
+  public interface Crash {
+    void cause() throws IOException, InterruptedException;
+  }
+
+  /** Thrown if a log fails, or can't be opened, on a working device. This is a finding. */
+  public static final class LogFailedException extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    private final String label;
+
+    private LogFailedException(TestedLog log, String why) {
+      super(why);
+      this.label = log.label();
+    }
+
+    public String label() {
+      return label;
+    }
+
+    /** Returns the failure as the finding of a log that refused to open. */
+    public RecoveryFinding found() {
+      return new RecoveryFinding(0, ContentFault.REFUSED, getMessage(), 0);
+    }
+  }
+
+  private final Path folder;
+  private int started;
+  private VictimProcess next; // starts while the states of the last run are examined
+
+  /** Starts the first victim. The error output of all victims goes to files in {@code folder}. */
+  public VictimRunner(Path folder) throws IOException {
+    this.folder = folder;
+    this.next = start();
+  }
+
+  private VictimProcess start() throws IOException {
+    return VictimProcess.startPreferred(folder.resolve("victim-" + ++started + ".txt"));
+  }
+
+  private VictimProcess take() throws IOException {
+    VictimProcess ready = next;
+    next = start();
+    return ready;
+  }
+
+  /**
+   * Writes the load, and causes the crash while the last process is still writing. Blocks until all
+   * processes are killed.
+   *
+   * @param acks provides the script, and receives the acknowledgements
+   * @param mayFail whether a failure of the log is expected, as on a nearly full disk
+   * @return the {@link System#nanoTime} just before the crash
+   * @throws LogFailedException if the log failed unexpectedly, or timed out
+   */
+  public long run(
+      TestedLog log,
+      Path directory,
+      AcknowledgementTimes acks,
+      Load load,
+      boolean mayFail,
+      Crash crash)
+      throws IOException, InterruptedException {
+    long crashNs = 0;
+    for (int incarnation = 1; incarnation <= load.incarnations(); incarnation++) {
+      try (VictimProcess victim = take()) {
+        victim.serve(task(log, directory, acks, load), acks);
+        if (!awaitRecords(log, acks, incarnation, load.records()) && !mayFail) {
+          throw new LogFailedException(
+              log, "it failed on a working device: " + acks.failure().orElseThrow());
+        }
+        if (incarnation == load.incarnations()) {
+          crashNs = System.nanoTime();
+          crash.cause();
+        }
+        victim.kill();
+      }
+    }
+    return crashNs;
+  }
+
+  private static VictimTask task(
+      TestedLog log, Path directory, AcknowledgementTimes acks, Load load) {
+    return new VictimTask(
+        directory.toString(),
+        log,
+        acks.script(),
+        load.outstanding(),
+        load.snapshotEvery(),
+        null,
+        load.paceNs(),
+        false);
+  }
+
+  /** Blocks until an incarnation has acknowledged the records. Returns false if it failed first. */
+  private static boolean awaitRecords(
+      TestedLog log, AcknowledgementTimes acks, int incarnation, long records)
+      throws LogFailedException, InterruptedException {
+    long deadline = System.nanoTime() + TIMEOUT.toNanos();
+    while (acks.count() < incarnation || acks.acknowledgedInLast() < records) {
+      if (acks.failure().isPresent()) {
+        return false;
+      }
+      if (System.nanoTime() - deadline > 0) {
+        throw new LogFailedException(
+            log,
+            "it acknowledged only %s records in %s s"
+                .formatted(acks.acknowledgedInLast(), TIMEOUT.toSeconds()));
+      }
+      Thread.sleep(POLL_INTERVAL_MS);
+    }
+    return true;
+  }
+
+  @Override
+  public void close() {
+    next.close();
+  }
+}
