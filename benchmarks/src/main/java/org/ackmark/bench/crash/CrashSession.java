@@ -14,12 +14,10 @@ import org.ackmark.bench.session.ExperimentEnd;
 import org.ackmark.bench.session.RecordedSession;
 import org.ackmark.bench.session.Recording;
 import org.ackmark.bench.session.RunConsole;
-import org.ackmark.results.Parameters;
 import org.ackmark.results.Run;
 import org.ackmark.results.RunStatus;
 import org.ackmark.results.crash.CrashResult;
 import org.ackmark.results.crash.CrashRow;
-import org.ackmark.results.environment.Kernel;
 import org.ackmark.results.files.RunDirectory;
 
 /** Runs the labs one after another, and stores their results. For one thread, once. */
@@ -130,17 +128,7 @@ final class CrashSession implements Experiment {
   }
 
   private CrashResult keep(Run run) {
-    Kernel kernel = recording.environment().kernel();
-    CrashResult result =
-        CrashResult.of(
-            run,
-            kernel.name() + " " + kernel.release(),
-            run.endedAt(),
-            Parameters.none(),
-            notes.rows(),
-            notes.controls(),
-            notes.failures(),
-            notes.costs());
+    CrashResult result = notes.result(run, recording.environment().kernel(), run.endedAt());
     CrashResult.write(recording.results(), List.of(result));
     return result;
   }

@@ -18,7 +18,7 @@ import org.ackmark.results.Quantities;
  * @param slow the commits beyond each percentile that had enough values, and the slowest one
  */
 record LoadEvidence(
-    MachineUse machine, WatchedDisk.Calls calls, Map<Slo.Figure, SlowCommits> slow) {
+    MachineUse machine, WatchedDisk.Calls calls, Map<Slo.Statistic, SlowCommits> slow) {
   /** Without an objective that asks for less, shorter response times count as quick. */
   private static final long QUICK_NS = 2_000_000;
 
@@ -36,16 +36,16 @@ record LoadEvidence(
    * objective, or else that of the p99; of the median if there are too few values for a p99.
    */
   Limit ofResponse(LogUse log, Latency response, Optional<Slo> slo) {
-    Optional<Slo.Figure> broken =
+    Optional<Slo.Statistic> broken =
         slo.stream()
             .flatMap(bounds -> bounds.terms().stream())
             .filter(term -> term.outcome(response) == Outcome.NOT_MET)
-            .map(Slo.Term::figure)
+            .map(Slo.Term::statistic)
             .min(Comparator.naturalOrder());
-    Slo.Figure metric =
+    Slo.Statistic metric =
         broken
             .filter(slow::containsKey)
-            .orElse(slow.containsKey(Slo.Figure.P99) ? Slo.Figure.P99 : Slo.Figure.P50);
+            .orElse(slow.containsKey(Slo.Statistic.P99) ? Slo.Statistic.P99 : Slo.Statistic.P50);
     SlowCommits commits = slow.get(metric);
     if (commits == null || commits.count() == 0) {
       return new Limit(
@@ -59,7 +59,7 @@ record LoadEvidence(
               .formatted(metric.label(), Quantities.time(metric.of(response)));
       return new Limit(Limit.Cause.NONE, evidence, null);
     }
-    SlowCommits slowerHalf = slow.getOrDefault(Slo.Figure.P50, commits);
+    SlowCommits slowerHalf = slow.getOrDefault(Slo.Statistic.P50, commits);
     boolean hasTail = commits.fromNs() >= MIN_TAIL_FACTOR * slowerHalf.fromNs();
     return machine.limitOfSlowCommits(log, hasTail ? commits : slowerHalf);
   }

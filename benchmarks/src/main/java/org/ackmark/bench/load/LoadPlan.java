@@ -250,7 +250,7 @@ public record LoadPlan(
 
   /** Returns how long to measure a rate: longer than asked if the objective needs more values. */
   long windowNs(long ratePerSecond) {
-    long values = slo.map(Slo::leastCount).orElse(0L);
+    long values = slo.map(Slo::minCount).orElse(0L);
     long neededNs = (long) (1.1e9 * values / ratePerSecond);
     return Math.clamp(neededNs, windowNs, MAX_WINDOWS * windowNs);
   }

@@ -110,9 +110,9 @@ final class Measurement {
     LatencyHistogram service = LatencyInterval.merged(intervals, Timing.SERVICE);
     LatencyHistogram response = LatencyInterval.merged(intervals, Timing.RESPONSE);
 
-    Map<Slo.Figure, SlowCommits> slow =
+    Map<Slo.Statistic, SlowCommits> slow =
         slow(seen, disk, inFlight.slowest().spans(), response.latency());
-    Map<String, Long> counts = counts(slow.get(Slo.Figure.P999));
+    Map<String, Long> counts = counts(slow.get(Slo.Statistic.P999));
     loop.lateness().quantileNs(Quantile.P99).ifPresent(ns -> counts.put("lateSendP99Ns", ns));
     counts.put("clampedValues", service.clampedCount() + response.clampedCount());
     counts.put("blockedSends", inFlight.blockedSends());
@@ -146,11 +146,11 @@ final class Measurement {
   }
 
   /** Returns what the commits beyond each percentile waited for, where there are enough values. */
-  private static Map<Slo.Figure, SlowCommits> slow(
+  private static Map<Slo.Statistic, SlowCommits> slow(
       MachineWatch.Seen seen, WatchedDisk disk, List<Span> slowest, Latency response) {
     long maxNs = slowest.stream().mapToLong(Span::lengthNs).max().orElse(0);
-    Map<Slo.Figure, SlowCommits> slow = new EnumMap<>(Slo.Figure.class);
-    for (Slo.Figure metric : Slo.Figure.values()) {
+    Map<Slo.Statistic, SlowCommits> slow = new EnumMap<>(Slo.Statistic.class);
+    for (Slo.Statistic metric : Slo.Statistic.values()) {
       Long fromNs = metric.of(response);
       if (fromNs != null) { // a histogram rounds up
         slow.put(

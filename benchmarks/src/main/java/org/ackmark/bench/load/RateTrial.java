@@ -93,13 +93,13 @@ public record RateTrial(Observation observation, boolean disturbed) {
   private String terms(Slo slo) {
     StringBuilder text = new StringBuilder();
     for (Slo.Term term : slo.terms()) {
-      Long ns = term.figure().of(response());
+      Long ns = term.statistic().of(response());
       boolean met = term.outcome(response()) == Outcome.MET;
       String sign = met ? term.sign() : term.inclusive() ? ">" : ">=";
-      text.append(text.isEmpty() ? "" : ", ").append(term.figure().label()).append(' ');
+      text.append(text.isEmpty() ? "" : ", ").append(term.statistic().label()).append(' ');
       text.append(
           ns == null
-              ? "needs " + Quantities.number(term.figure().leastCount()) + " values"
+              ? "needs " + Quantities.number(term.statistic().minCount()) + " values"
               : "%s %s %s"
                   .formatted(Quantities.time(ns), sign, Quantities.exactTime(term.limitNs())));
     }

@@ -22,7 +22,7 @@ import org.ackmark.wal.WalOptions;
  * crash. Immutable.
  *
  * @param ratePerSecond the rate to sustain; empty for the highest that the bounds allow
- * @param mostLost the tolerated loss of acknowledged writes in such a crash
+ * @param maxLoss the tolerated loss of acknowledged writes in such a crash
  * @param crash the worst crash to consider
  * @param replicas the machines on which the log is kept; empty for one
  * @param recoverWithinNs the longest recovery time; empty for no limit
@@ -30,7 +30,7 @@ import org.ackmark.wal.WalOptions;
 public record Requirement(
     Optional<Slo> slo,
     OptionalLong ratePerSecond,
-    LossBound mostLost,
+    LossBound maxLoss,
     CrashKind crash,
     Optional<ReplicaTerms> replicas,
     OptionalLong recoverWithinNs) {
@@ -109,19 +109,19 @@ public record Requirement(
 
   /** Returns the tolerated loss as {@link #parseLoss} reads it. */
   private String lossText() {
-    if (mostLost.isNothing() || !mostLost.isLimited()) {
-      return mostLost.brief();
+    if (maxLoss.isNothing() || !maxLoss.isLimited()) {
+      return maxLoss.brief();
     }
     return Stream.of(
-            Optional.ofNullable(mostLost.nsOrNull()).map(Quantity::ofNs),
-            Optional.ofNullable(mostLost.bytesOrNull()).map(Quantity::ofBytes))
+            Optional.ofNullable(maxLoss.nsOrNull()).map(Quantity::ofNs),
+            Optional.ofNullable(maxLoss.bytesOrNull()).map(Quantity::ofBytes))
         .flatMap(Optional::stream)
         .collect(Collectors.joining(" and "));
   }
 
   /** Returns whether a log with these options promises to lose no more than is tolerated. */
   public boolean isPromisedBy(WalOptions options) {
-    return LogSpec.of(options).mayLose(crash.crashClass()).within(mostLost);
+    return LogSpec.of(options).mayLose(crash.crashClass()).within(maxLoss);
   }
 
   /** Describes the crash as a clause, to follow "when". */

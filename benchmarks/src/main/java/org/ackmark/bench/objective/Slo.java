@@ -24,7 +24,7 @@ public record Slo(List<Term> terms) {
   private static final Pattern TERM = Pattern.compile("\\s*([A-Za-z0-9.]*)\\s*<(=?)\\s*(.*?)\\s*");
 
   /** The statistic of a latency distribution that a term bounds. */
-  public enum Figure {
+  public enum Statistic {
     P50("p50", Quantile.P50),
     P99("p99", Quantile.P99),
     P999("p99.9", Quantile.P999),
@@ -33,7 +33,7 @@ public record Slo(List<Term> terms) {
     private final String label;
     private final Quantile quantile; // null for the maximum
 
-    Figure(String label, Quantile quantile) {
+    Statistic(String label, Quantile quantile) {
       this.label = label;
       this.quantile = quantile;
     }
@@ -42,7 +42,7 @@ public record Slo(List<Term> terms) {
       return label;
     }
 
-    public long leastCount() {
+    public long minCount() {
       return quantile == null ? 1 : quantile.minCount();
     }
 
@@ -57,28 +57,28 @@ public record Slo(List<Term> terms) {
     }
 
     private static List<String> labels() {
-      return Arrays.stream(values()).map(Figure::label).toList();
+      return Arrays.stream(values()).map(Statistic::label).toList();
     }
 
-    private static Optional<Figure> labelled(String label) {
+    private static Optional<Statistic> labelled(String label) {
       return Arrays.stream(values()).filter(f -> f.label.equals(label)).findFirst();
     }
   }
 
   /** An upper bound, which is itself allowed if {@code inclusive}. */
-  public record Term(Figure figure, long limitNs, boolean inclusive) {
+  public record Term(Statistic statistic, long limitNs, boolean inclusive) {
     /**
      * Returns whether the bound holds. If there are too few samples for the statistic, a lower one
      * that already exceeds the bound decides.
      */
     public Outcome outcome(Latency response) {
-      Long ns = figure.of(response);
+      Long ns = statistic.of(response);
       if (ns != null) {
         return allows(ns) ? Outcome.MET : Outcome.NOT_MET;
       }
       boolean surelyLonger =
-          Arrays.stream(Figure.values())
-              .filter(lower -> lower.compareTo(figure) < 0)
+          Arrays.stream(Statistic.values())
+              .filter(lower -> lower.compareTo(statistic) < 0)
               .map(lower -> lower.of(response))
               .anyMatch(known -> known != null && !allows(known));
       return surelyLonger ? Outcome.NOT_MET : Outcome.INCONCLUSIVE;
@@ -90,7 +90,7 @@ public record Slo(List<Term> terms) {
 
     @Override
     public String toString() {
-      return figure.label() + sign() + Quantity.ofNs(limitNs);
+      return statistic.label() + sign() + Quantity.ofNs(limitNs);
     }
 
     public String sign() {
@@ -119,15 +119,15 @@ public record Slo(List<Term> terms) {
           "must be bounds such as p99<2ms, separated by commas, not '" + text.strip() + "'");
     }
     String name = matcher.group(1);
-    Figure figure =
-        Figure.labelled(name)
+    Statistic statistic =
+        Statistic.labelled(name)
             .orElseThrow(() ->
                 new IllegalArgumentException(
-                    "can't bound '" + name + "'; " + NearestName.hint(name, Figure.labels())));
-    return new Term(figure, limitNs(figure, matcher.group(3)), !matcher.group(2).isEmpty());
+                    "can't bound '" + name + "'; " + NearestName.hint(name, Statistic.labels())));
+    return new Term(statistic, limitNs(statistic, matcher.group(3)), !matcher.group(2).isEmpty());
   }
 
-  private static long limitNs(Figure figure, String text) {
+  private static long limitNs(Statistic statistic, String text) {
     try {
       long ns = Quantity.ns(text);
       if (ns > 0) {
@@ -135,17 +135,18 @@ public record Slo(List<Term> terms) {
       }
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(
-          "has a bound of " + figure.label() + " that " + e.getMessage(), e);
+          "has a bound of " + statistic.label() + " that " + e.getMessage(), e);
     }
-    throw new IllegalArgumentException("has a bound of " + figure.label() + " that must not be 0");
+    throw new IllegalArgumentException(
+        "has a bound of " + statistic.label() + " that must not be 0");
   }
 
   public Outcome outcome(Latency response) {
     return Outcome.ofAll(terms.stream().map(term -> term.outcome(response)));
   }
 
-  public long leastCount() {
-    return terms.stream().mapToLong(term -> term.figure().leastCount()).max().orElse(1);
+  public long minCount() {
+    return terms.stream().mapToLong(term -> term.statistic().minCount()).max().orElse(1);
   }
 
   @Override

@@ -12,14 +12,11 @@ import org.ackmark.bench.crash.simulated.SimulatedLab;
 import org.ackmark.bench.session.KnownLosses;
 import org.ackmark.bench.session.Recording;
 import org.ackmark.bench.session.RunConsole;
-import org.ackmark.results.Parameters;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.crash.CrashArchive;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashResult;
-import org.ackmark.results.crash.CrashRow;
 import org.ackmark.results.crash.LogInRun;
-import org.ackmark.results.environment.Kernel;
 
 /**
  * Simulates power cuts for the variants of a run, so that each cost has a loss beside it. A log
@@ -93,22 +90,12 @@ final class PowerCuts {
 
   /** Leaves out the log that was interrupted, so that a resumed run gives it its whole time. */
   private void store(CrashNotes findings) {
-    List<CrashRow> rows = new ArrayList<>(findings.rows());
-    rows.removeAll(findings.cutShort());
-    if (rows.isEmpty()) {
-      return;
-    }
-    Kernel kernel = recording.environment().kernel();
-    CrashResult result =
-        CrashResult.of(
-            recording.run(),
-            kernel.name() + " " + kernel.release(),
-            Instant.now(),
-            Parameters.none(),
-            rows,
-            findings.controls(),
-            findings.failures().stream().filter(it -> rows.stream().anyMatch(it::of)).toList(),
-            List.of());
+    findings
+        .confirmedResult(recording.run(), recording.environment().kernel(), Instant.now())
+        .ifPresent(this::store);
+  }
+
+  private void store(CrashResult result) {
     KnownLosses.addOwn(recording.results(), result);
     result.rows().stream()
         .filter(row -> !row.hasVerdict())

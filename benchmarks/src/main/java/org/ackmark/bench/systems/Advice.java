@@ -34,7 +34,7 @@ record Advice(StorageSystem system, List<Judged> judged, int left) {
     List<Judged> judged =
         system.settings().stream()
             .filter(DurabilitySetting::advisable)
-            .filter(each -> each.loses().bound(asked.crash()).within(asked.mostLost()))
+            .filter(each -> each.loses().bound(asked.crash()).within(asked.maxLoss()))
             .map(each -> judged(each, asked, here.get(each.variant())))
             .sorted(
                 Comparator.comparing(Judged::outcome)

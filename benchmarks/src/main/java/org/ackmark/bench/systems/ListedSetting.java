@@ -15,7 +15,6 @@ import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.process.Checkout;
 import org.ackmark.bench.process.Tool;
 import org.ackmark.bench.process.ToolException;
-import org.ackmark.bench.subject.CodeVersion;
 import org.ackmark.bench.subject.Logs;
 import org.ackmark.results.systems.DocumentedLoss;
 import org.ackmark.results.systems.Setup;
@@ -127,11 +126,10 @@ record ListedSetting(
   /** Returns the version of the system here; empty if it is not installed. */
   Optional<String> version() throws IOException, InterruptedException {
     if (kind == Kind.LOG) {
-      return Logs.foreign(command)
-          .map(log -> log.version().orElseGet(() -> CodeVersion.of(log.getClass())));
+      return Logs.foreign(command).map(log -> log.version().orElseGet(this::codeVersion));
     }
     if (kind == Kind.VARIANT) {
-      return Optional.of(CodeVersion.ofLog());
+      return Optional.of(codeVersion());
     }
     try {
       Matcher version =
@@ -143,5 +141,9 @@ record ListedSetting(
       }
       throw e;
     }
+  }
+
+  private String codeVersion() {
+    return subject().log().codeVersion();
   }
 }

@@ -20,22 +20,22 @@ final class Blocks {
   private Blocks() {}
 
   /** Returns the centre of a metric; very large if most loads failed. */
-  static long centerNs(List<SettingLoad> blocks, Slo.Figure metric) {
+  static long centerNs(List<SettingLoad> blocks, Slo.Statistic metric) {
     return Math.round(Math.exp(SignedRank.center(logs(blocks, metric))));
   }
 
-  static Interval intervalNs(List<SettingLoad> blocks, Slo.Figure metric) {
+  static Interval intervalNs(List<SettingLoad> blocks, Slo.Statistic metric) {
     Interval logs = SignedRank.centerInterval(logs(blocks, metric), CONFIDENCE);
     return new Interval(Math.exp(logs.low()), Math.exp(logs.high()));
   }
 
-  private static double[] logs(List<SettingLoad> blocks, Slo.Figure metric) {
+  private static double[] logs(List<SettingLoad> blocks, Slo.Statistic metric) {
     return values(blocks, block -> Math.log((double) Math.max(1, block.ns(metric))));
   }
 
   /** Returns whether a bound holds; inconclusive if the interval includes it. */
   static Outcome outcome(List<SettingLoad> blocks, Slo.Term term) {
-    Interval ns = intervalNs(blocks, term.figure());
+    Interval ns = intervalNs(blocks, term.statistic());
     if (ns.high() < term.limitNs()) {
       return Outcome.MET;
     }

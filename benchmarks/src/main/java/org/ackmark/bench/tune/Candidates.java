@@ -172,7 +172,7 @@ record Candidates(
     List<Candidate> all = new ArrayList<>();
     inUse.ifPresent(options -> all.add(Candidate.of(options, true, Optional.empty())));
     for (Variant variant : VARIANTS) {
-      all.add(Candidate.of(fitted(variant, requirement.mostLost())));
+      all.add(Candidate.of(fitted(variant, requirement.maxLoss())));
     }
     return all;
   }
@@ -198,7 +198,7 @@ record Candidates(
   }
 
   private static boolean losesSome(Requirement requirement) {
-    return !requirement.mostLost().equals(LossBound.NOTHING);
+    return !requirement.maxLoss().equals(LossBound.NOTHING);
   }
 
   /** Returns why the setting needs no trial; null if it needs one. */
@@ -207,7 +207,7 @@ record Candidates(
       return "never recommended: it exists only for comparison";
     }
     LossBound promised = candidate.promisedLoss(requirement);
-    if (!promised.within(requirement.mostLost())) {
+    if (!promised.within(requirement.maxLoss())) {
       return "may lose " + promised.inWords() + " when " + requirement.happens();
     }
     if (candidate.isForeign()) {

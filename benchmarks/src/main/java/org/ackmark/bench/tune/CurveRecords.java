@@ -71,8 +71,8 @@ record CurveRecords(TrialTable table, Candidate chosen) {
     return new KnobCurve.Point(
         label,
         value,
-        table.ns(candidate, Slo.Figure.P50),
-        table.ns(candidate, Slo.Figure.P99),
+        table.ns(candidate, Slo.Statistic.P50),
+        table.ns(candidate, Slo.Statistic.P99),
         trials.size(),
         trials.stream().anyMatch(SettingLoad::held),
         candidate.equals(chosen));

@@ -129,7 +129,7 @@ final class KnobSearch {
     Candidate rival =
         table.ranking().stream().filter(c -> !c.equals(other)).findFirst().orElse(other);
     if (table.score(other) > table.score(rival) + CLOSE
-        && table.ns(other, Slo.Figure.P50) < table.ns(rival, Slo.Figure.P50)) {
+        && table.ns(other, Slo.Statistic.P50) < table.ns(rival, Slo.Statistic.P50)) {
       load(other); // a better median with a far worse tail may be a stall of the machine
     }
     double lead = table.score(rival) - table.bestScore(other);
@@ -148,12 +148,12 @@ final class KnobSearch {
     return candidate.log().level() == Level.SYNCED
         && leader.log().level() != Level.SYNCED
         && table.of(leader).stream().anyMatch(SettingLoad::held)
-        && table.ns(leader, Slo.Figure.P99) < space.facts().syncNs();
+        && table.ns(leader, Slo.Statistic.P99) < space.facts().syncNs();
   }
 
   /** A delay that is longer than the leader's p99 can't lower it. */
   private boolean canWin(Candidate candidate) {
-    return candidate.options().groupDelayNs() < table.ns(leader(), Slo.Figure.P99);
+    return candidate.options().groupDelayNs() < table.ns(leader(), Slo.Statistic.P99);
   }
 
   private void refine() throws IOException, InterruptedException {

@@ -15,13 +15,11 @@ import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.crash.simulated.SimulatedLab;
 import org.ackmark.bench.process.Checkout;
 import org.ackmark.bench.session.Recording;
-import org.ackmark.results.Parameters;
 import org.ackmark.results.crash.CrashArchive;
 import org.ackmark.results.crash.CrashResult;
 import org.ackmark.results.crash.CrashedLog;
 import org.ackmark.results.crash.LogInRun;
 import org.ackmark.results.crash.Losses;
-import org.ackmark.results.environment.Environment;
 
 /**
  * Compares the guarantees of settings with their losses in crashes. Uses the newest crash run that
@@ -85,15 +83,6 @@ final class LossCheck {
     new SimulatedLab(recording.run().seed(), StateBudget.ofTime(SIMULATED_NS), failed)
         .run(candidates.stream().map(each -> TestedLog.of(each.options())).toList(), findings);
     recording.throwIfStopped();
-    Environment environment = recording.environment();
-    return CrashResult.of(
-        recording.run(),
-        environment.kernel().name() + " " + environment.kernel().release(),
-        Instant.now(),
-        Parameters.none(),
-        findings.rows(),
-        findings.controls(),
-        findings.failures(),
-        List.of());
+    return findings.result(recording.run(), recording.environment().kernel(), Instant.now());
   }
 }

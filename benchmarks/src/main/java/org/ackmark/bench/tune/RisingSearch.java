@@ -113,7 +113,7 @@ final class RisingSearch {
     }
     double margin =
         slo.terms().stream()
-            .mapToDouble(term -> Math.log((double) term.limitNs() / trial.ns(term.figure())))
+            .mapToDouble(term -> Math.log((double) term.limitNs() / trial.ns(term.statistic())))
             .min()
             .orElseThrow();
     return Math.clamp(1 / (1 + Math.exp(-margin / SPREAD)), 1 - MAX_PROBABILITY, MAX_PROBABILITY);

@@ -74,8 +74,8 @@ record SettingLoad(
   }
 
   /** Returns a percentile. With too few values for it, the maximum is its upper bound. */
-  long ns(Slo.Figure metric) {
-    return Arrays.stream(Slo.Figure.values())
+  long ns(Slo.Statistic metric) {
+    return Arrays.stream(Slo.Statistic.values())
         .filter(each -> each.compareTo(metric) >= 0)
         .map(each -> each.of(response))
         .filter(Objects::nonNull)
@@ -85,6 +85,6 @@ record SettingLoad(
 
   /** Returns the metric by which settings are ranked. */
   long p99Ns() {
-    return ns(Slo.Figure.P99);
+    return ns(Slo.Statistic.P99);
   }
 }

@@ -66,7 +66,7 @@ record TimeBudget(Requirement requirement, long budgetNs) {
     long blockNs = Math.clamp(budgetNs / WINDOWS_PER_BUDGET, MIN_WINDOW_NS, MAX_WINDOW_NS);
     long usualNs = stage == Stage.VERIFICATION ? blockNs : Math.max(MIN_WINDOW_NS, blockNs / 2);
     long values =
-        Math.max(Quantile.P99.minCount(), requirement.slo().map(Slo::leastCount).orElse(0L));
+        Math.max(Quantile.P99.minCount(), requirement.slo().map(Slo::minCount).orElse(0L));
     long neededNs =
         (long) (1e9 * (values + DEVIATIONS * Math.sqrt((double) values)) / ratePerSecond);
     boolean asked = requirement.ratePerSecond().isPresent();

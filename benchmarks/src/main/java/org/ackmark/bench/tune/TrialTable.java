@@ -77,7 +77,7 @@ final class TrialTable {
     return of(candidate).stream().mapToDouble(this::score).min().orElseThrow();
   }
 
-  long ns(Candidate candidate, Slo.Figure metric) {
+  long ns(Candidate candidate, Slo.Statistic metric) {
     return Blocks.centerNs(of(candidate), metric);
   }
 
@@ -85,8 +85,8 @@ final class TrialTable {
     double excess =
         space.requirement().slo().stream()
             .flatMap(slo -> slo.terms().stream())
-            .filter(term -> term.figure() != Slo.Figure.P99)
-            .mapToDouble(term -> Math.log((double) trial.ns(term.figure()) / term.limitNs()))
+            .filter(term -> term.statistic() != Slo.Statistic.P99)
+            .mapToDouble(term -> Math.log((double) trial.ns(term.statistic()) / term.limitNs()))
             .max()
             .orElse(-1);
     return Math.log((double) Math.max(1, trial.p99Ns()))
@@ -147,6 +147,6 @@ final class TrialTable {
     List<SettingLoad> its = of(candidate);
     return its.stream().noneMatch(SettingLoad::held)
         ? new RuledOut(candidate, its.getLast().problem(), null)
-        : new RuledOut(candidate, "slower in the search", ns(candidate, Slo.Figure.P99));
+        : new RuledOut(candidate, "slower in the search", ns(candidate, Slo.Statistic.P99));
   }
 }

@@ -61,7 +61,7 @@ final class TuneRecords {
                     looser.trial().ratePerSecond(),
                     looser.trial().response().p99Ns(),
                     null)));
-    LossBound lost = requirement.mostLost();
+    LossBound lost = requirement.maxLoss();
     return new TuneResult(
         requirement.toString(),
         outcome,
@@ -101,7 +101,7 @@ final class TuneRecords {
   private Optional<Slo.Term> p99Limit() {
     return requirement.slo().stream()
         .flatMap(slo -> slo.terms().stream())
-        .filter(term -> term.figure() == Slo.Figure.P99)
+        .filter(term -> term.statistic() == Slo.Statistic.P99)
         .findFirst();
   }
 
@@ -216,8 +216,8 @@ final class TuneRecords {
 
   /** An interval shrinks with the root of the blocks; it must end before the limit. */
   private static long neededBlocks(VerifiedSetting best, Slo.Term term) {
-    Interval ns = Blocks.intervalNs(best.blocks(), term.figure());
-    double centre = Math.log((double) Blocks.centerNs(best.blocks(), term.figure()));
+    Interval ns = Blocks.intervalNs(best.blocks(), term.statistic());
+    double centre = Math.log((double) Blocks.centerNs(best.blocks(), term.statistic()));
     double half = Math.log(ns.high() / ns.low()) / 2;
     double distance = Math.abs(Math.log((double) term.limitNs()) - centre);
     double times = distance == 0 ? MAX_BLOCKS : Math.pow(half / distance, 2);

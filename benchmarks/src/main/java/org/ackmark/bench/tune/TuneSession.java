@@ -134,7 +134,7 @@ final class TuneSession implements Experiment {
   static void requireDurableSyncs(Requirement requirement, List<Finding> findings) {
     boolean matters =
         requirement.crash() == CrashKind.POWER
-            && !requirement.mostLost().equals(LossBound.ANYTHING)
+            && !requirement.maxLoss().equals(LossBound.ANYTHING)
             && requirement.replicas().filter(on -> on.failures() == Failures.ONE).isEmpty();
     Optional<Finding> ignored = Finding.ofIgnoredSyncs(findings).filter(finding -> matters);
     if (ignored.isPresent()) {

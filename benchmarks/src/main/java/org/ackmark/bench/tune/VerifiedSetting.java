@@ -53,7 +53,8 @@ record VerifiedSetting(
     double share =
         slo.stream()
             .flatMap(s -> s.terms().stream())
-            .mapToDouble(term -> (double) Blocks.centerNs(blocks, term.figure()) / term.limitNs())
+            .mapToDouble(
+                term -> (double) Blocks.centerNs(blocks, term.statistic()) / term.limitNs())
             .max()
             .orElse(0);
     return outcome() == Outcome.MET
@@ -74,12 +75,12 @@ record VerifiedSetting(
 
   /** Returns the 99th percentile over the blocks; the largest long if no block counts. */
   long p99Ns() {
-    return blocks.isEmpty() ? Long.MAX_VALUE : Blocks.centerNs(blocks, Slo.Figure.P99);
+    return blocks.isEmpty() ? Long.MAX_VALUE : Blocks.centerNs(blocks, Slo.Statistic.P99);
   }
 
   /** Returns the confidence interval of the p99; unbounded if too few blocks count. */
   Interval p99RangeNs() {
-    return blocks.isEmpty() ? Interval.unbounded() : Blocks.intervalNs(blocks, Slo.Figure.P99);
+    return blocks.isEmpty() ? Interval.unbounded() : Blocks.intervalNs(blocks, Slo.Statistic.P99);
   }
 
   /** Returns the bound with the smallest margin. */
@@ -92,6 +93,6 @@ record VerifiedSetting(
 
   /** Returns the upper confidence bound as a share of the limit: 0.8 is a margin of 20 %. */
   double shareOfLimit(Slo.Term term) {
-    return Blocks.intervalNs(blocks, term.figure()).high() / term.limitNs();
+    return Blocks.intervalNs(blocks, term.statistic()).high() / term.limitNs();
   }
 }

@@ -23,9 +23,9 @@ class LoadEvidenceTest {
             new MachineUse(1_000_000_000, Map.of(), 0, null, null, 2, null, null),
             new WatchedDisk.Calls(100, 900_000_000, p50Ns, p50Ns),
             Map.of(
-                Slo.Figure.P50, Samples.slow(p50Ns, Map.of("DEVICE", 500L)),
-                Slo.Figure.P99, Samples.slow(p99Ns, Map.of("QUEUE", 10L)),
-                Slo.Figure.MAX, Samples.slow(response.maxNs(), Map.of("ROLL", 1L))));
+                Slo.Statistic.P50, Samples.slow(p50Ns, Map.of("DEVICE", 500L)),
+                Slo.Statistic.P99, Samples.slow(p99Ns, Map.of("QUEUE", 10L)),
+                Slo.Statistic.MAX, Samples.slow(response.maxNs(), Map.of("ROLL", 1L))));
     LogUse log = new LogUse(100, 1e6, 0.9, p50Ns, p50Ns, p50Ns, true, false, true);
     return evidence.ofResponse(log, response, Optional.ofNullable(slo).map(Slo::parse)).cause();
   }

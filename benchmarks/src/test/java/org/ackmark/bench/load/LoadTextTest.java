@@ -46,7 +46,7 @@ class LoadTextTest {
         new WatchedDisk.Calls(500, 4_000_000_000L, 8_000_000L, 20_000_000),
         response.p99Ns() == null
             ? Map.of()
-            : Map.of(Slo.Figure.P99, Samples.slow(response.p99Ns(), waits)));
+            : Map.of(Slo.Statistic.P99, Samples.slow(response.p99Ns(), waits)));
   }
 
   private final LoadPlan plan = plan(Optional.of(Slo.parse("p99<2ms")));

@@ -70,8 +70,8 @@ class SloTest {
 
   @Test
   void shouldReturnTheMinimumSampleSize() {
-    assertEquals(1_000, Slo.parse("p50<1s,p99<1s").leastCount());
-    assertEquals(10_000, Slo.parse("p99.9<1s,p99<1s").leastCount());
+    assertEquals(1_000, Slo.parse("p50<1s,p99<1s").minCount());
+    assertEquals(10_000, Slo.parse("p99.9<1s,p99<1s").minCount());
   }
 
   @Test

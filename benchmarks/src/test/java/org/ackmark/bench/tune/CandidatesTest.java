@@ -98,7 +98,7 @@ class CandidatesTest {
         new Requirement(
             one.slo(),
             one.ratePerSecond(),
-            one.mostLost(),
+            one.maxLoss(),
             one.crash(),
             Optional.of(ReplicaTerms.parse("3", failures, Placement.ONE_PROCESS)),
             OptionalLong.empty());

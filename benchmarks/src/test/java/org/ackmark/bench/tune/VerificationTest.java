@@ -80,7 +80,7 @@ class VerificationTest {
   @Test
   void shouldNotTakeTooFewValuesForAnEndlessWait() {
     Latency few = new Latency(MS, null, null, 3 * MS, "too few values");
-    assertEquals(3 * MS, new SettingLoad(0, 500, few, null, false).ns(Slo.Figure.P99));
-    assertEquals(SettingLoad.FAILED_NS, SettingLoad.stopped(500).ns(Slo.Figure.P99));
+    assertEquals(3 * MS, new SettingLoad(0, 500, few, null, false).ns(Slo.Statistic.P99));
+    assertEquals(SettingLoad.FAILED_NS, SettingLoad.stopped(500).ns(Slo.Statistic.P99));
   }
 }

@@ -1,12 +1,18 @@
 package org.ackmark.bench.crash.lab;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.ackmark.results.Observation;
+import org.ackmark.results.Parameters;
+import org.ackmark.results.Run;
 import org.ackmark.results.crash.CrashControl;
+import org.ackmark.results.crash.CrashResult;
 import org.ackmark.results.crash.CrashRow;
 import org.ackmark.results.crash.FailingState;
+import org.ackmark.results.environment.Kernel;
 
 /**
  * Collects the findings of labs. Each row is complete when added, so that an interrupted lab leaves
@@ -99,7 +105,30 @@ public final class CrashNotes {
     return List.copyOf(failures);
   }
 
-  public synchronized List<Observation> costs() {
-    return List.copyOf(costs);
+  /** Returns all findings as the result of a run on this kernel. */
+  public synchronized CrashResult result(Run run, Kernel kernel, Instant endedAt) {
+    return result(run, kernel, endedAt, rows, failures);
+  }
+
+  /** Returns the result without the {@link #cutShort} rows; empty if no other row is left. */
+  public synchronized Optional<CrashResult> confirmedResult(
+      Run run, Kernel kernel, Instant endedAt) {
+    List<CrashRow> confirmed = rows.subList(0, whole);
+    List<FailingState> theirs =
+        failures.stream().filter(failure -> confirmed.stream().anyMatch(failure::of)).toList();
+    return confirmed.isEmpty()
+        ? Optional.empty()
+        : Optional.of(result(run, kernel, endedAt, confirmed, theirs));
+  }
+
+  private CrashResult result(
+      Run run,
+      Kernel kernel,
+      Instant endedAt,
+      List<CrashRow> shownRows,
+      List<FailingState> shownFailures) {
+    String release = kernel.name() + " " + kernel.release();
+    return CrashResult.of(
+        run, release, endedAt, Parameters.none(), shownRows, controls, shownFailures, costs);
   }
 }

@@ -64,7 +64,7 @@ public record TestedLog(WalOptions options, String foreignLog) implements Lab.Su
   }
 
   /**
-   * Returns a log that recovers the same files with less budget, and then works like another
+   * Returns a log that recovers the same files with less effort, and then works like another
    * variant. All variants use the same recovery; this one fills no files with zeros for future
    * records, and maps none.
    */
