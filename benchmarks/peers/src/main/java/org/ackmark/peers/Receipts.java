@@ -43,7 +43,7 @@ public final class Receipts {
   }
 
   /**
-   * Returns the token of the next record. Blocks while {@link #MAX_PENDING} records are under way.
+   * Returns the token of the next record. Blocks while {@link #MAX_PENDING} records are in flight.
    *
    * @throws IOException if the log has failed
    */
@@ -95,7 +95,7 @@ public final class Receipts {
     settle(token, null);
   }
 
-  /** Fails all records under way, and all later ones. */
+  /** Fails all records in flight, and all later ones. */
   public void fail(IOException why) {
     synchronized (this) {
       failure = failure == null ? why : failure;

@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
       "Example: ackmark baseline promote results/runs/nightly --to baselines/",
       "         ackmark baseline list baselines/"
     })
-public final class BaselineCommand extends CommandGroup {
+final class BaselineCommand extends CommandGroup {
   static final String MAIN = "main";
 
   @Command(

@@ -33,7 +33,7 @@ import picocli.CommandLine.Parameters;
       "  3  inconclusive",
       "  5  a benchmark of the candidate failed or is missing"
     })
-public final class CompareCommand extends AckmarkCommand {
+final class CompareCommand extends AckmarkCommand {
   @Mixin private ComparisonOptions options;
 
   @Parameters(

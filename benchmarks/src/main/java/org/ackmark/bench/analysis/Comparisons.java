@@ -25,7 +25,7 @@ import org.ackmark.results.files.StoredRun;
 record Comparisons(String margin, Path calibration) {
 
   /** Compares one arm with the base, or each candidate if null; UsageException if there is none. */
-  public List<Comparison> arms(StoredRun run, String arm) {
+  List<Comparison> arms(StoredRun run, String arm) {
     List<Arm> arms = run.run().arms() == null ? List.of() : run.run().arms();
     if (arms.isEmpty()) {
       throw new UsageException(
@@ -48,11 +48,11 @@ record Comparisons(String margin, Path calibration) {
     return PairedComparison.of(run, chosen, margins(run));
   }
 
-  public Comparison runs(List<StoredRun> base, List<StoredRun> candidate) {
+  Comparison runs(List<StoredRun> base, List<StoredRun> candidate) {
     return SessionComparison.of(base, candidate, margins(candidate.getFirst()));
   }
 
-  public Comparison across(List<StoredRun> base, List<StoredRun> candidate) {
+  Comparison across(List<StoredRun> base, List<StoredRun> candidate) {
     List<String> differences =
         EnvironmentDifference.between(
                 base.getFirst().environment(), candidate.getFirst().environment())
@@ -80,7 +80,7 @@ record Comparisons(String margin, Path calibration) {
    *
    * @throws UsageException if the text is invalid
    */
-  public static double percent(String text) {
+  static double percent(String text) {
     try {
       return new Margin(number("margin", text), "--margin").percent();
     } catch (IllegalArgumentException e) {
@@ -95,7 +95,7 @@ record Comparisons(String margin, Path calibration) {
    * @throws UsageException if it lies between 0 and 1 without a sign, because it could be a share
    * @throws NumberFormatException if it is no number
    */
-  public static double number(String name, String text) {
+  static double number(String name, String text) {
     String number = text.strip().replaceFirst("\\s*%$", "");
     double percent = Double.parseDouble(number);
     if (!text.contains("%") && percent > 0 && percent < 1) {

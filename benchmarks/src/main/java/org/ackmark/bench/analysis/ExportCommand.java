@@ -50,7 +50,7 @@ import picocli.CommandLine.Parameters;
       "  2  usage error",
       "  3  nothing can be exported, or the runs can't be compared"
     })
-public final class ExportCommand extends AckmarkCommand {
+final class ExportCommand extends AckmarkCommand {
 
   @Parameters(
       arity = "1..*",

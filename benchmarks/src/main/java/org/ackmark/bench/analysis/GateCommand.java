@@ -34,7 +34,7 @@ import picocli.CommandLine.Parameters;
       "  5  a benchmark failed, or has no value where the base has one",
       "Let 1, 2 and 5 fail the build, and let 3 warn: it never means that all is well."
     })
-public final class GateCommand extends AckmarkCommand {
+final class GateCommand extends AckmarkCommand {
   @Mixin private ComparisonOptions options;
   @Mixin private CiOptions surfaces;
 

@@ -38,7 +38,7 @@ import picocli.CommandLine.Parameters;
       "  2  a file can't be read",
       "  3  no series has enough runs"
     })
-public final class HistoryCommand extends ResultCommand {
+final class HistoryCommand extends ResultCommand {
 
   @Parameters(
       arity = "0..1",

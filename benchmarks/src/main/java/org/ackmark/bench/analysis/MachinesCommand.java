@@ -46,7 +46,7 @@ import picocli.CommandLine.Parameters;
       "  0  shown",
       "  2  a run or the prices can't be read; the other runs are shown all the same"
     })
-public final class MachinesCommand extends ResultCommand {
+final class MachinesCommand extends ResultCommand {
   @Parameters(
       arity = "1..*",
       paramLabel = "[HOST=]RUN",

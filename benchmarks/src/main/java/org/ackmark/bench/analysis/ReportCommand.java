@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
       "Without --out the file is report.html in the folder of the run; for two runs it is"
           + " comparison.html in the folder of the first."
     })
-public final class ReportCommand extends AckmarkCommand {
+final class ReportCommand extends AckmarkCommand {
 
   @Parameters(arity = "1..*", paramLabel = "RUN", description = "The folder of a run; one or two.")
   private List<Path> runs;

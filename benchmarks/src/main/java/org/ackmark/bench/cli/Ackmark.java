@@ -9,13 +9,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
-import org.ackmark.bench.analysis.BaselineCommand;
-import org.ackmark.bench.analysis.CompareCommand;
-import org.ackmark.bench.analysis.ExportCommand;
-import org.ackmark.bench.analysis.GateCommand;
-import org.ackmark.bench.analysis.HistoryCommand;
-import org.ackmark.bench.analysis.MachinesCommand;
-import org.ackmark.bench.analysis.ReportCommand;
+import org.ackmark.bench.analysis.AnalysisCommands;
 import org.ackmark.bench.command.CommandGroup;
 import org.ackmark.bench.command.CommandLines;
 import org.ackmark.bench.command.ExitCode;
@@ -31,12 +25,11 @@ import org.ackmark.bench.run.CalibrateCommand;
 import org.ackmark.bench.run.DoctorCommand;
 import org.ackmark.bench.run.JmhCommand;
 import org.ackmark.bench.run.RunCommand;
-import org.ackmark.bench.systems.DiskCheckCommand;
-import org.ackmark.bench.systems.ExplainCommand;
-import org.ackmark.bench.systems.SystemsCommand;
+import org.ackmark.bench.systems.SystemsCommands;
 import org.ackmark.bench.tune.TuneCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 @Command(
@@ -49,17 +42,7 @@ import picocli.CommandLine.Option;
       CrashCommand.class,
       DoctorCommand.class,
       ProbeCommand.class,
-      CompareCommand.class,
-      GateCommand.class,
       CalibrateCommand.class,
-      BaselineCommand.class,
-      ExportCommand.class,
-      HistoryCommand.class,
-      MachinesCommand.class,
-      ReportCommand.class,
-      ExplainCommand.class,
-      SystemsCommand.class,
-      DiskCheckCommand.class,
       QuorumCommand.class,
       DumpCommand.class,
       PackageCommand.class,
@@ -81,6 +64,9 @@ import picocli.CommandLine.Option;
       "  130  interrupted; what was measured is kept"
     })
 public final class Ackmark extends CommandGroup {
+
+  @Mixin SystemsCommands systems;
+  @Mixin AnalysisCommands analysis;
 
   @Option(
       names = {"-V", "--version"},

@@ -62,7 +62,7 @@ final class Converters {
   /** Returns what the help calls a value of this type. */
   private static String label(Class<?> type, Within bounds) {
     if (bounds != null) {
-      return bounds.most().endsWith("/s") ? "RATE" : bounds.most().endsWith("B") ? "SIZE" : "TIME";
+      return bounds.max().endsWith("/s") ? "RATE" : bounds.max().endsWith("B") ? "SIZE" : "TIME";
     }
     return type == Path.class ? "FILE" : type == String.class || type.isEnum() ? "NAME" : "N";
   }
@@ -74,7 +74,7 @@ final class Converters {
   }
 
   private static ITypeConverter<Long> quantity(Within bounds) {
-    Rule<Long> rule = Rule.between(bounds.least(), bounds.most());
+    Rule<Long> rule = Rule.between(bounds.min(), bounds.max());
     return text -> NearestForm.ofRate(text, rule::read);
   }
 

@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import org.ackmark.bench.input.NearestName;
-import org.ackmark.bench.input.ProfileException;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.machine.DirectoryException;
 import org.ackmark.results.ResultsException;
@@ -84,8 +83,7 @@ record ErrorPrinter(Terminal terminal)
 
   private static ExitCode code(Exception e) {
     return switch (e) {
-      case ProfileException _, UsageException _, DirectoryException _, ResultsException _ ->
-          ExitCode.USAGE;
+      case UsageException _, DirectoryException _, ResultsException _ -> ExitCode.USAGE;
       case NoSuchFileException _, AccessDeniedException _ -> ExitCode.USAGE;
       case InterruptedException _ -> ExitCode.INTERRUPTED;
       default -> ExitCode.FAILED;
@@ -99,8 +97,7 @@ record ErrorPrinter(Terminal terminal)
       case FileSystemException file when file.getReason() == null ->
           file.getFile() + ": " + file.getClass().getSimpleName();
       case IOException io when io.getMessage() == null -> io.getClass().getSimpleName();
-      case ProfileException _, UsageException _, ResultsException _ when e.getMessage() != null ->
-          e.getMessage();
+      case UsageException _, ResultsException _ when e.getMessage() != null -> e.getMessage();
       case RuntimeException bug -> bug.toString();
       default -> e.getMessage();
     };

@@ -40,10 +40,10 @@ public final class OptionValues {
     return value == null ? OptionalLong.empty() : OptionalLong.of(value);
   }
 
-  public static int within(String option, int value, int least, int most) {
-    if (value < least || value > most) {
+  public static int within(String option, int value, int min, int max) {
+    if (value < min || value > max) {
       throw new UsageException(
-          "%s is %s, must be from %s to %s".formatted(option, value, least, most));
+          "%s is %s, must be from %s to %s".formatted(option, value, min, max));
     }
     return value;
   }
@@ -59,15 +59,14 @@ public final class OptionValues {
    * Parses a quantity and checks its range.
    *
    * @param reader such as {@link org.ackmark.bench.input.Quantity#ns}
-   * @param least the smallest value, as a user would write it
-   * @param most the largest value, as a user would write it
+   * @param min the smallest value, as a user would write it
+   * @param max the largest value, as a user would write it
    */
   static long quantity(
-      String option, String text, Function<String, Long> reader, String least, String most) {
+      String option, String text, Function<String, Long> reader, String min, String max) {
     long value = read(option, text, reader);
-    if (value < reader.apply(least) || value > reader.apply(most)) {
-      throw new UsageException(
-          "%s is %s, must be from %s to %s".formatted(option, text, least, most));
+    if (value < reader.apply(min) || value > reader.apply(max)) {
+      throw new UsageException("%s is %s, must be from %s to %s".formatted(option, text, min, max));
     }
     return value;
   }

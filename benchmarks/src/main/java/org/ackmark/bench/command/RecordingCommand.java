@@ -149,7 +149,7 @@ public abstract class RecordingCommand extends ResultCommand {
    *
    * @param command the command's name and the arguments that must be given again
    */
-  protected final void tellWhere(Path results, RunStatus status, String command) {
+  protected final void printWhere(Path results, RunStatus status, String command) {
     String state =
         switch (status) {
           case COMPLETE -> "Results: ";

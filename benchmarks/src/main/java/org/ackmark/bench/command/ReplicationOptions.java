@@ -115,7 +115,7 @@ public final class ReplicationOptions {
     List<String> overrides = new ArrayList<>();
     OptionalInt replicas = places.replicas();
     if (replicas.isPresent()) {
-      mostReplicas().ifPresent(n -> places.require(n, "--quorum " + String.join(",", quorums)));
+      maxReplicas().ifPresent(n -> places.require(n, "--quorum " + String.join(",", quorums)));
       overrides.add("observation.warmUp=" + WARM_UP);
       add(overrides, "placement", List.of(places.placement().label()));
     }
@@ -153,7 +153,7 @@ public final class ReplicationOptions {
     return List.of(ofEngine.label());
   }
 
-  private OptionalInt mostReplicas() {
+  private OptionalInt maxReplicas() {
     return quorums.stream()
         .mapToInt(text -> OptionValues.read("--quorum", text, Replication.Numbers::parse).n())
         .max();

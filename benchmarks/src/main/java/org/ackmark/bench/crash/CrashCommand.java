@@ -107,7 +107,7 @@ public final class CrashCommand extends RecordingCommand {
       description =
           "For kernel and power, the size of the disk, such as 1GiB (default: the smallest of each"
               + " file system).")
-  @Within(least = "64MiB", most = "16GiB")
+  @Within(min = "64MiB", max = "16GiB")
   private Long size;
 
   @Option(
@@ -121,7 +121,7 @@ public final class CrashCommand extends RecordingCommand {
       names = "--time",
       description =
           "Test for about this long, such as 1h, instead. What was found by then is kept.")
-  @Within(least = "1ns", most = "8760h")
+  @Within(min = "1ns", max = "8760h")
   private Long time;
 
   @Override
@@ -153,7 +153,7 @@ public final class CrashCommand extends RecordingCommand {
     CrashResult result = ended.result();
     terminal.overwrite("");
     print(json ? JsonText.pretty(result) : LossTable.render(result, terminal.style()));
-    tellWhere(ended.results(), ended.status(), NAME);
+    printWhere(ended.results(), ended.status(), NAME);
     ExitCode code = code(result, ended.status());
     return result.costs().isEmpty() ? code : report(ended.results(), result.costs(), code);
   }

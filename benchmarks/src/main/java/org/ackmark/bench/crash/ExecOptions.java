@@ -45,7 +45,7 @@ final class ExecOptions {
   @Option(
       names = "--recover-within",
       description = "With --exec, the longest time for a recovery by the driver (default: 60s).")
-  @Within(least = "1s", most = "1h")
+  @Within(min = "1s", max = "1h")
   private Long recoverWithinNs = Driver.RECOVERY_NS;
 
   @Option(

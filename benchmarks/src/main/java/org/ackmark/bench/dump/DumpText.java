@@ -7,7 +7,7 @@ final class DumpText {
   private DumpText() {}
 
   /** Returns the header, one line for each entry and gap, and the end of the run. */
-  public static String render(Dump dump) {
+  static String render(Dump dump) {
     StringBuilder text = new StringBuilder(head(dump));
     text.append(row("offset", "type", "lsn", "durable", "epoch", "bytes", "crc"));
     dump.entries().forEach(entry -> text.append(row(entry)));

@@ -52,7 +52,7 @@ final class FioCheck {
   }
 
   /** Measures nine pairs of slices for two jobs of 4 KiB; throws if a write of the probe fails. */
-  public static FioReport run(Path directory, long sliceMs) throws IOException {
+  static FioReport run(Path directory, long sliceMs) throws IOException {
     return run(directory, sliceMs, PAIRS);
   }
 

@@ -13,19 +13,19 @@ import org.ackmark.results.text.TableStyle;
  * @param unavailable why fio was not run; null if it was
  */
 record FioReport(String unavailable, List<FioComparison> comparisons) {
-  public static final double AGREEMENT_PERCENT = 10;
+  static final double AGREEMENT_PERCENT = 10;
 
-  public FioReport {
+  FioReport {
     comparisons = List.copyOf(comparisons);
   }
 
   /** Returns whether all differences are within {@link #AGREEMENT_PERCENT}; false without any. */
-  public boolean agrees() {
+  boolean agrees() {
     return !comparisons.isEmpty()
         && comparisons.stream().allMatch(c -> c.agrees(AGREEMENT_PERCENT));
   }
 
-  public String text() {
+  String text() {
     if (unavailable != null) {
       return "not verified: " + unavailable + System.lineSeparator();
     }
@@ -59,7 +59,7 @@ record FioReport(String unavailable, List<FioComparison> comparisons) {
    * @param fioOpsPerSecond median of fio's slices, which alternated with the probe's
    * @param differencePercent by how much the probe exceeded fio in each pair
    */
-  public record FioComparison(
+  record FioComparison(
       String method,
       int sizeBytes,
       double probeOpsPerSecond,

@@ -12,7 +12,7 @@ final class NicText {
   private NicText() {}
 
   /** Returns a table of the round trips to a place such as loopback, and conclusions. */
-  public static String render(String where, List<ProbePoint> points, TableStyle style) {
+  static String render(String where, List<ProbePoint> points, TableStyle style) {
     Paragraphs text = new Paragraphs(style);
     text.line("");
     text.line("network (" + where + ")");

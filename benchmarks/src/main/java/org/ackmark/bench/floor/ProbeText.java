@@ -32,7 +32,7 @@ final class ProbeText {
     this.text = new Paragraphs(style);
   }
 
-  public static String render(MeasuredDirectory directory, ProbeResult result, TableStyle style) {
+  static String render(MeasuredDirectory directory, ProbeResult result, TableStyle style) {
     ProbeText screen = new ProbeText(result, style);
     screen.text.paragraph(directory.path().toString());
     screen.text.paragraph(directory.describe());

@@ -24,8 +24,7 @@ public record Fields(Mapping mapping) {
 
   private static void requireKnown(String key, Place place, Collection<String> keys) {
     if (!keys.contains(key)) {
-      throw new ProfileException(
-          place, "unknown key '" + key + "'; " + NearestName.hint(key, keys));
+      throw new UsageException(place, "unknown key '" + key + "'; " + NearestName.hint(key, keys));
     }
   }
 
@@ -56,8 +55,7 @@ public record Fields(Mapping mapping) {
   }
 
   public YamlNode requiredNode(String key) {
-    return node(key)
-        .orElseThrow(() -> new ProfileException(place(), "key '" + key + "' is missing"));
+    return node(key).orElseThrow(() -> new UsageException(place(), "key '" + key + "' is missing"));
   }
 
   /** Returns the values of a key that takes one or a list, or defaults if the key is not given. */
@@ -80,7 +78,7 @@ public record Fields(Mapping mapping) {
       return List.of(node);
     }
     if (list.items().isEmpty()) {
-      throw new ProfileException(list.place(), "'" + key + "' is an empty list");
+      throw new UsageException(list.place(), "'" + key + "' is an empty list");
     }
     return list.items();
   }
@@ -95,7 +93,7 @@ public record Fields(Mapping mapping) {
     Set<T> values = new LinkedHashSet<>();
     for (YamlNode item : items(key, node)) {
       if (!values.add(value(key, item, rule))) {
-        throw new ProfileException(item.place(), "'" + key + "' lists " + item.kind() + " twice");
+        throw new UsageException(item.place(), "'" + key + "' lists " + item.kind() + " twice");
       }
     }
     return List.copyOf(values);
@@ -106,17 +104,16 @@ public record Fields(Mapping mapping) {
     try {
       return rule.read(text);
     } catch (IllegalArgumentException e) {
-      throw new ProfileException(node.place(), "'" + key + "' " + e.getMessage());
+      throw new UsageException(node.place(), "'" + key + "' " + e.getMessage());
     }
   }
 
   private static Scalar scalar(String key, YamlNode node) {
     if (!(node instanceof Scalar scalar)) {
-      throw new ProfileException(
-          node.place(), "'" + key + "' must be one value, not " + node.kind());
+      throw new UsageException(node.place(), "'" + key + "' must be one value, not " + node.kind());
     }
     if (scalar.text().isBlank()) {
-      throw new ProfileException(node.place(), "'" + key + "' has no value");
+      throw new UsageException(node.place(), "'" + key + "' has no value");
     }
     return scalar;
   }

@@ -20,24 +20,24 @@ final class TextFile {
    * Returns the text of a regular file. Blocks while it reads.
    *
    * @param noun what messages call such a file
-   * @throws ProfileException if the file is missing, unreadable, too large, or not text
+   * @throws UsageException if the file is missing, unreadable, too large, or not text
    */
   static String read(Path file, String noun) {
     Place place = Place.of(file.toString());
     if (!Files.isRegularFile(file)) {
-      throw new ProfileException(
+      throw new UsageException(
           place, Files.exists(file) ? "that is no " + noun : "there is no such " + noun);
     }
     try (InputStream in = Files.newInputStream(file)) {
       byte[] bytes = in.readNBytes(MAX_BYTES + 1);
       if (bytes.length > MAX_BYTES) {
-        throw new ProfileException(place, "the file has more than 1MiB and can't be a " + noun);
+        throw new UsageException(place, "the file has more than 1MiB and can't be a " + noun);
       }
       return charset(bytes).newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
     } catch (CharacterCodingException e) {
-      throw new ProfileException(place, "the " + noun + " is not UTF-8 text");
+      throw new UsageException(place, "the " + noun + " is not UTF-8 text");
     } catch (IOException e) {
-      throw new ProfileException(place, "the file can't be read");
+      throw new UsageException(place, "the file can't be read");
     }
   }
 

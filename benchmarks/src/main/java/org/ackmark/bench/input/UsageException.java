@@ -8,6 +8,11 @@ public final class UsageException extends RuntimeException {
     super(sentence);
   }
 
+  /** Creates the exception for a mistake in a file. The message begins with its place. */
+  public UsageException(Place place, String sentence) {
+    super(place + ": " + sentence);
+  }
+
   /** Creates the exception with the one that it explains, which {@code --verbose} shows. */
   public UsageException(String sentence, Throwable cause) {
     super(sentence, cause);

@@ -18,7 +18,7 @@ public sealed interface YamlNode {
     if (this instanceof Mapping mapping) {
       return mapping;
     }
-    throw new ProfileException(place(), what + " must be a mapping of keys, not " + kind());
+    throw new UsageException(place(), what + " must be a mapping of keys, not " + kind());
   }
 
   record Scalar(Place place, String text) implements YamlNode {

@@ -28,7 +28,7 @@ public record YamlReader(String file, String noun) {
    * Reads a file that consists of one mapping. Blocks only while it reads.
    *
    * @param noun what messages call such a file
-   * @throws ProfileException if the file is missing, or is not a mapping
+   * @throws UsageException if the file is missing, or is not a mapping
    */
   public static Mapping read(Path file, String noun) {
     return read(file.toString(), noun, TextFile.read(file, noun));
@@ -42,7 +42,7 @@ public record YamlReader(String file, String noun) {
   private Mapping mapping(String text) {
     Node root = composed(text);
     if (root == null) {
-      throw new ProfileException(Place.of(file), "the " + noun + " is empty");
+      throw new UsageException(Place.of(file), "the " + noun + " is empty");
     }
     return node(root).mapping("a " + noun);
   }
@@ -55,14 +55,14 @@ public record YamlReader(String file, String noun) {
       String context = e.getContext() == null ? "" : e.getContext() + ", ";
       boolean odd = // the parser reports an error in a key only in the next line
           text.lines().skip(Math.max(0, line - 1)).limit(2).anyMatch(l -> l.contains("\u00a0"));
-      throw new ProfileException(
+      throw new UsageException(
           place(e.getProblemMark()),
           odd
               ? "there is a no-break space here or in the line before, as copied from a web page;"
                   + " replace it by a plain one"
               : "not YAML: " + oneLine(context + e.getProblem()));
     } catch (YAMLException e) {
-      throw new ProfileException(Place.of(file), "not YAML: " + oneLine(e.getMessage()));
+      throw new UsageException(Place.of(file), "not YAML: " + oneLine(e.getMessage()));
     }
   }
 
@@ -73,17 +73,17 @@ public record YamlReader(String file, String noun) {
       case SequenceNode list ->
           new Sequence(place(list), list.getValue().stream().map(this::node).toList());
       case MappingNode mapping -> new Mapping(place(mapping), entries(mapping));
-      default -> throw new ProfileException(place(node), "not a value, a list or a mapping");
+      default -> throw new UsageException(place(node), "not a value, a list or a mapping");
     };
   }
 
   private void refuseAnchorAndTag(Node node) {
     if (node.getAnchor() != null) {
-      throw new ProfileException(
+      throw new UsageException(
           place(node), "anchors such as '&" + node.getAnchor() + "' are not supported");
     }
     if (!node.getTag().getValue().startsWith(Tag.PREFIX)) {
-      throw new ProfileException(
+      throw new UsageException(
           place(node), "tags such as '" + node.getTag().getValue() + "' are not supported");
     }
   }
@@ -95,7 +95,7 @@ public record YamlReader(String file, String noun) {
       Entry first =
           entries.putIfAbsent(key.text(), new Entry(key.place(), node(tuple.getValueNode())));
       if (first != null) {
-        throw new ProfileException(
+        throw new UsageException(
             key.place(),
             "key '%s' was already given in line %s".formatted(key.text(), first.keyPlace().line()));
       }
@@ -107,7 +107,7 @@ public record YamlReader(String file, String noun) {
     if (node(node) instanceof Scalar scalar) {
       return scalar;
     }
-    throw new ProfileException(place(node), "a key must be plain text");
+    throw new UsageException(place(node), "a key must be plain text");
   }
 
   private Place place(Node node) {

@@ -7,7 +7,7 @@
  *   NearestName, NearestForm                         the hint in an error message
  * </pre>
  *
- * <p>A mistake becomes a {@link ProfileException} if it has a place in a file, and otherwise a
- * {@link UsageException}. Both end the program with one sentence and exit code 2.
+ * <p>A mistake becomes a {@link UsageException}, with its place if it is in a file. It ends the
+ * program with one sentence and exit code 2.
  */
 package org.ackmark.bench.input;

@@ -67,7 +67,7 @@ public final class LoadCommand extends RecordingCommand {
       description =
           "Measure at this rate, such as 20k/s; repeatable (default: several rates up to the"
               + " capacity).")
-  @Within(least = "1/s", most = "100M/s")
+  @Within(min = "1/s", max = "100M/s")
   private List<Long> rates = new ArrayList<>();
 
   @Option(
@@ -88,7 +88,7 @@ public final class LoadCommand extends RecordingCommand {
       names = "--duration",
       defaultValue = "5s",
       description = "Measure each rate for this long (default: ${DEFAULT-VALUE}).")
-  @Within(least = "100ms", most = "24h")
+  @Within(min = "100ms", max = "24h")
   private long duration;
 
   @Option(
@@ -96,14 +96,14 @@ public final class LoadCommand extends RecordingCommand {
       description =
           "Run each rate for this long before measuring (default: 2s, or 15s if replicas have their"
               + " own processes).")
-  @Within(least = "0ns", most = "24h")
+  @Within(min = "0ns", max = "24h")
   private Long warmUp;
 
   @Option(
       names = "--record-bytes",
       defaultValue = "1KiB",
       description = "Size of a record (default: ${DEFAULT-VALUE}).")
-  @Within(least = "1B", most = "16MiB")
+  @Within(min = "1B", max = "16MiB")
   private long recordBytes;
 
   @Option(
@@ -179,7 +179,7 @@ public final class LoadCommand extends RecordingCommand {
 
   private ExitCode ended(LoadOutcome outcome) {
     print(json ? LoadJson.text(outcome) : LoadText.render(outcome, terminal.style()));
-    tellWhere(outcome.results(), outcome.status(), NAME);
+    printWhere(outcome.results(), outcome.status(), NAME);
     return report(outcome.results(), outcome.observations(), code(outcome));
   }
 

@@ -141,8 +141,7 @@ public record LoadPlan(
    * @param replication how to replicate the variants, as keys of a profile's workloads, each {@code
    *     key=value}; empty for single logs
    * @param foreignLogs names of providers of foreign logs, which may also be among the variants
-   * @throws org.ackmark.bench.input.ProfileException if a variant or a setting is wrong
-   * @throws UsageException if a key is no setting of a log, or the replicas can't be loaded like
+   * @throws UsageException if a variant or a setting is wrong, or the replicas can't be loaded like
    *     this
    */
   public static List<LogSpec> subjects(

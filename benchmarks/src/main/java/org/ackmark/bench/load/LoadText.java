@@ -111,7 +111,7 @@ final class LoadText {
       return text.shown();
     }
 
-    private String underWay() {
+    private String inFlight() {
       ThreadKind threads = plan.threads();
       return threads == ThreadKind.CALLBACKS ? " in flight" : " " + threads.label() + " threads";
     }
@@ -123,7 +123,7 @@ final class LoadText {
               style.dot(),
               "records of " + Quantities.size(plan.recordBytes()),
               plan.arrival().label() + " arrivals",
-              "at most " + Quantities.number(plan.bound()) + underWay()));
+              "at most " + Quantities.number(plan.bound()) + inFlight()));
       text.table(
           Columns.of(outcome.trials())
               .marked(trial -> trial.observation().status().sign())

@@ -15,7 +15,7 @@ record CpuTime(long totalTicks, long stealTicks, long idleTicks) {
   private static final int WAITING = 5; // for a device; the processor is idle too
   private static final int STEAL = 8; // after "cpu", user, nice, system, idle, iowait, irq, softirq
 
-  public static Optional<CpuTime> read(KernelFiles files) {
+  static Optional<CpuTime> read(KernelFiles files) {
     try {
       long[] ticks =
           files.proc("stat").stream()
@@ -39,7 +39,7 @@ record CpuTime(long totalTicks, long stealTicks, long idleTicks) {
   /**
    * Returns the percentage of time since {@code earlier} that was stolen; 0 if no time has passed.
    */
-  public double stealPercentSince(CpuTime earlier) {
+  double stealPercentSince(CpuTime earlier) {
     long total = totalTicks - earlier.totalTicks;
     return total <= 0 ? 0 : 100.0 * (stealTicks - earlier.stealTicks) / total;
   }

@@ -40,7 +40,7 @@ record DeviceCounters(
     return plus(other, 1);
   }
 
-  public DeviceCounters since(DeviceCounters earlier) {
+  DeviceCounters since(DeviceCounters earlier) {
     return plus(earlier, -1);
   }
 

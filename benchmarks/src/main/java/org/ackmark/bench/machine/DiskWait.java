@@ -14,7 +14,7 @@ final class DiskWait {
   private DiskWait() {}
 
   /** Returns {@code usualNs}, or the bound if that is shorter. */
-  public static long bounded(long usualNs) {
+  static long bounded(long usualNs) {
     return Math.min(usualNs, MAX_NS);
   }
 }

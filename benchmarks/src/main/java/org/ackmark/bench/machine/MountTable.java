@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 record MountTable(List<Mount> mounts) {
   private static final Pattern OCTAL = Pattern.compile("\\\\([0-7]{3})");
 
-  public static MountTable read(KernelFiles files) {
+  static MountTable read(KernelFiles files) {
     return new MountTable(
         KernelFiles.lines(files.proc().resolve("self/mountinfo")).stream()
             .flatMap(line -> parse(line).stream())
@@ -24,7 +24,7 @@ record MountTable(List<Mount> mounts) {
    * Returns the mount that holds {@code directory}: the deepest, and the last of several at one
    * path.
    */
-  public Optional<Mount> holding(Path directory) {
+  Optional<Mount> holding(Path directory) {
     Path path = real(directory);
     Mount best = null;
     for (Mount mount : mounts) {

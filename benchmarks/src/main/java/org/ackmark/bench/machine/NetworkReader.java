@@ -12,7 +12,7 @@ import org.ackmark.results.environment.NetworkLink;
 final class NetworkReader {
   private NetworkReader() {}
 
-  public static List<NetworkInterface> read(KernelFiles files) {
+  static List<NetworkInterface> read(KernelFiles files) {
     Path all = files.sys().resolve("class/net");
     return KernelFiles.names(all).stream()
         .filter(name -> !name.equals("lo"))

@@ -23,7 +23,7 @@ final class UsableDirectory {
    *
    * @throws DirectoryException if they can't
    */
-  public static void check(Path directory, long bytes) throws DirectoryException {
+  static void check(Path directory, long bytes) throws DirectoryException {
     if (!Files.exists(directory)) {
       throw new DirectoryException(
           Reason.MISSING, directory + " does not exist; create it on the disk to measure");

@@ -5,7 +5,7 @@ import java.util.Collection;
 import java.util.Locale;
 import java.util.stream.Stream;
 import org.ackmark.bench.input.Place;
-import org.ackmark.bench.input.ProfileException;
+import org.ackmark.bench.input.UsageException;
 
 /**
  * Limits how many observations a profile can ask for, before any are created: a file of a few lines
@@ -26,7 +26,7 @@ final class Axes {
   static void require(BigInteger points, int blocks, Place place) {
     BigInteger observations = points.multiply(BigInteger.valueOf(blocks));
     if (observations.compareTo(BigInteger.valueOf(MAX_OBSERVATIONS)) > 0) {
-      throw new ProfileException(
+      throw new UsageException(
           place,
           String.format(
               Locale.ROOT,

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.ackmark.bench.input.NearestName;
 import org.ackmark.bench.input.Place;
-import org.ackmark.bench.input.ProfileException;
+import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.input.YamlNode;
 import org.ackmark.bench.input.YamlNode.Entry;
 import org.ackmark.bench.input.YamlNode.Mapping;
@@ -67,7 +67,7 @@ final class Overrides {
     Place place = Place.of("-p " + option);
     int equals = option.indexOf('=');
     if (equals <= 0) {
-      throw new ProfileException(place, "an override must be key=value, as in blocks=4");
+      throw new UsageException(place, "an override must be key=value, as in blocks=4");
     }
     String key = option.substring(0, equals).strip();
     requireKnown(place, key);
@@ -82,7 +82,7 @@ final class Overrides {
           sameEnd.size() == 1
               ? "did you mean '" + sameEnd.getFirst() + "'?"
               : NearestName.hint(key, keys);
-      throw new ProfileException(place, "unknown key '" + key + "'; " + hint);
+      throw new UsageException(place, "unknown key '" + key + "'; " + hint);
     }
   }
 
@@ -126,8 +126,7 @@ final class Overrides {
 
   private static void requireReader(String key, Entry entry, Sequence workloads) {
     if (workloads.items().stream().noneMatch(w -> w instanceof Mapping m && reads(m, key))) {
-      throw new ProfileException(
-          entry.keyPlace(), "no workload of this profile reads '" + key + "'");
+      throw new UsageException(entry.keyPlace(), "no workload of this profile reads '" + key + "'");
     }
   }
 

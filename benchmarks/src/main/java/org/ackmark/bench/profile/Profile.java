@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
 import org.ackmark.bench.input.NearestName;
-import org.ackmark.bench.input.ProfileException;
+import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.replicas.Replication;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.bench.subject.MeasuredLog;
@@ -89,7 +89,7 @@ public record Profile(
    * named.
    *
    * @param names labels in this profile, or variants, which select all their labels
-   * @throws ProfileException if the profile has no variant of such a name
+   * @throws UsageException if the profile has no variant of such a name
    */
   public Profile onlyVariants(List<String> names) {
     names.forEach(this::requireVariant);
@@ -182,11 +182,11 @@ public record Profile(
 
   private void requireVariant(String wanted) {
     if (leftOut.containsKey(wanted)) {
-      throw new ProfileException(
+      throw new UsageException(
           "'%s' can't run with these options: %s".formatted(wanted, leftOut.get(wanted)));
     }
     if (!labels().contains(wanted) && variants.stream().noneMatch(v -> v.isNamed(wanted))) {
-      throw new ProfileException(
+      throw new UsageException(
           "profile '%s' has no variant '%s'; %s"
               .formatted(name, wanted, NearestName.hint(wanted, labels())));
     }

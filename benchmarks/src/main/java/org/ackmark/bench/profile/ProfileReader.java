@@ -13,14 +13,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ackmark.bench.input.Fields;
 import org.ackmark.bench.input.Place;
-import org.ackmark.bench.input.ProfileException;
 import org.ackmark.bench.input.Rule;
+import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.input.YamlNode;
 import org.ackmark.bench.input.YamlNode.Mapping;
 
 /**
- * Reads a profile and those that it extends. Each error is a {@link ProfileException} that names
- * its place. Thread-safe. Blocks only while reading small files.
+ * Reads a profile and those that it extends. Each error is a {@link UsageException} that names its
+ * place. Thread-safe. Blocks only while reading small files.
  */
 public final class ProfileReader {
   static final List<String> OBSERVATION_KEYS = List.of("time", "bytes", "warmUp", "warmUpBytes");
@@ -63,7 +63,7 @@ public final class ProfileReader {
     try {
       return ProfileSource.named(nameOrPath, Path.of(""));
     } catch (IllegalArgumentException e) {
-      throw new ProfileException(e.getMessage());
+      throw new UsageException(e.getMessage());
     }
   }
 
@@ -94,7 +94,7 @@ public final class ProfileReader {
           Stream.concat(chain.stream(), Stream.of(base))
               .map(ProfileSource::title)
               .collect(Collectors.joining(" extends "));
-      throw new ProfileException(place, "profiles extend one another in a circle: " + cycle);
+      throw new UsageException(place, "profiles extend one another in a circle: " + cycle);
     }
   }
 
@@ -202,14 +202,14 @@ public final class ProfileReader {
 
   private static void requireNew(Set<String> ids, Point point, Place place) {
     if (!ids.add(point.id())) {
-      throw new ProfileException(
+      throw new UsageException(
           place, "this workload repeats the point '" + point.id() + "' of an earlier one");
     }
   }
 
   private static void requireUsed(Set<String> used, ProfileEntry variant, Place place) {
     if (!used.contains(variant.label())) {
-      throw new ProfileException(place, "no workload runs variant '" + variant.label() + "'");
+      throw new UsageException(place, "no workload runs variant '" + variant.label() + "'");
     }
   }
 }

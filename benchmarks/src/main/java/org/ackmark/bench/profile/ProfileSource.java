@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.ackmark.bench.input.NearestName;
 import org.ackmark.bench.input.Place;
-import org.ackmark.bench.input.ProfileException;
+import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.input.YamlNode.Mapping;
 import org.ackmark.bench.input.YamlReader;
 
@@ -63,7 +63,7 @@ record ProfileSource(String name, Path file) {
     }
     if (!Files.isRegularFile(file)) {
       String problem = Files.exists(file) ? "that is not a file" : "there is no such file";
-      throw new ProfileException(
+      throw new UsageException(
           Place.of(title()),
           problem + "; name a YAML file, or one of " + String.join(", ", EMBEDDED));
     }

@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.ackmark.bench.input.Fields;
-import org.ackmark.bench.input.ProfileException;
 import org.ackmark.bench.input.Rule;
+import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.replicas.Fault;
 import org.ackmark.bench.replicas.Hedge;
 import org.ackmark.bench.replicas.Link;
@@ -80,7 +80,7 @@ record ReplicationReader(Fields fields) {
     }
     if (fields.node("hedging").isPresent()
         && replications.stream().noneMatch(each -> each.orElseThrow().canHedge())) {
-      throw new ProfileException(
+      throw new UsageException(
           fields.placeOf("hedging"),
           "'hedging' has no effect without protocol 'abd' or 'lww', and an R below N");
     }
@@ -109,7 +109,7 @@ record ReplicationReader(Fields fields) {
 
   private void requireRatis(String key, List<Protocol> protocols, List<?> values) {
     if (!values.isEmpty() && !protocols.contains(Protocol.RATIS)) {
-      throw new ProfileException(
+      throw new UsageException(
           fields.placeOf(key), "'" + key + "' has no effect without protocol 'ratis'");
     }
   }
@@ -161,14 +161,14 @@ record ReplicationReader(Fields fields) {
     try {
       return replication.get();
     } catch (IllegalArgumentException e) {
-      throw new ProfileException(fields.placeOf(QUORUM), "'quorum' has " + e.getMessage());
+      throw new UsageException(fields.placeOf(QUORUM), "'quorum' has " + e.getMessage());
     }
   }
 
   private void requireNoneOfThem() {
     for (String key : KEYS) {
       if (fields.node(key).isPresent()) {
-        throw new ProfileException(
+        throw new UsageException(
             fields.placeOf(key), "'" + key + "' has no effect without a 'quorum', such as 3/2/2");
       }
     }

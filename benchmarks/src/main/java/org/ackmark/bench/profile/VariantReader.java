@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Map;
 import org.ackmark.bench.input.Fields;
 import org.ackmark.bench.input.Label;
-import org.ackmark.bench.input.ProfileException;
 import org.ackmark.bench.input.Quantity;
 import org.ackmark.bench.input.Rule;
+import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.input.YamlNode;
 import org.ackmark.bench.input.YamlNode.Mapping;
 import org.ackmark.bench.input.YamlNode.Scalar;
@@ -59,7 +59,7 @@ record VariantReader(Mapping profile, Mapping overrides) {
     for (YamlNode item : Fields.items("variants", node)) {
       ProfileEntry setup = setup(item);
       if (byLabel.put(setup.label(), setup) != null) {
-        throw new ProfileException(
+        throw new UsageException(
             item.place(),
             "variant '%s' is listed twice; give the second one its own 'label'"
                 .formatted(setup.label()));
@@ -99,7 +99,7 @@ record VariantReader(Mapping profile, Mapping overrides) {
     for (Knob knob : Knob.ALL) {
       Fields section = section(given, knob.section());
       if (section.given().contains(knob.key()) && variants.stream().noneMatch(knob::readBy)) {
-        throw new ProfileException(
+        throw new UsageException(
             section.placeOf(knob.key()),
             "'%s' has no effect on %s; it works for %s"
                 .formatted(knob.dottedKey(), noun, knob.readerLabels()));
@@ -131,7 +131,7 @@ record VariantReader(Mapping profile, Mapping overrides) {
     long intervalNs = Long.parseLong(settings.get("intervalNs"));
     long lagNs = Long.parseLong(settings.get("lagNs"));
     if (lagNs < intervalNs) {
-      throw new ProfileException(
+      throw new UsageException(
           async.place(),
           "'maxLag' (%s) must not be below 'interval' (%s)"
               .formatted(Quantity.ofNs(lagNs), Quantity.ofNs(intervalNs)));

@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.ackmark.bench.input.Fields;
 import org.ackmark.bench.input.Label;
-import org.ackmark.bench.input.ProfileException;
 import org.ackmark.bench.input.Rule;
+import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.input.YamlNode;
 import org.ackmark.bench.replicas.Replication;
 import org.ackmark.bench.subject.LogSpec;
@@ -64,7 +64,7 @@ record WorkloadReader(List<ProfileEntry> variants, Map<String, String> leftOut) 
     }
     String why = "has no files and never reaches level '" + Label.of(beyond.get()) + "'";
     if (unable.size() == run.size()) {
-      throw new ProfileException(
+      throw new UsageException(
           fields.placeOf("quorum"),
           "variant '%s' %s; leave one of them out".formatted(unable.getFirst(), why));
     }
@@ -75,7 +75,7 @@ record WorkloadReader(List<ProfileEntry> variants, Map<String, String> leftOut) 
   private static void requireRead(Benchmark benchmark, Fields fields) {
     for (String key : fields.given()) {
       if (!benchmark.reads(key)) {
-        throw new ProfileException(
+        throw new UsageException(
             fields.placeOf(key),
             "'%2$s' has no effect on benchmark '%1$s'".formatted(benchmark.label(), key));
       }
@@ -87,7 +87,7 @@ record WorkloadReader(List<ProfileEntry> variants, Map<String, String> leftOut) 
     List<String> wanted = fields.many("variants", label(here), here);
     List<String> run = here.stream().filter(wanted::contains).toList();
     if (benchmark.needsFiles() && run.stream().anyMatch(this::isWithoutFiles)) {
-      throw new ProfileException(
+      throw new UsageException(
           fields.place(),
           "benchmark '%s' needs files and variant '%s' has none; list the others under 'variants'"
               .formatted(benchmark.label(), Variant.MEMORY.label()));

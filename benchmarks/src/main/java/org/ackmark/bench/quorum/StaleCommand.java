@@ -89,7 +89,7 @@ final class StaleCommand extends ResultCommand {
       names = "--lag",
       defaultValue = "0us",
       description = "Delay the writes to one replica by this time, but not the reads (emulated).")
-  @Within(least = "0ns", most = "1s")
+  @Within(min = "0ns", max = "1s")
   private long lag;
 
   @Option(
@@ -99,7 +99,7 @@ final class StaleCommand extends ResultCommand {
       description =
           "Begin reads this long after the acknowledgement; repeatable (default:"
               + " ${DEFAULT-VALUE}).")
-  @Within(least = "0ns", most = "1s")
+  @Within(min = "0ns", max = "1s")
   private List<Long> afters = new ArrayList<>();
 
   @Option(
@@ -112,7 +112,7 @@ final class StaleCommand extends ResultCommand {
       names = "--record-bytes",
       defaultValue = "1KiB",
       description = "Size of each value that is written (default: ${DEFAULT-VALUE}).")
-  @Within(least = "8B", most = "1MiB")
+  @Within(min = "8B", max = "1MiB")
   private long recordBytes;
 
   @Option(

@@ -12,7 +12,7 @@ final class Closing {
   private Closing() {}
 
   /** Closes them in parallel, which is faster if they mostly wait. Fails like {@link #all}. */
-  public static void together(Iterable<? extends AutoCloseable> things) throws IOException {
+  static void together(Iterable<? extends AutoCloseable> things) throws IOException {
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       List<Future<Void>> closings = new ArrayList<>();
       for (AutoCloseable one : things) {
@@ -27,7 +27,7 @@ final class Closing {
   }
 
   /** Closes them one after another, and throws after all are closed if one has failed. */
-  public static void all(Iterable<? extends AutoCloseable> things) throws IOException {
+  static void all(Iterable<? extends AutoCloseable> things) throws IOException {
     IOException failure = null;
     for (AutoCloseable one : things) {
       try {

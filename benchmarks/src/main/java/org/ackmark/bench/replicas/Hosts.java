@@ -34,7 +34,7 @@ public record Hosts(List<Host> hosts, String secretFile, Keys tls, long patience
   /**
    * Reads a file of hosts.
    *
-   * @throws org.ackmark.bench.input.ProfileException with the place of the error, if it is invalid
+   * @throws org.ackmark.bench.input.UsageException with the place of the error, if it is invalid
    */
   public static Hosts read(Path file) {
     return HostsReader.read(file);

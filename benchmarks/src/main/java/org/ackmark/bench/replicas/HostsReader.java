@@ -6,15 +6,15 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.ackmark.bench.input.Fields;
-import org.ackmark.bench.input.ProfileException;
 import org.ackmark.bench.input.Rule;
+import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.input.YamlNode;
 import org.ackmark.bench.input.YamlNode.Sequence;
 import org.ackmark.bench.input.YamlReader;
 import org.ackmark.bench.replicas.Hosts.Host;
 import org.ackmark.quorum.Quorum;
 
-/** Reads a file of hosts. Each error is a {@link ProfileException} that names its place. */
+/** Reads a file of hosts. Each error is a {@link UsageException} that names its place. */
 final class HostsReader {
   private static final List<String> KEYS = List.of("secretFile", "tls", "patience", "hosts");
   private static final List<String> HOST_KEYS =
@@ -40,11 +40,11 @@ final class HostsReader {
   }
 
   /** Reads a file. Blocks only while it reads. */
-  public static Hosts read(Path file) {
+  static Hosts read(Path file) {
     Fields fields = new Fields(YamlReader.read(file, "file of hosts"), KEYS);
     YamlNode list = fields.requiredNode("hosts");
     if (!(list instanceof Sequence)) {
-      throw new ProfileException(list.place(), "'hosts' must be a list, not " + list.kind());
+      throw new UsageException(list.place(), "'hosts' must be a list, not " + list.kind());
     }
     List<Host> hosts = new ArrayList<>();
     for (YamlNode item : Fields.items("hosts", list)) {
@@ -89,10 +89,10 @@ final class HostsReader {
   private static void requireOnce(YamlNode item, Host host, List<Host> before) {
     for (Host other : before) {
       if (other.id() == host.id()) {
-        throw new ProfileException(item.place(), "id " + host.id() + " is given to two hosts");
+        throw new UsageException(item.place(), "id " + host.id() + " is given to two hosts");
       }
       if (other.host().equals(host.host()) && other.port() == host.port()) {
-        throw new ProfileException(
+        throw new UsageException(
             item.place(),
             "hosts %s and %s have one address, %s:%s"
                 .formatted(other.id(), host.id(), host.host(), host.port()));
@@ -103,7 +103,7 @@ final class HostsReader {
   private static void requireNoGap(YamlNode list, List<Host> hosts) {
     for (int i = 0; i < hosts.size(); i++) {
       if (hosts.get(i).id() != i + 1) {
-        throw new ProfileException(
+        throw new UsageException(
             list.place(),
             "there is no host with id %s: hosts are counted from 1, and 0 is the replica in the measuring process"
                 .formatted(i + 1));

@@ -11,7 +11,7 @@ final class Names {
   private Names() {}
 
   /** Returns a replica. Throws IllegalArgumentException if there is none with this number. */
-  public static NodeId node(int number) {
+  static NodeId node(int number) {
     if (number < 0 || number >= NAMES.size()) {
       throw new IllegalArgumentException(
           "number=" + number + ", must be from 0 to " + (NAMES.size() - 1));
@@ -19,7 +19,7 @@ final class Names {
     return new NodeId(number, NAMES.get(number));
   }
 
-  public static List<NodeId> nodes(int count) {
+  static List<NodeId> nodes(int count) {
     return IntStream.range(0, count).mapToObj(Names::node).toList();
   }
 }

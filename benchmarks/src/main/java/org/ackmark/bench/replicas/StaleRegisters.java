@@ -62,7 +62,7 @@ final class StaleRegisters implements AutoCloseable {
    * @param directory directory in which each replica on this machine has a folder
    * @param hosts hosts of the replicas on other machines; null for none
    */
-  public StaleRegisters(StaleReport.Setting setting, Path directory, Disks disks, Hosts hosts)
+  StaleRegisters(StaleReport.Setting setting, Path directory, Disks disks, Hosts hosts)
       throws IOException, InterruptedException {
     this.setting = setting;
     this.replication = setting.replication();
@@ -106,7 +106,7 @@ final class StaleRegisters implements AutoCloseable {
    * @param valueBytes size of a value, at least 8
    * @throws IOException if a replica does not answer in time
    */
-  public StaleReport measure(List<Long> aftersNs, int reads, int valueBytes)
+  StaleReport measure(List<Long> aftersNs, int reads, int valueBytes)
       throws IOException, InterruptedException {
     long seed = setting.seed();
     Random random = new Random(seed);

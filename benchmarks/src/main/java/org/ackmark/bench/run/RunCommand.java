@@ -187,7 +187,7 @@ public class RunCommand extends RecordingCommand {
     if (Files.isDirectory(results.resolve(PowerCuts.FAILED))) {
       notes().println("For ackmark crash --replay: " + results.resolve(PowerCuts.FAILED) + "/*");
     }
-    tellWhere(results, status, isFile(profile) ? NAME + " " + profile : NAME);
+    printWhere(results, status, isFile(profile) ? NAME + " " + profile : NAME);
     if (!observations.isEmpty()) {
       compare(StoredRun.read(results), results);
     }

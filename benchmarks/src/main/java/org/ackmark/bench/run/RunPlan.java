@@ -49,8 +49,8 @@ record RunPlan(SessionOptions session, Profile profile, Schedule schedule, List<
    * @param overrides changes to the profile, each {@code key=value}
    * @param foreignLogs names of foreign logs to measure too
    * @param seed seed of the order; empty for the profile's own, or a random one
-   * @throws org.ackmark.bench.input.ProfileException if profile, variant or key is wrong
-   * @throws UsageException if there is no such foreign log, or nothing is left to measure
+   * @throws UsageException if profile, variant, key or foreign log is wrong, or nothing is left to
+   *     measure
    */
   static RunPlan of(
       SessionOptions session,

@@ -24,7 +24,7 @@ import org.ackmark.wal.Wal;
  * losses say nothing about other code. Comments and line numbers do not affect it. It consists of
  * 16 hexadecimal digits.
  */
-public final class CodeVersion {
+final class CodeVersion {
   private static final int SHOWN_BYTES = 8;
   private static final String PACKAGE = "org/ackmark/wal";
 
@@ -49,12 +49,12 @@ public final class CodeVersion {
 
   private CodeVersion() {}
 
-  public static String ofLog() {
+  static String ofLog() {
     return OF_LOG;
   }
 
   /** Returns the name for a foreign log: all classes in the folder or archive of that class. */
-  public static String of(Class<?> provider) {
+  static String of(Class<?> provider) {
     return OF_FOREIGN.get(provider);
   }
 

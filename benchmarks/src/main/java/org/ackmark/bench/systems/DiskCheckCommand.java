@@ -40,14 +40,14 @@ import picocli.CommandLine.Option;
       "  3  inconclusive",
       "  4  the doctor refused to measure"
     })
-public final class DiskCheckCommand extends ResultCommand {
+final class DiskCheckCommand extends ResultCommand {
   @Mixin private SystemOptions asked;
   @Mixin private DirectoryOption directory;
 
   @Option(
       names = "--rate",
       description = "Commits per second that the disk must carry, such as 2k/s.")
-  @Within(least = "1/s", most = "100M/s")
+  @Within(min = "1/s", max = "100M/s")
   private Long rate;
 
   @Option(
@@ -63,7 +63,7 @@ public final class DiskCheckCommand extends ResultCommand {
           "How long to write (default: ${DEFAULT-VALUE}). Up to 30s, a fast disk is done earlier."
               + " A longer check writes all the time, without a limit on bytes. If the rate drops,"
               + " it says when, and judges by the lower rate.")
-  @Within(least = "1s", most = "24h")
+  @Within(min = "1s", max = "24h")
   private long time;
 
   @Option(names = "--allow-busy", description = "Only warn if other processes use the disk.")

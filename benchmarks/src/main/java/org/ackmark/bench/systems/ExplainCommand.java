@@ -40,7 +40,7 @@ import picocli.CommandLine.Option;
       "  1  no setting does",
       "  3  inconclusive: the settings are not yet measured"
     })
-public final class ExplainCommand extends ResultCommand {
+final class ExplainCommand extends ResultCommand {
   private static final String SYSTEMS = "systems";
 
   @Mixin private SystemOptions asked;

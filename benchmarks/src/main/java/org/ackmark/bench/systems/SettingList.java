@@ -18,8 +18,8 @@ import java.util.stream.Stream;
 import org.ackmark.bench.crash.driver.Driver;
 import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.input.Fields;
-import org.ackmark.bench.input.ProfileException;
 import org.ackmark.bench.input.Rule;
+import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.input.YamlNode;
 import org.ackmark.bench.input.YamlNode.Mapping;
 import org.ackmark.bench.input.YamlReader;
@@ -64,7 +64,7 @@ final class SettingList {
   /**
    * Reads a user's file.
    *
-   * @throws ProfileException if it is invalid; the message says what is wrong, and where
+   * @throws UsageException if it is invalid; the message says what is wrong, and where
    */
   static List<ListedSetting> read(Path file) {
     return new SettingList().settings(YamlReader.read(file, NOUN));
@@ -76,7 +76,7 @@ final class SettingList {
     for (YamlNode item : Fields.items("settings", fields.requiredNode("settings"))) {
       ListedSetting next = setting(new Fields(item.mapping("a setting"), KEYS));
       if (settings.stream().anyMatch(each -> each.title().equals(next.title()))) {
-        throw new ProfileException(item.place(), next.title() + " is listed twice");
+        throw new UsageException(item.place(), next.title() + " is listed twice");
       }
       settings.add(next);
     }
@@ -134,7 +134,7 @@ final class SettingList {
             .filter(kind -> fields.node(kind.name().toLowerCase(Locale.ROOT)).isPresent())
             .toList();
     if (kinds.size() != 1) {
-      throw new ProfileException(
+      throw new UsageException(
           fields.place(),
           "a setting needs either 'exec', the command of a driver, or 'variant' or 'log'");
     }
@@ -163,14 +163,14 @@ final class SettingList {
         systems
             .named(name)
             .orElseThrow(() ->
-                new ProfileException(
+                new UsageException(
                     fields.placeOf("system"),
                     "unknown system '%s'; %s, or state 'loses' and 'source'"
                         .formatted(name, systems.hint(name).replace("?", ""))));
     DurabilitySetting explained =
         explained(system, set)
             .orElseThrow(() ->
-                new ProfileException(
+                new UsageException(
                     fields.placeOf("set"),
                     "'ackmark explain %s' has no such setting; state 'loses' and 'source'"
                         .formatted(name)));

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.ackmark.bench.input.Fields;
-import org.ackmark.bench.input.ProfileException;
 import org.ackmark.bench.input.Rule;
+import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.input.YamlNode.Mapping;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.bench.systems.DurabilitySetting.Copies;
@@ -44,13 +44,13 @@ final class SettingReader {
     Map<String, String> set = Systems.texts("set", fields.requiredNode("set").mapping("'set'"));
     boolean equal = fields.node("variant").isPresent();
     if (equal == fields.node("nearest").isPresent()) {
-      throw new ProfileException(
+      throw new UsageException(
           fields.place(),
           "a setting needs either 'variant', for an equal variant of Ackmark, or 'nearest'");
     }
     DurabilitySetting setting = setting(fields, set, equal, line);
     if (equal && !isEqual(setting, Variant.labelled(setting.variant()).orElseThrow())) {
-      throw new ProfileException(
+      throw new UsageException(
           fields.placeOf("variant"),
           "'%s' syncs at other times or gives another guarantee than this; write 'nearest: %s'"
               .formatted(setting.variant(), setting.variant()));

@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.ackmark.bench.input.Fields;
 import org.ackmark.bench.input.NearestName;
-import org.ackmark.bench.input.ProfileException;
 import org.ackmark.bench.input.Rule;
+import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.input.YamlNode;
 import org.ackmark.bench.input.YamlNode.Mapping;
 import org.ackmark.bench.input.YamlReader;
@@ -61,8 +61,8 @@ record Systems(List<StorageSystem> all) {
    * Adds the systems of a file, which replace those with the same name. Blocks while it reads the
    * file.
    *
-   * @throws org.ackmark.bench.input.ProfileException if the file is invalid; says what is wrong,
-   *     and where
+   * @throws org.ackmark.bench.input.UsageException if the file is invalid; says what is wrong, and
+   *     where
    */
   Systems with(Path file) {
     Map<String, StorageSystem> byName = new LinkedHashMap<>();
@@ -95,8 +95,7 @@ record Systems(List<StorageSystem> all) {
       Fields fields = new Fields(item.mapping("a system"), SYSTEM_KEYS);
       StorageSystem system = system(fields);
       if (systems.stream().anyMatch(each -> each.name().equalsIgnoreCase(system.name()))) {
-        throw new ProfileException(
-            item.place(), "system '" + system.name() + "' is described twice");
+        throw new UsageException(item.place(), "system '" + system.name() + "' is described twice");
       }
       systems.add(system);
     }
@@ -111,12 +110,12 @@ record Systems(List<StorageSystem> all) {
     for (YamlNode item : items(fields, "settings")) {
       settings.add(SettingReader.read(item.mapping("a setting"), line));
       if (settings.stream().filter(DurabilitySetting::usual).count() > 1) {
-        throw new ProfileException(
+        throw new UsageException(
             item.place(), "a second default; write 'default: true' to one setting only");
       }
     }
     if (settings.stream().noneMatch(DurabilitySetting::usual)) {
-      throw new ProfileException(
+      throw new UsageException(
           fields.placeOf("settings"),
           "no setting is the default; write 'default: true' to the one that applies when nobody"
               + " sets anything");
@@ -188,6 +187,6 @@ record Systems(List<StorageSystem> all) {
     fields.given().forEach(name -> texts.put(name, fields.required(name, Rule.text())));
     return Optional.of(texts)
         .filter(each -> !each.isEmpty())
-        .orElseThrow(() -> new ProfileException(mapping.place(), "'" + key + "' is empty"));
+        .orElseThrow(() -> new UsageException(mapping.place(), "'" + key + "' is empty"));
   }
 }

@@ -76,7 +76,7 @@ public final class SystemsCommand extends ResultCommand {
       description =
           "First measure losses that are missing, for about this long. It needs root, and each"
               + " setting takes some minutes on each file system.")
-  @Within(least = "1s", most = "8760h")
+  @Within(min = "1s", max = "8760h")
   private Long measureNs;
 
   @Option(

@@ -81,7 +81,7 @@ public final class TuneCommand extends RecordingCommand {
   @Option(
       names = "--rate",
       description = "Hold this rate, such as 20k/s (default: the highest within --slo).")
-  @Within(least = "1/s", most = "100M/s")
+  @Within(min = "1/s", max = "100M/s")
   private Long rate;
 
   @Option(
@@ -108,14 +108,14 @@ public final class TuneCommand extends RecordingCommand {
       description =
           "Longest time for the whole command; it ends sooner if the answer is clear (default:"
               + " ${DEFAULT-VALUE}).")
-  @Within(least = "1s", most = "24h")
+  @Within(min = "1s", max = "24h")
   private long budget;
 
   @Option(
       names = "--record-bytes",
       defaultValue = "1KiB",
       description = "Size of a record (default: ${DEFAULT-VALUE}).")
-  @Within(least = "1B", most = "16MiB")
+  @Within(min = "1B", max = "16MiB")
   private long recordBytes;
 
   @Option(
@@ -147,7 +147,7 @@ public final class TuneCommand extends RecordingCommand {
       description =
           "Longest recovery of the log after a crash, such as 30s. Leaves out settings that need"
               + " longer, and says how often to take a snapshot.")
-  @Within(least = "1ms", most = "24h")
+  @Within(min = "1ms", max = "24h")
   private Long recoverWithin;
 
   @Option(
@@ -292,7 +292,7 @@ public final class TuneCommand extends RecordingCommand {
     }
     tunedFile.ifPresent(file -> notes().println("Setting: " + file));
     unverified.ifPresent(file -> notes().println("Best setting, unverified: " + file));
-    tellWhere(results, status, NAME);
+    printWhere(results, status, NAME);
     ExitCode code = status == RunStatus.COMPLETE ? code(found.orElseThrow()) : ExitCode.of(status);
     return report(results, recorded.observations(), code);
   }

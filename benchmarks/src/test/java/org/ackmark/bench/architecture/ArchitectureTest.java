@@ -119,7 +119,7 @@ public class ArchitectureTest {
   void shouldKeepTheParserInCommandsAndOptions() {
     SortedSet<String> users = usersOf(type -> type.getPackageName().equals("picocli"));
     assertTrue(users.contains("run.RunCommand"), "the search finds nothing");
-    users.removeIf(name -> name.matches("(cli|command)\\..*|.*(Command|Options?)"));
+    users.removeIf(name -> name.matches("(cli|command)\\..*|.*(Commands?|Options?)"));
     assertEquals(Set.of(), users);
   }
 

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.ackmark.bench.input.ProfileException;
+import org.ackmark.bench.input.UsageException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,8 +19,7 @@ class AxesTest {
   }
 
   private static String refusal(String... overrides) {
-    return assertThrows(
-            ProfileException.class, () -> ProfileReader.read("quick", List.of(overrides)))
+    return assertThrows(UsageException.class, () -> ProfileReader.read("quick", List.of(overrides)))
         .getMessage();
   }
 
@@ -54,7 +53,7 @@ class AxesTest {
             + "]}";
     Files.writeString(Path.of(file), "variants: [group]\nworkloads:\n  - " + workload);
     String message =
-        assertThrows(ProfileException.class, () -> ProfileReader.read(file)).getMessage();
+        assertThrows(UsageException.class, () -> ProfileReader.read(file)).getMessage();
     assertTrue(message.contains("multiply to 100,001 points"), message);
   }
 }

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.ackmark.bench.input.ProfileException;
+import org.ackmark.bench.input.UsageException;
 import org.junit.jupiter.params.provider.Arguments;
 
 /** Asserts the whole error message for an invalid profile, including its place. */
@@ -29,6 +29,6 @@ final class Refusals {
   }
 
   static String messageOf(Runnable reading) {
-    return assertThrows(ProfileException.class, reading::run).getMessage();
+    return assertThrows(UsageException.class, reading::run).getMessage();
   }
 }

@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
-import org.ackmark.bench.input.ProfileException;
+import org.ackmark.bench.input.UsageException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,7 +41,7 @@ class BadHostsTest {
       })
   void shouldNameTheMistake(String text, String sentence) throws IOException {
     Path file = Files.writeString(folder.resolve("hosts.yaml"), text);
-    ProfileException refused = assertThrows(ProfileException.class, () -> Hosts.read(file));
+    UsageException refused = assertThrows(UsageException.class, () -> Hosts.read(file));
     assertTrue(refused.getMessage().contains(sentence), refused.getMessage());
     assertEquals(1, refused.getMessage().lines().count(), refused.getMessage());
   }
@@ -49,7 +49,7 @@ class BadHostsTest {
   @Test
   void shouldReportAMissingFile() {
     Path file = folder.resolve("none.yaml");
-    ProfileException refused = assertThrows(ProfileException.class, () -> Hosts.read(file));
+    UsageException refused = assertThrows(UsageException.class, () -> Hosts.read(file));
     assertTrue(refused.getMessage().endsWith("no such file of hosts"), refused.getMessage());
   }
 

@@ -9,7 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.ackmark.bench.input.ProfileException;
+import org.ackmark.bench.input.UsageException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -58,7 +58,7 @@ class SettingListTest {
       throws IOException {
     assertEquals(1, SettingList.read(file(REDIS)).size());
     Path file = file(REDIS.replace(right, wrong));
-    ProfileException e = assertThrows(ProfileException.class, () -> SettingList.read(file));
+    UsageException e = assertThrows(UsageException.class, () -> SettingList.read(file));
     assertTrue(e.getMessage().contains(sentence), e.getMessage());
   }
 }

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.ackmark.bench.input.ProfileException;
+import org.ackmark.bench.input.UsageException;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.Latency;
 import org.ackmark.results.systems.MeasuredSetting;
@@ -164,7 +164,7 @@ class SystemsTest {
     String text = example();
     assertTrue(text.contains(right), right);
     Path file = file(text.replaceFirst(Pattern.quote(right), Matcher.quoteReplacement(wrong)));
-    ProfileException e = assertThrows(ProfileException.class, () -> Systems.embedded().with(file));
+    UsageException e = assertThrows(UsageException.class, () -> Systems.embedded().with(file));
     assertTrue(e.getMessage().startsWith(file.toString()), e.getMessage());
     assertTrue(e.getMessage().contains(sentence), e.getMessage());
   }

@@ -52,7 +52,7 @@ record FlushTrial(int syncs, long medianNs, OptionalLong flushes) {
   }
 
   /** Returns the device flushes for each sync; absent if the device counts none. */
-  public Optional<Double> flushesPerSync() {
+  Optional<Double> flushesPerSync() {
     return flushes.isPresent()
         ? Optional.of((double) flushes.getAsLong() / syncs)
         : Optional.empty();

@@ -26,7 +26,7 @@ final class Limits {
   private final LogUse log;
   private final DeviceLimit device;
 
-  public Limits(MachineUse machine, LogUse log) {
+  Limits(MachineUse machine, LogUse log) {
     this.machine = machine;
     this.log = log;
     this.device = new DeviceLimit(machine.device(), log);

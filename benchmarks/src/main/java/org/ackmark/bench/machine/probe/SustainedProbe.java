@@ -31,7 +31,7 @@ final class SustainedProbe {
   private List<PointRun> runs; // of the current interval
   private long startNs;
 
-  public SustainedProbe(MeasuredDirectory directory, ProbePlan plan, long totalNs) {
+  SustainedProbe(MeasuredDirectory directory, ProbePlan plan, long totalNs) {
     this.directory = directory;
     this.plan = plan;
     this.totalNs = totalNs;
