@@ -34,8 +34,8 @@ public record Handicap(String text, long syncDelayNs, int appendCopyBytes) {
           .map(Handicap::parse)
           .orElseGet(() -> new Handicap("", 0, 0));
 
-  public static final byte[] FROM = new byte[GIVEN.appendCopyBytes];
-  public static final byte[] TO = new byte[GIVEN.appendCopyBytes];
+  static final byte[] FROM = new byte[GIVEN.appendCopyBytes];
+  static final byte[] TO = new byte[GIVEN.appendCopyBytes];
 
   /**
    * Parses a handicap.

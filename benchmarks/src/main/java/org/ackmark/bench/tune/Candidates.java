@@ -109,7 +109,7 @@ record Candidates(
   /** Foreign logs come after the variants, those that do not wait for a sync first. */
   private static int rank(Candidate candidate) {
     return candidate.isForeign()
-        ? VARIANTS.size() + candidate.log().level().ordinal()
+        ? VARIANTS.size() + (candidate.log().level() == Level.SYNCED ? 1 : 0)
         : VARIANTS.indexOf(candidate.options().variant());
   }
 

@@ -14,8 +14,8 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -96,7 +96,7 @@ public class ArchitectureTest {
   }
 
   private static void assertReports(Arrows wrong, String pattern) {
-    SortedSet<String> found = wrong.violations(PRODUCT);
+    NavigableSet<String> found = wrong.violations(PRODUCT);
     assertTrue(found.stream().anyMatch(line -> line.matches(pattern)), found::toString);
   }
 
@@ -117,7 +117,7 @@ public class ArchitectureTest {
 
   @Test
   void shouldKeepTheParserInCommandsAndOptions() {
-    SortedSet<String> users = usersOf(type -> type.getPackageName().equals("picocli"));
+    NavigableSet<String> users = usersOf(type -> type.getPackageName().equals("picocli"));
     assertTrue(users.contains("run.RunCommand"), "the search finds nothing");
     users.removeIf(name -> name.matches("(cli|command)\\..*|.*(Commands?|Options?)"));
     assertEquals(Set.of(), users);
@@ -125,7 +125,7 @@ public class ArchitectureTest {
 
   @Test
   void shouldStartProcessesOnlyThroughToolOrTheirOwners() {
-    SortedSet<String> users = usersOf(type -> type.isEquivalentTo(ProcessBuilder.class));
+    NavigableSet<String> users = usersOf(type -> type.isEquivalentTo(ProcessBuilder.class));
     PRODUCT.stream()
         .filter(type -> type.getName().startsWith("org.ackmark.bench."))
         .filter(ArchitectureTest::callsExec)
@@ -152,7 +152,7 @@ public class ArchitectureTest {
                 && access.getName().equals("exec"));
   }
 
-  private static SortedSet<String> usersOf(Predicate<JavaClass> used) {
+  private static NavigableSet<String> usersOf(Predicate<JavaClass> used) {
     return PRODUCT.stream()
         .filter(type -> type.getName().startsWith("org.ackmark.bench."))
         .filter(type ->

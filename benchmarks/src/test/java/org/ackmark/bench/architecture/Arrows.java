@@ -4,8 +4,8 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
@@ -20,8 +20,8 @@ record Arrows(List<String> base, Map<String, Set<String>> features, String entry
   private static final String ROOT = "org.ackmark.bench.";
 
   /** Returns one line for each pair of classes that breaks a rule. */
-  SortedSet<String> violations(JavaClasses classes) {
-    SortedSet<String> found = new TreeSet<>();
+  NavigableSet<String> violations(JavaClasses classes) {
+    NavigableSet<String> found = new TreeSet<>();
     for (JavaClass origin : classes) {
       if (!origin.getName().startsWith(ROOT)) {
         continue;

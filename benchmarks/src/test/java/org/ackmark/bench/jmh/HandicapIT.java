@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.ackmark.bench.process.JavaCommand;
+import org.ackmark.bench.subject.CopiedByte;
 import org.ackmark.bench.subject.Handicap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,9 +38,9 @@ class HandicapIT {
     public static void main(String[] arguments) throws Exception {
       Assignment assignment = assignment("memory", arguments[0]);
       try (Harness harness = Harness.ofStore(assignment)) {
-        Handicap.FROM[0] = 7;
+        CopiedByte.setSource((byte) 7);
         harness.put().once(harness.meter().writer());
-        System.out.println(Handicap.TO[0]);
+        System.out.println(CopiedByte.target());
       }
     }
   }

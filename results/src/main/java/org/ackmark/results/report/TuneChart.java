@@ -54,14 +54,14 @@ final class TuneChart extends Chart<TuneResult> {
                     .thenComparing(TunedSetting::mayLoseBytes, SMALLEST_FIRST)
                     .thenComparing(TunedSetting::p99Ns))
             .toList();
-    return new Lanes<>(Lanes.bands(measured, s -> "may lose " + loss(result, s)), false);
+    return new Lanes<>(Lanes.bands(measured, s -> "may lose " + loss(s)), false);
   }
 
   /** Orders bounds, with null as unbounded. */
   private static final Comparator<Long> SMALLEST_FIRST =
       Comparator.nullsLast(Comparator.naturalOrder());
 
-  private static String loss(TuneResult result, TunedSetting setting) {
+  private static String loss(TunedSetting setting) {
     return setting.mayLose().inWords();
   }
 
@@ -72,7 +72,7 @@ final class TuneChart extends Chart<TuneResult> {
         .number("p99", setting -> Quantities.time(setting.p99Ns()))
         .number("90 % interval", TuneChart::interval)
         .number("blocks", setting -> Integer.toString(setting.blocks()))
-        .text("may lose", setting -> loss(result, setting))
+        .text("may lose", setting -> loss(setting))
         .text(
             "remark",
             s -> Phrases.joined("; ", s.place().inWords(), s.inUse() ? "in use" : "", s.reason()));

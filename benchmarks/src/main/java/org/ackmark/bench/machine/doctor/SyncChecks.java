@@ -59,7 +59,7 @@ final class SyncChecks {
     }
     long medianNs = trial.get().medianNs();
     String evidence = "fdatasync takes " + Quantities.time(medianNs);
-    if (s.directory().isImplausiblyFast(medianNs)) {
+    if (s.directory().isImplausiblyFast((double) medianNs)) {
       return Symptom.warning(
           "a sync is faster than any device",
           evidence,
