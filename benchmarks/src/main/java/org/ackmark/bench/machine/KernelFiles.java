@@ -1,6 +1,8 @@
 package org.ackmark.bench.machine;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -14,6 +16,8 @@ import java.util.stream.Stream;
  * unreadable or empty is an absent fact, never an error. Thread-safe.
  */
 public record KernelFiles(Path proc, Path sys) {
+  private static final int PAGE_BYTES = 4096;
+
   public static KernelFiles live() {
     return under(Path.of("/"));
   }
@@ -42,8 +46,14 @@ public record KernelFiles(Path proc, Path sys) {
 
   /** Returns the text of {@code file} without surrounding white space. */
   public static Optional<String> text(Path file) {
-    try {
-      String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8).strip();
+    // A number in /proc/sys must be read by one call. Files.readAllBytes takes one byte first.
+    try (InputStream in = Files.newInputStream(file)) {
+      ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+      byte[] page = new byte[PAGE_BYTES];
+      for (int count = in.read(page); count > 0; count = in.read(page)) {
+        bytes.write(page, 0, count);
+      }
+      String text = bytes.toString(StandardCharsets.UTF_8).strip();
       return text.isEmpty() ? Optional.empty() : Optional.of(text);
     } catch (IOException | SecurityException e) {
       return Optional.empty();

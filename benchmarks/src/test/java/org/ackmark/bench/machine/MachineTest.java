@@ -4,7 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -123,6 +125,13 @@ class MachineTest {
     assertTrue(machine.memory().totalBytes() > 0);
     assertTrue(machine.jdk().assertionsEnabled(), "tests run with -ea");
     assertTrue(CpuTime.read(KernelFiles.live()).isPresent());
+  }
+
+  @Test
+  void shouldReadMoreThanTheFirstDigitOfAKernelSetting() {
+    Path limit = Path.of("/proc/sys/kernel/pid_max");
+    assumeTrue(Files.isReadable(limit), "SKIPPED: there is no /proc/sys");
+    assertTrue(KernelFiles.number(limit).orElseThrow() > 300, "the kernel allows no less");
   }
 
   @Test
