@@ -18,7 +18,12 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "doctor",
     description = "Check whether this machine and directory are fit to measure on.",
-    footer = {"", "Example: ackmark doctor --dir /mnt/disk/ackmark-data"})
+    footer = {
+      "",
+      "Example: ackmark doctor --dir /mnt/disk/ackmark-data",
+      "",
+      "--verbose also lists the checks that passed."
+    })
 public final class DoctorCommand extends ResultCommand {
   @Mixin private DirectoryOption directory;
   @Mixin private DoctorStrictness terms;
@@ -36,6 +41,9 @@ public final class DoctorCommand extends ResultCommand {
             OptionalLong.empty());
     Diagnosis diagnosis =
         Doctor.examine(directory.path(), usual.neededBytes(), terms.strict, terms.allowBusy);
+    if (verbose && !json) {
+      print(diagnosis.passedText());
+    }
     print(json ? JsonText.pretty(diagnosis.findings(), Redactor.standard()) : diagnosis.text());
     return diagnosis.refused() ? ExitCode.REFUSED : ExitCode.OK;
   }

@@ -15,7 +15,7 @@ import org.ackmark.results.text.Columns;
 
 /**
  * A metric column in the main table of a run. Terminal, report, legend and glossary take their
- * columns and explanations from the lists here, so a new column is added here and nowhere else.
+ * columns and explanations from the lists here, so a new column needs no other code.
  *
  * @param above first line of its heading on a terminal, often empty
  * @param always whether it is shown even if no row has a value, with a footnote that says why

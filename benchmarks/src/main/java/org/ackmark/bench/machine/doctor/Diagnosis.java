@@ -17,6 +17,11 @@ public record Diagnosis(List<Finding> findings, boolean strict) {
     return findings.stream().filter(f -> f.severity() == severity).toList();
   }
 
+  /** Returns a paragraph for each check that passed, which {@link #text} only counts. */
+  public String passedText() {
+    return DoctorText.passed(this, TerminalWidth.columns());
+  }
+
   public boolean refused() {
     return !of(Severity.REFUSAL).isEmpty() || (strict && !of(Severity.WARNING).isEmpty());
   }

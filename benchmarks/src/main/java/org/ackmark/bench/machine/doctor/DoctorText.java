@@ -21,6 +21,13 @@ final class DoctorText {
     return text + verdict(diagnosis) + System.lineSeparator();
   }
 
+  static String passed(Diagnosis diagnosis, int width) {
+    return diagnosis.of(Severity.OK).stream()
+        .filter(f -> f.fix() == null)
+        .map(f -> paragraph("fine", f, width))
+        .collect(Collectors.joining());
+  }
+
   private static String verdict(Diagnosis diagnosis) {
     int refusals = diagnosis.of(Severity.REFUSAL).size();
     int warnings = diagnosis.of(Severity.WARNING).size();
@@ -39,7 +46,8 @@ final class DoctorText {
   private static String paragraph(String mark, Finding finding, int width) {
     String evidence = finding.title() + " (" + finding.evidence() + ")";
     // a note has no problem to fix, only advice
-    String fix = (finding.severity() == Severity.OK ? "; " : ". Fix: ") + finding.fix() + ".";
+    String lead = finding.severity() == Severity.OK ? "; " : ". Fix: ";
+    String fix = finding.fix() == null ? "" : lead + finding.fix() + ".";
     String begin = String.format("%-8s %-3s ", mark, finding.id());
     return Wrapping.beside(begin, evidence + fix, width).stream()
         .map(line -> line + System.lineSeparator())

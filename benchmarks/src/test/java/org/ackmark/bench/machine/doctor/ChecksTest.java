@@ -19,6 +19,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ChecksTest {
+  /** Fewer findings mean that two checks have one id, and one has replaced the other. */
+  static final int CHECKS = 38;
+
   @TempDir Path root;
 
   /**
@@ -184,8 +187,8 @@ class ChecksTest {
         Subjects.of(
             CannedTree.lay("proc/", root), "/no/such", DirectoryTrials.NONE, Subjects.OPTIONS);
     Diagnosis diagnosis = Doctor.diagnose(subject);
-    assertEquals(38, diagnosis.findings().size());
-    assertEquals(38, diagnosis.findings().stream().map(Finding::id).distinct().count());
+    assertEquals(CHECKS, diagnosis.findings().size());
+    assertEquals(CHECKS, diagnosis.findings().stream().map(Finding::id).distinct().count());
     assertEquals("D11 D12 D13", ids(diagnosis, Severity.WARNING));
   }
 

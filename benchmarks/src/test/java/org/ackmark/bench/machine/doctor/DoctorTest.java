@@ -24,7 +24,7 @@ class DoctorTest {
     try {
       Diagnosis diagnosis = Doctor.examine(directory, BRIEF);
       boolean memory = diagnosis.of(Severity.REFUSAL).stream().anyMatch(f -> f.id().equals("D02"));
-      assertEquals(memory ? 3 : 38, diagnosis.findings().size());
+      assertEquals(memory ? 3 : ChecksTest.CHECKS, diagnosis.findings().size());
       try (Stream<Path> left = Files.list(directory)) {
         assertEquals(0, left.count());
       }

@@ -52,4 +52,12 @@ class DoctorTextTest {
         "verdict: not fit to measure on (0 refused, 1 warnings, 0 fine; strict: warnings refuse)",
         verdict);
   }
+
+  @Test
+  void shouldListAPassedCheckOnlyWhenAsked() {
+    Diagnosis diagnosis =
+        new Diagnosis(List.of(Symptom.fine("write-back", "ratio=20").finding("D21")), false);
+    assertEquals("fine     D21 write-back (ratio=20)", DoctorText.passed(diagnosis, 80).strip());
+    assertEquals(1, DoctorText.render(diagnosis, 80).lines().count());
+  }
 }
