@@ -25,7 +25,9 @@ final class PlainFileLog implements ForeignLog {
             StandardOpenOption.CREATE,
             StandardOpenOption.READ,
             StandardOpenOption.WRITE);
-    file.position(file.size());
+    // A kill can end a write between two pages.
+    long end = readWholeRecords((lsn, record) -> {});
+    file.truncate(end).position(end);
   }
 
   @Override
@@ -50,16 +52,26 @@ final class PlainFileLog implements ForeignLog {
 
   @Override
   public synchronized void replay(RecordVisitor visitor) throws IOException {
+    readWholeRecords(visitor);
+  }
+
+  /** Returns the offset behind the last whole record. */
+  private long readWholeRecords(RecordVisitor visitor) throws IOException {
     ByteBuffer all = ByteBuffer.allocate(Math.toIntExact(file.size()));
     while (all.hasRemaining() && file.read(all, all.position()) >= 0) {
       // to the end
     }
     all.flip();
     for (long lsn = 1; all.remaining() > Integer.BYTES; lsn++) {
-      int bytes = all.getInt();
-      visitor.visit(lsn, all.slice(all.position(), bytes));
-      all.position(all.position() + bytes);
+      int start = all.position() + Integer.BYTES;
+      int bytes = all.getInt(all.position());
+      if (bytes > all.limit() - start) {
+        break;
+      }
+      visitor.visit(lsn, all.slice(start, bytes));
+      all.position(start + bytes);
     }
+    return all.position();
   }
 
   @Override
