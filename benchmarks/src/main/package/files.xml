@@ -10,6 +10,7 @@
         <include>ackmark</include>
       </includes>
       <fileMode>0755</fileMode>
+      <directoryMode>0755</directoryMode>
     </fileSet>
     <fileSet>
       <directory>${maven.multiModuleProjectDirectory}</directory>
@@ -20,6 +21,7 @@
         <include>jvm.options</include>
       </includes>
       <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
     </fileSet>
     <fileSet>
       <directory>${project.build.directory}</directory>
@@ -30,12 +32,14 @@
         <include>sbom.json</include>
       </includes>
       <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
     </fileSet>
     <!-- To copy and change: a profile of one's own is a file like these. -->
     <fileSet>
       <directory>${project.basedir}/src/main/resources/org/ackmark/bench/profile</directory>
       <outputDirectory>profiles</outputDirectory>
       <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
     </fileSet>
     <!-- To compile and change: a log of one's own. -->
     <fileSet>
@@ -45,6 +49,7 @@
         <exclude>*.class</exclude>
       </excludes>
       <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
     </fileSet>
   </fileSets>
 </component>

@@ -20,6 +20,7 @@
         <exclude>lib/jexec</exclude>
       </excludes>
       <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
     </fileSet>
     <fileSet>
       <directory>${project.build.directory}/runtime</directory>
@@ -30,6 +31,7 @@
         <include>lib/jexec</include>
       </includes>
       <fileMode>0755</fileMode>
+      <directoryMode>0755</directoryMode>
     </fileSet>
   </fileSets>
 </assembly>
