@@ -48,6 +48,7 @@ import picocli.CommandLine.Option;
       PackageCommand.class,
       JmhCommand.class
     },
+    modelTransformer = CommandList.class,
     versionProvider = Ackmark.Version.class,
     footer = {
       "",

@@ -1,0 +1,66 @@
+package org.ackmark.bench.cli;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.ackmark.results.text.Wrapping;
+import picocli.CommandLine.Help;
+import picocli.CommandLine.IHelpSectionRenderer;
+import picocli.CommandLine.IModelTransformer;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.UsageMessageSpec;
+
+/** Lists the commands in the program's help by task, with the first ones to try on top. */
+final class CommandList implements IModelTransformer, IHelpSectionRenderer {
+  private record Task(String heading, List<String> commands) {}
+
+  /** A command that is not named here is listed at the end. */
+  private static final List<Task> TASKS =
+      List.of(
+          new Task("Start here", List.of("run", "tune", "crash")),
+          new Task("Measure more", List.of("load", "probe", "quorum", "doctor")),
+          new Task("Judge other systems", List.of("explain", "check", "systems")),
+          new Task(
+              "Find regressions", List.of("compare", "gate", "calibrate", "baseline", "history")),
+          new Task("Share results", List.of("report", "export", "machines")));
+
+  @Override
+  public CommandSpec transform(CommandSpec program) {
+    Map<String, IHelpSectionRenderer> sections =
+        new LinkedHashMap<>(program.usageMessage().sectionMap());
+    sections.put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING, help -> "");
+    sections.put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, this);
+    program.usageMessage().sectionMap(sections);
+    return program;
+  }
+
+  @Override
+  public String render(Help help) {
+    CommandSpec program = help.commandSpec();
+    List<String> rest = new ArrayList<>(program.subcommands().keySet());
+    List<String> lines = new ArrayList<>();
+    for (Task task : TASKS) {
+      lines.addAll(group(program, task.heading(), task.commands()));
+      rest.removeAll(task.commands());
+    }
+    lines.addAll(group(program, "Tools", rest));
+    return String.join(System.lineSeparator(), lines) + System.lineSeparator();
+  }
+
+  private static List<String> group(CommandSpec program, String heading, List<String> names) {
+    List<String> lines = new ArrayList<>(List.of("", heading + ":"));
+    for (String name : names) {
+      String summary = summary(program.subcommands().get(name).getCommandSpec());
+      lines.addAll(
+          Wrapping.beside("  %-11s".formatted(name), summary, program.usageMessage().width()));
+    }
+    return lines;
+  }
+
+  /** Returns the first sentence of a command's description. */
+  static String summary(CommandSpec command) {
+    String first = command.usageMessage().description()[0].replace("%%", "%");
+    return first.replaceFirst("(?<=[.?]) [A-Z].*", "");
+  }
+}
