@@ -199,6 +199,23 @@
             <artifactId>exec-maven-plugin</artifactId>
             <executions>
               <execution>
+                <id>write-completion-and-manual-pages</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>${java.home}/bin/java</executable>
+                  <arguments>
+                    <argument>@${maven.multiModuleProjectDirectory}/jvm.options</argument>
+                    <argument>-cp</argument>
+                    <argument>${project.build.directory}/ackmark.jar</argument>
+                    <argument>org.ackmark.bench.cli.ShellFiles</argument>
+                    <argument>${project.build.directory}/share</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+              <execution>
                 <id>make-the-runtime</id>
                 <phase>package</phase>
                 <goals>

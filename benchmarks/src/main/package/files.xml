@@ -34,6 +34,13 @@
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
     </fileSet>
+    <!-- Completion and manual pages. -->
+    <fileSet>
+      <directory>${project.build.directory}/share</directory>
+      <outputDirectory>share</outputDirectory>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
+    </fileSet>
     <!-- To copy and change: a profile of one's own is a file like these. -->
     <fileSet>
       <directory>${project.basedir}/src/main/resources/org/ackmark/bench/profile</directory>

@@ -39,9 +39,11 @@ record Installation(Path prefix) {
    * The version before it stays until the next installation, since a run may still use it; older
    * ones are deleted.
    *
+   * @return the completion files and manual pages that were left out, because others have their
+   *     place
    * @throws UsageException if {@link #command} exists and is not a link that this class made
    */
-  void install(Path archive) throws IOException, InterruptedException {
+  List<Path> install(Path archive) throws IOException, InterruptedException {
     requireOwnCommand();
     Path replaced = Files.exists(command()) ? command().toRealPath().getParent() : null;
     Path version = versions().resolve(LocalDateTime.now(ZoneId.systemDefault()).format(TIME));
@@ -57,11 +59,14 @@ record Installation(Path prefix) {
     Files.createSymbolicLink(
         link, command().getParent().relativize(version.resolve(command().getFileName())));
     Files.move(link, command(), StandardCopyOption.ATOMIC_MOVE);
+    SharedLinks shared = new SharedLinks(prefix);
     for (Path old : installed()) {
+      shared.remove(old);
       if (!old.equals(version) && !old.toRealPath().equals(replaced)) {
         Folders.delete(old);
       }
     }
+    return shared.add(version);
   }
 
   /**
@@ -75,6 +80,9 @@ record Installation(Path prefix) {
       throw new UsageException("ackmark is not installed in " + prefix);
     }
     Files.deleteIfExists(command());
+    for (Path version : installed()) {
+      new SharedLinks(prefix).remove(version);
+    }
     Folders.delete(versions());
   }
 

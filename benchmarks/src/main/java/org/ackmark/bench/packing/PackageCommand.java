@@ -3,6 +3,7 @@ package org.ackmark.bench.packing;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import org.ackmark.bench.command.AckmarkCommand;
 import org.ackmark.bench.command.ExitCode;
 import org.ackmark.bench.input.UsageException;
@@ -35,7 +36,8 @@ public final class PackageCommand extends AckmarkCommand {
       names = "--install",
       paramLabel = "DIR",
       description =
-          "Install or upgrade instead: the program in DIR/lib/ackmark, a link to it in DIR/bin.")
+          "Install or upgrade instead: the program in DIR/lib/ackmark, a link to it in DIR/bin,"
+              + " completion and manual pages in DIR/share.")
   private Path install;
 
   @Option(names = "--remove", paramLabel = "DIR", description = "Remove what --install put there.")
@@ -65,8 +67,9 @@ public final class PackageCommand extends AckmarkCommand {
 
   private void install(Archives archives) throws IOException, InterruptedException {
     Installation installation = new Installation(absolute(install));
-    installation.install(archives.withRuntime());
+    List<Path> taken = installation.install(archives.withRuntime());
     terminal.out().println("Installed " + installation.command());
+    taken.forEach(file -> terminal.note(file + " was not installed by ackmark, and is kept."));
     Path folder = installation.command().getParent();
     if (Arrays.stream(System.getenv().getOrDefault("PATH", "").split(":", -1))
         .noneMatch(each -> Path.of(each).equals(folder))) {

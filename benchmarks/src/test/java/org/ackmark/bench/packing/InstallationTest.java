@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.process.BuildStep;
@@ -27,6 +28,9 @@ class InstallationTest {
   private Path archive(String version) throws Exception {
     Path content = Files.createDirectories(folder.resolve("ackmark-" + version));
     Files.writeString(content.resolve("ackmark"), version);
+    Path pages = Files.createDirectories(content.resolve("share/man"));
+    Files.writeString(pages.resolve("ackmark.1"), version);
+    Files.writeString(pages.resolve("only-in-" + version), version);
     Path archive = folder.resolve(version + ".tar.gz");
     BuildStep.run(folder, "tar", "-czf", archive.toString(), content.getFileName().toString());
     return archive;
@@ -83,5 +87,29 @@ class InstallationTest {
 
     assertTrue(e.getMessage().contains("was not installed by ackmark"), e.getMessage());
     assertEquals("a script of the user", Files.readString(installation.command()));
+  }
+
+  @Test
+  void shouldLeaveNoPageOfAnOlderVersion() throws Exception {
+    Path pages = installation.prefix().resolve("share/man");
+    installation.install(archive("1"));
+    assertEquals(List.of(), installation.install(archive("2")));
+    assertEquals("2", Files.readString(pages.resolve("ackmark.1")));
+    assertFalse(Files.isSymbolicLink(pages.resolve("only-in-1")));
+
+    installation.remove();
+
+    try (Stream<Path> left = Files.list(pages)) {
+      assertEquals(List.of(), left.toList());
+    }
+  }
+
+  @Test
+  void shouldNeitherReplaceNorRemoveAPageOfSomebodyElse() throws Exception {
+    Path pages = Files.createDirectories(installation.prefix().resolve("share/man"));
+    Path own = Files.writeString(pages.resolve("ackmark.1"), "the user's");
+    assertEquals(List.of(own), installation.install(archive("1")));
+    installation.remove();
+    assertEquals("the user's", Files.readString(own));
   }
 }
