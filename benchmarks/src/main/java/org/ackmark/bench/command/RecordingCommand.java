@@ -7,10 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.ackmark.bench.input.UsageException;
-import org.ackmark.bench.machine.doctor.Diagnosis;
 import org.ackmark.bench.replicas.Hosts;
-import org.ackmark.bench.session.Experiment;
-import org.ackmark.bench.session.RecordedSession;
 import org.ackmark.bench.session.SessionOptions;
 import org.ackmark.results.Observation;
 import org.ackmark.results.ResultsException;
@@ -82,16 +79,6 @@ public abstract class RecordingCommand extends ResultCommand {
    */
   protected final void requireOpening(Collection<LogProvider> own) throws IOException {
     OwnLogs.requireOpening(own, directory.path());
-  }
-
-  /** Lets the doctor examine the directory. Prints its findings if it refuses. */
-  protected final ExitCode dryRunVerdict(SessionOptions options, Experiment experiment)
-      throws IOException {
-    Diagnosis diagnosis = RecordedSession.examine(options, experiment);
-    if (diagnosis.refused()) {
-      terminal.err().print(diagnosis.text());
-    }
-    return diagnosis.refused() ? ExitCode.REFUSED : ExitCode.OK;
   }
 
   /**

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.util.Optional;
 import java.util.function.Function;
+import org.ackmark.bench.machine.doctor.Diagnosis;
 import org.ackmark.bench.process.Interruption;
 import org.ackmark.bench.session.Experiment;
 import org.ackmark.bench.session.RecordedSession;
@@ -38,5 +39,15 @@ public abstract class ResultCommand extends AckmarkCommand {
     try (Interruption interruption = new Interruption()) {
       return RecordedSession.run(options, experiment, terminal.console(), interruption).map(ending);
     }
+  }
+
+  /** Lets the doctor examine the directory. Prints its findings if it refuses. */
+  protected final ExitCode dryRunVerdict(SessionOptions options, Experiment experiment)
+      throws IOException {
+    Diagnosis diagnosis = RecordedSession.examine(options, experiment);
+    if (diagnosis.refused()) {
+      terminal.err().print(diagnosis.text());
+    }
+    return diagnosis.refused() ? ExitCode.REFUSED : ExitCode.OK;
   }
 }

@@ -18,7 +18,9 @@ import org.ackmark.bench.crash.driver.Driver;
 import org.ackmark.bench.crash.lab.CrashNotes;
 import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.machine.doctor.WorkDirectory;
 import org.ackmark.bench.process.Interruption;
+import org.ackmark.bench.session.Experiment;
 import org.ackmark.bench.subject.Logs;
 import org.ackmark.results.RunStatus;
 import org.ackmark.results.crash.CrashClass;
@@ -124,8 +126,16 @@ public final class CrashCommand extends RecordingCommand {
   @Within(min = "1ns", max = "8760h")
   private Long time;
 
+  @Option(names = "--dry-run", description = "Only show what would be crashed, and for how long.")
+  private boolean dryRun;
+
   @Override
   protected ExitCode run() throws IOException, InterruptedException {
+    if (replay.wanted() && dryRun) {
+      notes().println("Would replay " + replay.state());
+      WorkDirectory.check(directory.path(), 0);
+      return ExitCode.OK;
+    }
     if (replay.wanted()) {
       return replay.run(directory.path(), logs, program, terminal);
     }
@@ -136,12 +146,18 @@ public final class CrashCommand extends RecordingCommand {
             terminal.note(
                 "the setting is for %s replicas; this crashes the log of one"
                     .formatted(on.quorum().n())));
+    CrashNotes notes = new CrashNotes(this::begin, this::progress);
+    if (dryRun) {
+      Experiment session = CrashSession.planned(options, notes);
+      CrashPlan plan = CrashPlan.of(options);
+      print(json ? JsonText.pretty(plan) : plan.text(terminal.style()));
+      return dryRunVerdict(options.session(), session);
+    }
     requireOpening(
         options.subjects().stream()
             .filter(each -> !each.isOurs())
             .flatMap(each -> Logs.foreign(each.foreignLog()).stream())
             .toList());
-    CrashNotes notes = new CrashNotes(this::begin, this::progress);
     try (Interruption interruption = new Interruption()) {
       return CrashSession.run(options, notes, terminal.console(), interruption)
           .map(this::show)

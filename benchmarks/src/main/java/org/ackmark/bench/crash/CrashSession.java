@@ -59,6 +59,12 @@ final class CrashSession implements Experiment {
     }
   }
 
+  /** Returns the experiment of a run for a dry run, which only examines it. */
+  static Experiment planned(CrashOptions options, CrashNotes notes) throws IOException {
+    Labs.require(options);
+    return new CrashSession(options, notes);
+  }
+
   private Ended ended(Run run) {
     return new Ended(recording.results().path(), run.status(), keep(run));
   }

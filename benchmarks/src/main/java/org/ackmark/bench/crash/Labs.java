@@ -22,6 +22,9 @@ import org.ackmark.results.crash.CrashClass;
 
 /** Chooses the labs for a run, by its options and by what is possible here. */
 final class Labs {
+  static final String KILLED = "processes are killed";
+  static final String SIMULATED = "power is cut on simulated disks";
+
   private Labs() {}
 
   /** Throws a {@link UsageException} if a named class of crashes is not possible here. */
@@ -66,9 +69,9 @@ final class Labs {
       SimulatedLab lab =
           new SimulatedLab(options.seed(), options.budget(CrashClass.SIMULATED, 0, tried), failed);
       labs.add(simulated(options, "simulated disks fail", lab.ofFaults()));
-      labs.add(simulated(options, "power is cut on simulated disks", lab));
+      labs.add(simulated(options, SIMULATED, lab));
     }
-    if (wants(options, CrashClass.KERNEL) || wants(options, CrashClass.POWER)) {
+    if (wantsRealFileSystems(options)) {
       RealFileSystems.add(options, tried, work, failed, labs);
     }
     return labs;
@@ -77,7 +80,6 @@ final class Labs {
   private static LabWork<?> killed(
       CrashOptions options, WorkDirectory work, StateBudget budget, Path failed)
       throws IOException {
-    String title = "processes are killed";
     String fileSystem = MeasuredDirectory.of(work.path(), KernelFiles.live()).fileSystem();
     Path folder = work.folder("killed").resolve("logs");
     Set<CrashClass> kill = Set.of(CrashClass.KILL);
@@ -85,7 +87,7 @@ final class Labs {
       Driver driver = options.driver().get();
       String missing = driver.missingIsolation();
       return new LabWork<>(
-          missing.isEmpty() ? title : title + "; " + missing,
+          missing.isEmpty() ? KILLED : KILLED + "; " + missing,
           new DriverKills(folder, fileSystem, options.seed(), budget),
           List.of(driver),
           kill,
@@ -93,7 +95,7 @@ final class Labs {
     }
     SplittableRandom random = new SplittableRandom(options.seed());
     Lab<TestedLog> kills = new KillLab(folder, fileSystem, random, budget, failed);
-    return new LabWork<>(title, kills, options.subjects(), kill, fileSystem);
+    return new LabWork<>(KILLED, kills, options.subjects(), kill, fileSystem);
   }
 
   private static LabWork<?> simulated(CrashOptions options, String title, Lab<TestedLog> lab) {
@@ -101,7 +103,12 @@ final class Labs {
         title, lab, options.subjects(), Set.of(CrashClass.SIMULATED), SimulatedLab.FILE_SYSTEM);
   }
 
-  private static Set<CrashClass> tried(CrashOptions options) throws IOException {
+  static boolean wantsRealFileSystems(CrashOptions options) {
+    return wants(options, CrashClass.KERNEL) || wants(options, CrashClass.POWER);
+  }
+
+  /** Returns the classes of crashes that are wanted, and possible here. */
+  static Set<CrashClass> tried(CrashOptions options) throws IOException {
     Set<CrashClass> tried = EnumSet.allOf(CrashClass.class);
     tried.removeIf(each -> !wants(options, each));
     if (RealFileSystems.missing(options).isPresent()) {

@@ -19,6 +19,7 @@ import org.ackmark.results.crash.CrashClass;
 
 /** Creates the labs on real file systems, for those that were named or are available here. */
 final class RealFileSystems {
+  static final String LEFT_OUT = "power is not cut on real file systems: ";
   private static final int BLOCK_BYTES = 4096;
 
   private RealFileSystems() {}
@@ -44,7 +45,7 @@ final class RealFileSystems {
     List<FileSystemLike> specs = specs(options);
     Optional<String> missing = missing(specs);
     if (missing.isPresent()) {
-      String title = "power is not cut on real file systems: " + missing.get();
+      String title = LEFT_OUT + missing.get();
       labs.add(new LabWork<>(title, (subjects, notes) -> {}, options.anySubjects(), Set.of(), ""));
       return;
     }
@@ -62,15 +63,21 @@ final class RealFileSystems {
   private static <S extends Lab.Subject> LabWork<S> work(
       FileSystemLike spec, Lab<S> lab, List<S> subjects) {
     return new LabWork<>(
-        "power is cut on " + text(spec),
+        title(spec),
         lab,
         subjects,
         Set.of(CrashClass.KERNEL, CrashClass.POWER),
         spec.type().text());
   }
 
-  private static String text(FileSystemLike spec) {
-    return spec.type().text()
+  /** Returns the title of each lab. */
+  static List<String> titles(CrashOptions options) {
+    return specs(options).stream().map(RealFileSystems::title).toList();
+  }
+
+  private static String title(FileSystemLike spec) {
+    return "power is cut on "
+        + spec.type().text()
         + (spec.differences().isEmpty()
             ? ""
             : " (but not " + String.join(", ", spec.differences()) + ")");

@@ -102,7 +102,7 @@ final class ReplayOptions {
   }
 
   /** Returns the state that was named, or the only one in the folder. */
-  private Path state() throws IOException {
+  Path state() throws IOException {
     if (isState(replay)) {
       return replay;
     }

@@ -51,6 +51,12 @@ final class FioCheck {
     this.pairs = pairs;
   }
 
+  static ProbeEstimate estimate(long sliceMs) {
+    long timeNs = 2L * PAIRS * JOBS.size() * sliceMs * 1_000_000;
+    return new ProbeEstimate(
+        "the probe against fio, if it is installed", timeNs, null, 2 * FILE_BYTES);
+  }
+
   /** Measures nine pairs of slices for two jobs of 4 KiB; throws if a write of the probe fails. */
   static FioReport run(Path directory, long sliceMs) throws IOException {
     return run(directory, sliceMs, PAIRS);

@@ -126,14 +126,23 @@ final class PairedOptions {
                     + " log-3-2-2-synced-processes"));
   }
 
-  void run(PairedLoad load, WorkDirectory work, Terminal terminal, boolean json)
-      throws IOException, InterruptedException {
+  ProbeEstimate estimate(PairedLoad load) {
     int replicas = load.log().replicas();
     int logs = load.hasParts() ? 2 * replicas : replicas;
-    work.requireFree(logs * SingleLog.occupiedBytes(load));
+    return new ProbeEstimate(
+        "%s against the floor, in %s pairs".formatted(load.variant().label(), pairs),
+        PairedRun.durationNs(load, pairs, SLICE_NS),
+        null,
+        logs * SingleLog.occupiedBytes(load));
+  }
+
+  void run(PairedLoad load, WorkDirectory work, Terminal terminal, boolean json)
+      throws IOException, InterruptedException {
+    ProbeEstimate estimate = estimate(load);
+    work.requireFree(estimate.neededBytes());
     Path folder = work.folder("against");
     requireDirect(load.variant(), folder);
-    long seconds = PairedRun.durationNs(load, pairs, SLICE_NS) / 1_000_000_000 + 1;
+    long seconds = estimate.timeNs() / 1_000_000_000 + 1;
     terminal.err().println("warming up, then " + pairs + " pairs: about " + seconds + " s");
     Pairing pairing =
         new PairedRun(load, each -> sides(folder, each))

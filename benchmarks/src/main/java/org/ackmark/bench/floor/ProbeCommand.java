@@ -39,6 +39,7 @@ public final class ProbeCommand extends ResultCommand {
   private static final long FIO_SLICE_MS = 500;
   private static final long MIN_NS = 1_000_000_000;
   private static final long NETWORK_WINDOW_NS = 200_000_000; // of each of nine points
+  private static final long NETWORK_NS = 4_000_000_000L; // with the start of a node and a warm-up
 
   @Mixin private DirectoryOption directory;
 
@@ -56,6 +57,11 @@ public final class ProbeCommand extends ResultCommand {
   @Option(names = "--verify", description = "Compare the probe with fio, if fio is installed.")
   private boolean verify;
 
+  @Option(
+      names = "--dry-run",
+      description = "Only show what would be measured, how long it takes and how much it writes.")
+  private boolean dryRun;
+
   @Override
   protected ExitCode run() throws IOException, InterruptedException {
     ProbePlan plan =
@@ -63,7 +69,26 @@ public final class ProbeCommand extends ResultCommand {
             ? ProbePlan.standard()
             : OptionValues.read("--time", time, ProbeCommand::planOf);
     PairedLoad load = paired.asked() ? paired.load() : null;
+    if (dryRun) {
+      ProbeEstimate estimate = load == null ? estimate(plan) : paired.estimate(load);
+      print(json ? JsonText.pretty(estimate) : estimate.text());
+      WorkDirectory.check(directory.path(), estimate.neededBytes());
+      return ExitCode.OK;
+    }
     return directory.measure("a probe", terminal, work -> measure(work, plan, load));
+  }
+
+  private ProbeEstimate estimate(ProbePlan plan) {
+    if (verify) {
+      return FioCheck.estimate(FIO_SLICE_MS);
+    }
+    return new ProbeEstimate(
+        Quantities.count(plan.settings().size(), "kind")
+            + " of write"
+            + (noNetwork ? "" : ", and the network"),
+        plan.durationNs() + (noNetwork ? 0 : NETWORK_NS),
+        plan.writtenBytes(),
+        plan.occupiedBytes());
   }
 
   private ExitCode measure(WorkDirectory work, ProbePlan plan, PairedLoad load)

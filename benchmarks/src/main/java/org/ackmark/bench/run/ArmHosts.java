@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.process.BuildStep;
 import org.ackmark.bench.process.Checkout;
@@ -43,6 +44,19 @@ final class ArmHosts implements AutoCloseable {
       all.hosts.put(null, ArmHost.own(List.of()));
     }
     return all;
+  }
+
+  /**
+   * Checks that the jars and commits of the arms exist, but builds nothing.
+   *
+   * @throws UsageException if one does not
+   */
+  static void requireBuilds(List<RunArm> arms) {
+    arms.stream()
+        .map(RunArm::against)
+        .filter(Objects::nonNull)
+        .distinct()
+        .forEach(ArmBuild::require);
   }
 
   List<Arm> arms() {
@@ -90,17 +104,8 @@ final class ArmHosts implements AutoCloseable {
       if (jarOrRef.endsWith(".jar")) {
         return ofJar(Path.of(jarOrRef));
       }
-      Path checkout =
-          Checkout.root()
-              .orElseThrow(() ->
-                  new UsageException(
-                      "'%s' is not a jar, and there is no git checkout in which to look it up"
-                          .formatted(jarOrRef)));
-      String commit =
-          Checkout.commit(jarOrRef)
-              .orElseThrow(() ->
-                  new UsageException(
-                      "'%s' is neither a jar nor a commit that git knows".formatted(jarOrRef)));
+      Path checkout = checkout(jarOrRef);
+      String commit = commit(jarOrRef);
       Path folder = checkout.resolve(ARMS).resolve(commit.substring(0, SHORT_HASH));
       Path jar = folder.resolve(JAR);
       if (!Files.exists(jar)) {
@@ -111,6 +116,30 @@ final class ArmHosts implements AutoCloseable {
         build(jarOrRef, folder);
       }
       return new ArmBuild(commit, ClassPath.with(jar.toString()));
+    }
+
+    static void require(String jarOrRef) {
+      if (jarOrRef.endsWith(".jar")) {
+        ofJar(Path.of(jarOrRef));
+      } else {
+        checkout(jarOrRef);
+        commit(jarOrRef);
+      }
+    }
+
+    private static Path checkout(String ref) {
+      return Checkout.root()
+          .orElseThrow(() ->
+              new UsageException(
+                  "'%s' is not a jar, and there is no git checkout in which to look it up"
+                      .formatted(ref)));
+    }
+
+    private static String commit(String ref) {
+      return Checkout.commit(ref)
+          .orElseThrow(() ->
+              new UsageException(
+                  "'%s' is neither a jar nor a commit that git knows".formatted(ref)));
     }
 
     private static ArmBuild ofJar(Path jar) {

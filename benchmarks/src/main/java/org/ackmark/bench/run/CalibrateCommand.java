@@ -93,6 +93,13 @@ public final class CalibrateCommand extends ResultCommand {
       description = "Folder of the calibrations (default: results/calibrations in the checkout).")
   private Path folder;
 
+  @Option(
+      names = "--dry-run",
+      description =
+          "Only show what would run, how long it takes and how much it writes. With --from, show"
+              + " the calibration, but do not keep it.")
+  private boolean dryRun;
+
   @Override
   protected ExitCode run() throws IOException, InterruptedException {
     if (check != null) {
@@ -102,6 +109,10 @@ public final class CalibrateCommand extends ResultCommand {
       return learn(from);
     }
     RunPlan plan = plan();
+    if (dryRun) {
+      print(json ? DryRun.json(plan) : DryRun.total(plan));
+      return dryRunVerdict(plan.session(), new RunSession(plan));
+    }
     return record(plan.session(), new RunSession(plan), this::ended);
   }
 
@@ -189,6 +200,10 @@ public final class CalibrateCommand extends ResultCommand {
           "not kept: with this margin, a build that is 20 % slower would count as the same. Stop"
               + " all other work on this machine, and calibrate with 24 blocks.");
       return ExitCode.INCONCLUSIVE;
+    }
+    if (dryRun) {
+      notes().println("Would be kept in " + target());
+      return ExitCode.OK;
     }
     Path file = new CalibrationFile(target()).write(calibration);
     notes().println("Calibration: " + file);

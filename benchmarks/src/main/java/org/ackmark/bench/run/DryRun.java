@@ -22,8 +22,7 @@ final class DryRun {
    */
   static String text(RunPlan plan, boolean all) {
     List<PlannedObservation> planned = plan.schedule().observations();
-    List<String> lines = new ArrayList<>(List.of(plan.estimate().summary()));
-    lines.addAll(plan.notes());
+    List<String> lines = new ArrayList<>();
     if (!all && planned.size() > SCREEN) {
       lines.add("--list shows every observation");
     } else {
@@ -37,6 +36,15 @@ final class DryRun {
       }
       lines.addAll(columns.lines(TableStyle.plain()));
     }
+    return total(plan) + joined(lines);
+  }
+
+  /** Returns the total and the notes of the profile. */
+  static String total(RunPlan plan) {
+    return joined(List.of(plan.estimate().summary())) + joined(plan.notes());
+  }
+
+  private static String joined(List<String> lines) {
     return lines.stream().map(line -> line + System.lineSeparator()).collect(Collectors.joining());
   }
 

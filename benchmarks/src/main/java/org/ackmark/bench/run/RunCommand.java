@@ -124,6 +124,7 @@ public class RunCommand extends RecordingCommand {
     RunPlan plan = resumes() ? resumed() : plan();
     CostAndLoss session = new CostAndLoss(plan, verbose);
     if (dryRun) {
+      ArmHosts.requireBuilds(plan.arms());
       print(json ? DryRun.json(plan) : DryRun.text(plan, list));
       return dryRunVerdict(plan.session(), session);
     }

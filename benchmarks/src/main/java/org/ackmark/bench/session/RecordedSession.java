@@ -86,6 +86,10 @@ public final class RecordedSession {
   public static Diagnosis examine(SessionOptions options, Experiment experiment)
       throws IOException {
     Checkout.requireRoomForResults(options.out());
+    if (!experiment.isTimed()) {
+      WorkDirectory.check(options.directory(), experiment.neededBytes());
+      return new Diagnosis(List.of(), false);
+    }
     return Doctor.foresee(
         options.directory(), experiment.neededBytes(), options.strict(), options.allowBusy());
   }

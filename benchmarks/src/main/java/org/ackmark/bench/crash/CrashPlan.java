@@ -1,0 +1,87 @@
+package org.ackmark.bench.crash;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.ackmark.bench.crash.lab.Lab;
+import org.ackmark.bench.crash.lab.StateBudget;
+import org.ackmark.results.Quantities;
+import org.ackmark.results.crash.CrashClass;
+import org.ackmark.results.text.TableStyle;
+
+/**
+ * What a run of the crash lab would do. Immutable.
+ *
+ * @param subjects the names of the logs, or of the driver
+ * @param timeNs the sum of the steps' times; null if a step has no time limit
+ * @param leftOut why real file systems are not tested here; null if they are, or are not wanted
+ */
+record CrashPlan(List<String> subjects, List<Step> steps, Long timeNs, String leftOut) {
+  /**
+   * One lab of the run. It ends at whichever limit it reaches first.
+   *
+   * @param states the limit for each subject; null if there is none
+   * @param timeNs the limit for all subjects together; null if there is none
+   */
+  record Step(String title, Long states, Long timeNs) {
+    static Step of(String title, StateBudget budget, int turns) {
+      return new Step(
+          title,
+          budget.states() == Long.MAX_VALUE ? null : budget.states(),
+          budget.timeNs() == Long.MAX_VALUE ? null : budget.timeNs() * turns);
+    }
+
+    String text() {
+      List<String> limits = new ArrayList<>();
+      if (states != null) {
+        limits.add(Quantities.count(states, "state") + " of each");
+      }
+      if (timeNs != null) {
+        limits.add(Quantities.duration(timeNs));
+      }
+      return title + ": " + String.join(", or ", limits);
+    }
+  }
+
+  static CrashPlan of(CrashOptions options) throws IOException {
+    Set<CrashClass> tried = Labs.tried(options);
+    List<String> subjects = options.anySubjects().stream().map(Lab.Subject::label).toList();
+    List<Step> steps = new ArrayList<>();
+    if (options.costNs() > 0) {
+      steps.add(new Step("commits are timed", null, options.costNs()));
+    }
+    if (tried.contains(CrashClass.KILL)) {
+      steps.add(Step.of(Labs.KILLED, options.budget(CrashClass.KILL, 0, tried), 1));
+    }
+    if (tried.contains(CrashClass.SIMULATED)) {
+      StateBudget budget = options.budget(CrashClass.SIMULATED, 0, tried);
+      steps.add(Step.of(Labs.SIMULATED, budget, subjects.size()));
+    }
+    Optional<String> missing = Optional.empty();
+    if (Labs.wantsRealFileSystems(options)) {
+      missing = RealFileSystems.missing(options);
+      List<String> titles = missing.isPresent() ? List.of() : RealFileSystems.titles(options);
+      StateBudget budget = options.budget(CrashClass.POWER, titles.size(), tried);
+      titles.forEach(title -> steps.add(Step.of(title, budget, subjects.size())));
+    }
+    boolean timed = steps.stream().allMatch(step -> step.timeNs != null);
+    Long timeNs = timed ? steps.stream().mapToLong(Step::timeNs).sum() : null;
+    return new CrashPlan(subjects, steps, timeNs, missing.orElse(null));
+  }
+
+  String text(TableStyle style) {
+    String time =
+        timeNs == null
+            ? "for as long as the states take"
+            : "for about " + Quantities.duration(timeNs) + ", and more for controls and faults";
+    List<String> lines = new ArrayList<>();
+    lines.addAll(style.wrapped("Would crash " + String.join(", ", subjects) + " " + time + ".", 0));
+    steps.forEach(step -> lines.add("  " + step.text()));
+    if (leftOut != null) {
+      lines.addAll(style.wrapped(RealFileSystems.LEFT_OUT + leftOut, 2));
+    }
+    return String.join("\n", lines) + "\n";
+  }
+}

@@ -1,0 +1,78 @@
+package org.ackmark.bench.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class DryRunTest {
+  @TempDir private Path folder;
+
+  private Invocation dry(String words) {
+    String[] place = {"--dry-run", "--dir", folder.resolve("data").toString()};
+    return Invocation.of(
+        Stream.concat(Stream.of(words.split(" ")), Stream.of(place)).toArray(String[]::new));
+  }
+
+  private JsonNode plan(String words) throws IOException {
+    Invocation invocation = dry(words + " --json");
+    assertEquals(0, invocation.code(), invocation.err());
+    assertFalse(Files.exists(folder.resolve("data")), "a dry run has made its directory");
+    return new JsonMapper().readTree(invocation.out());
+  }
+
+  @Test
+  void shouldTellTheTimeOfCrashesOnlyIfItIsLimited() throws IOException {
+    String crash = "crash --variant group --variant sync --class kill,simulated";
+    assertEquals(80_000_000_000L, plan(crash + " --time 80s").get("timeNs").longValue());
+    JsonNode byStates = plan(crash + " --states 7");
+    assertFalse(byStates.hasNonNull("timeNs"), byStates::toString);
+    assertEquals(7, byStates.at("/steps/1/states").intValue());
+  }
+
+  @Test
+  void shouldTellTheTimeAndBytesOfAProbe() throws IOException {
+    JsonNode plan = plan("probe --time 5s --no-network");
+    assertEquals(5e9, plan.get("timeNs").doubleValue(), 1e6);
+    assertTrue(plan.get("maxBytes").longValue() > 0);
+    assertFalse(plan("probe --verify").hasNonNull("maxBytes"));
+  }
+
+  @Test
+  void shouldListTheObservationsOfACalibration() throws IOException {
+    Invocation invocation = dry("calibrate smoke --variant sync --blocks 3 --json");
+    assertEquals(6, new JsonMapper().readTree(invocation.out()).get("observations").size());
+    assertFalse(Files.exists(folder.resolve("data")));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "run gate --against nosuchref, nosuchref",
+    "run gate --against no-such.jar, no such jar",
+    "crash --fs zfs, unknown file system",
+    "crash --replay nowhere, holds no stored crash state",
+    "calibrate --blocks 1, at least 2"
+  })
+  void shouldRefuseWhatTheRunRefuses(String words, String cause) {
+    Invocation invocation = dry(words);
+    assertEquals(2, invocation.code(), invocation.out());
+    assertTrue(invocation.err().contains(cause), invocation.err());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"crash --class kill", "probe", "calibrate"})
+  void shouldRefuseADirectoryWithOtherFiles(String words) throws IOException {
+    Files.createFile(Files.createDirectory(folder.resolve("data")).resolve("mine"));
+    assertEquals(2, dry(words).code());
+  }
+}
