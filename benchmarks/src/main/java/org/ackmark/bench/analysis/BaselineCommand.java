@@ -17,6 +17,10 @@ import picocli.CommandLine.Parameters;
     name = "baseline",
     description = "Manage baselines: the runs that later runs are compared with.",
     subcommands = {BaselineCommand.Promote.class, BaselineCommand.Show.class},
+    exitCodeList = {
+      "0:the help was asked for; each command has its own codes",
+      "2:no command, or an unknown one"
+    },
     footer = {
       "",
       "Example: ackmark baseline promote results/runs/nightly --to baselines/",
@@ -28,6 +32,7 @@ final class BaselineCommand extends CommandGroup {
   @Command(
       name = "promote",
       description = "Add a run to the baseline of its machine and profile.",
+      exitCodeList = {"0:added"},
       footer = {"", "Example: ackmark baseline promote results/runs/nightly --to baselines/"})
   static final class Promote extends AckmarkCommand {
     @Parameters(paramLabel = "RUN", description = "The folder of a complete run.")
@@ -63,6 +68,7 @@ final class BaselineCommand extends CommandGroup {
   @Command(
       name = "list",
       description = "List the baselines, and whether each can be used.",
+      exitCodeList = {"0:listed", "3:the folder holds no baseline"},
       footer = {"", "Example: ackmark baseline list baselines/"})
   static final class Show extends AckmarkCommand {
     @Parameters(paramLabel = "DIR", description = "The folder that holds all baselines.")

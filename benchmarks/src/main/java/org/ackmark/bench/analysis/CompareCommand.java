@@ -17,6 +17,12 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "compare",
     description = "Compare a candidate with a base, and show how certain the difference is.",
+    exitCodeList = {
+      "0:the same or better; with --across, shown",
+      "1:regressed",
+      "3:inconclusive",
+      "5:a benchmark of the candidate failed or is missing, or the command failed"
+    },
     footer = {
       "",
       "Example: ackmark compare results/runs/2026-05-04T10-00-00-gate",
@@ -24,14 +30,7 @@ import picocli.CommandLine.Parameters;
       "         ackmark compare --across environment nvme/ network-disk/",
       "",
       "A run that measured two builds side by side (run --against) is compared block by block. For"
-          + " runs of different times a verdict needs several base runs, from several days.",
-      "",
-      "Exit codes:",
-      "  0  the same or better",
-      "  1  regressed",
-      "  2  a file can't be read",
-      "  3  inconclusive",
-      "  5  a benchmark of the candidate failed or is missing"
+          + " runs of different times a verdict needs several base runs, from several days."
     })
 final class CompareCommand extends AckmarkCommand {
   @Mixin private ComparisonOptions options;

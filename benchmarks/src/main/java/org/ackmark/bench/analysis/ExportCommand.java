@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.ackmark.bench.command.AckmarkCommand;
 import org.ackmark.bench.command.ExitCode;
+import org.ackmark.bench.command.Formerly;
 import org.ackmark.bench.input.NearestName;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.results.ResultsException;
@@ -29,6 +30,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "export",
     description = "Write the results of a run in the format of another tool.",
+    exitCodeList = {"0:written", "3:nothing can be exported, or the runs can't be compared"},
     footer = {
       "",
       "Formats:",
@@ -42,13 +44,8 @@ import picocli.CommandLine.Parameters;
       "Observations that failed, were skipped, were disturbed or missed their rate are left out"
           + " and counted on standard error.",
       "",
-      "Example: ackmark export results/runs/nightly --to benchfmt --out quick.txt",
-      "         ackmark export results/runs/* --to otava --arm base --out history.csv",
-      "",
-      "Exit codes:",
-      "  0  ok",
-      "  2  usage error",
-      "  3  nothing can be exported, or the runs can't be compared"
+      "Example: ackmark export results/runs/nightly --format benchfmt --out quick.txt",
+      "         ackmark export runs/* --format otava --arm base --out history.csv"
     })
 final class ExportCommand extends AckmarkCommand {
 
@@ -59,10 +56,11 @@ final class ExportCommand extends AckmarkCommand {
   private List<Path> runs = new ArrayList<>();
 
   @Option(
-      names = "--to",
+      names = "--format",
       required = true,
       paramLabel = "FORMAT",
       description = "Format to write: jmh, benchfmt, bmf, gha or otava.")
+  @Formerly("--to")
   private Format to;
 
   @Option(
@@ -85,7 +83,7 @@ final class ExportCommand extends AckmarkCommand {
   protected ExitCode run() {
     if (runs.size() > 1 && !to.joinsRuns()) {
       throw new UsageException(
-          "--to %s takes one run, not %s: their points would mix"
+          "--format %s takes one run, not %s: their points would mix"
               .formatted(to.label(), runs.size()));
     }
     boolean folder = writesFolder();
@@ -164,10 +162,10 @@ final class ExportCommand extends AckmarkCommand {
   private boolean writesFolder() {
     boolean severalFiles = to == Format.GHA;
     if (severalFiles && out == null) {
-      throw new UsageException("--to gha writes two files: name a folder with --out");
+      throw new UsageException("--format gha writes two files: name a folder with --out");
     }
     if (severalFiles && Files.exists(out) && !Files.isDirectory(out)) {
-      throw new UsageException("--out " + out + " is not a folder; --to gha writes two files");
+      throw new UsageException("--out " + out + " is not a folder; --format gha writes two files");
     }
     boolean folder = out != null && (severalFiles || Files.isDirectory(out));
     if (out != null && !folder && ownFile(out)) {

@@ -19,6 +19,12 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "gate",
     description = "Judge a run for a build server: the exit code passes or fails the build.",
+    exitCodeList = {
+      "0:the same or better; with --advisory, any verdict",
+      "1:regressed",
+      "3:inconclusive, or no valid baseline",
+      "5:a benchmark of the candidate failed or is missing, or the command failed"
+    },
     footer = {
       "",
       "Example: ackmark run gate --against origin/main --out run && ackmark gate run",
@@ -26,13 +32,8 @@ import picocli.CommandLine.Parameters;
       "",
       "Under GitHub Actions the result is also shown as annotations and in the step's summary.",
       "",
-      "Exit codes:",
-      "  0  the same or better",
-      "  1  regressed",
-      "  2  a file can't be read",
-      "  3  inconclusive, or no valid baseline",
-      "  5  a benchmark failed, or has no value where the base has one",
-      "Let 1, 2 and 5 fail the build, and let 3 warn: it never means that all is well."
+      "Let the exit codes 1, 2 and 5 fail the build, and let 3 warn: it never means that all is"
+          + " well."
     })
 final class GateCommand extends AckmarkCommand {
   @Mixin private ComparisonOptions options;

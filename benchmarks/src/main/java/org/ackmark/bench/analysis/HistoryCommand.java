@@ -22,6 +22,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "history",
     description = "List the runs of a folder by date, and show where a metric changed.",
+    exitCodeList = {"0:shown, with or without changes", "3:no series has enough runs"},
     footer = {
       "",
       "Example: ackmark history",
@@ -31,12 +32,7 @@ import picocli.CommandLine.Parameters;
           + " after several more runs; to judge a single run, use ackmark compare.",
       "",
       "Annotations are a JSON list: [{\"date\": \"2026-01-31\", \"text\": \"kernel 6.19\"}]. An"
-          + " entry about one variant also has \"variant\".",
-      "",
-      "Exit codes:",
-      "  0  shown, with or without changes",
-      "  2  a file can't be read",
-      "  3  no series has enough runs"
+          + " entry about one variant also has \"variant\"."
     })
 final class HistoryCommand extends ResultCommand {
 
@@ -46,7 +42,7 @@ final class HistoryCommand extends ResultCommand {
       description = "The folder of the runs (default: results/runs in the checkout).")
   private Path folder;
 
-  @Option(names = "--variant", description = "Show only this variant; repeatable.")
+  @Option(names = "--variant", split = ",", description = "Show only this variant; repeatable.")
   private List<String> variants = new ArrayList<>();
 
   @Option(

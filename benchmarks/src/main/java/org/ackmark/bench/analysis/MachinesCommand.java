@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.BiFunction;
 import org.ackmark.bench.command.ExitCode;
+import org.ackmark.bench.command.Formerly;
 import org.ackmark.bench.command.OptionValues;
 import org.ackmark.bench.command.ResultCommand;
 import org.ackmark.bench.input.NearestName;
@@ -28,6 +29,10 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "machines",
     description = "Rank the disks of many machines in one table, from a run of each.",
+    exitCodeList = {
+      "0:shown",
+      "2:a wrong option or file; if a run can't be read, the others are shown"
+    },
     footer = {
       "",
       "Example: ackmark machines results/recorded",
@@ -40,11 +45,7 @@ import picocli.CommandLine.Parameters;
       "",
       "Prices are lines with a host and its price, in any currency:",
       "  db1: 40 € a month",
-      "  db2: 65.50 € a month",
-      "",
-      "Exit codes:",
-      "  0  shown",
-      "  2  a run or the prices can't be read; the other runs are shown all the same"
+      "  db2: 65.50 € a month"
     })
 final class MachinesCommand extends ResultCommand {
   @Parameters(
@@ -61,11 +62,12 @@ final class MachinesCommand extends ResultCommand {
   private Path prices;
 
   @Option(
-      names = "--to",
+      names = "--format",
       paramLabel = "FORMAT",
       description =
           "Format to write: text, html, csv, json or markdown (default: by the end of the name in"
               + " --out, else text).")
+  @Formerly("--to")
   private String to;
 
   @Option(names = "--out", description = "Write the table to this file (default: standard output).")
@@ -106,11 +108,11 @@ final class MachinesCommand extends ResultCommand {
 
   private Format format() {
     if (json && to != null && out == null) {
-      throw new UsageException("--json and --to both write to standard output: leave one out");
+      throw new UsageException("--json and --format both write to standard output: leave one out");
     }
     List<Format> formats = List.of(Format.values());
     return to != null
-        ? OptionValues.oneOf("--to", to, formats, each -> each.name().toLowerCase(Locale.ROOT))
+        ? OptionValues.oneOf("--format", to, formats, each -> each.name().toLowerCase(Locale.ROOT))
         : formats.stream()
             .filter(each -> String.valueOf(out).endsWith("." + each.ending))
             .findFirst()

@@ -14,6 +14,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "report",
     description = "Show one run, or two side by side, in one self-contained HTML file.",
+    exitCodeList = {"0:written"},
     footer = {
       "",
       "Example: ackmark report results/runs/2026-01-31T120000Z-quick",

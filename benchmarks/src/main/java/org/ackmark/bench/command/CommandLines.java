@@ -4,10 +4,14 @@ import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.ackmark.bench.process.TerminalWidth;
 import picocli.CommandLine;
 import picocli.CommandLine.IFactory;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
 /**
@@ -16,11 +20,19 @@ import picocli.CommandLine.Model.UsageMessageSpec;
  * @param root the command that lists all others
  */
 public record CommandLines(Class<? extends CommandGroup> root, Terminal terminal) {
+  /** The exit codes that any command can end with. It may explain them in its own words. */
+  private static final Map<String, String> COMMON_EXIT_CODES =
+      Map.of(
+          "2", "a wrong option, file or directory",
+          "5", "the command failed; --verbose shows where",
+          "130", "interrupted");
+
   /** Returns a parser with new commands, whose options all have their defaults. */
   public CommandLine create() {
     CommandLine line = new CommandLine(root, new Commands());
     line.setExpandAtFiles(false);
     line.getSubcommands().values().forEach(CommandLines::completeHelp);
+    prepare(line);
     Converters.addTo(line);
     line.setOut(writer(terminal.out()));
     line.setErr(writer(terminal.err()));
@@ -29,6 +41,19 @@ public record CommandLines(Class<? extends CommandGroup> root, Terminal terminal
     line.setParameterExceptionHandler(errors);
     line.setExecutionExceptionHandler(errors);
     return line;
+  }
+
+  private static void prepare(CommandLine line) {
+    CommandSpec command = line.getCommandSpec();
+    FormerNames.addTo(command);
+    if (command.userObject() instanceof AckmarkCommand && command.subcommands().isEmpty()) {
+      Map<String, String> codes = new TreeMap<>(Comparator.comparingInt(Integer::parseInt));
+      codes.putAll(COMMON_EXIT_CODES);
+      codes.putAll(command.usageMessage().exitCodeList());
+      command.usageMessage().exitCodeList(codes);
+    }
+    new HelpLayout(command).apply();
+    line.getSubcommands().values().forEach(CommandLines::prepare);
   }
 
   private static void completeHelp(CommandLine line) {

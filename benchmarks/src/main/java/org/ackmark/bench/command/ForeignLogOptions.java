@@ -23,6 +23,7 @@ public final class ForeignLogOptions {
 
   @Option(
       names = "--log",
+      split = ",",
       description =
           "Also use this log, your own or one of run peers, by its LogProvider's name; repeatable"
               + " (default: all that --log-path and the folders named plugins hold).")

@@ -42,21 +42,20 @@ import picocli.CommandLine.Parameters;
       "Processes are killed. Power is cut on simulated disks and, if run as root, under real file"
           + " systems."
     },
+    exitCodeList = {
+      "0:every log kept its guarantee",
+      "3:a control did not come out as intended",
+      "4:the doctor refused to time commits with --cost",
+      "6:a log lost acknowledged data that its guarantee covers",
+      "130:interrupted; what was found is kept"
+    },
     footer = {
       "",
       "Example: ackmark crash",
       "         ackmark crash --variant group --variant async --class power --fs ext4",
       "         ackmark crash --exec './driver' --class power --fs ext4 --cost",
       "         ackmark crash --replay results/runs/nightly/failed/kill-group-1",
-      "         ackmark crash --replay results/runs/nightly/failed --mount",
-      "",
-      "Exit codes:",
-      "    0  every log kept its guarantee",
-      "    2  usage or directory error",
-      "    3  a control did not come out as intended",
-      "    4  the doctor refused to time commits with --cost",
-      "    6  a log lost acknowledged data that its guarantee covers",
-      "  130  interrupted; what was found is kept"
+      "         ackmark crash --replay results/runs/nightly/failed --mount"
     })
 public final class CrashCommand extends RecordingCommand {
   static final String NAME = "crash";
@@ -76,6 +75,7 @@ public final class CrashCommand extends RecordingCommand {
 
   @Option(
       names = "--variant",
+      split = ",",
       description = "Crash only this variant; repeatable (default: all variants with files).")
   private List<String> variants = new ArrayList<>();
 

@@ -12,6 +12,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "dump",
     description = "Print a segment file of a log, valid or damaged. The file is not changed.",
+    exitCodeList = {"0:printed, even if the segment is damaged"},
     footer = {"", "Example: ackmark dump /var/lib/service/log/segment-000000000007"})
 public final class DumpCommand extends ResultCommand {
 

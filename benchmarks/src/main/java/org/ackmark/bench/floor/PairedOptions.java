@@ -6,6 +6,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.ackmark.bench.command.Formerly;
 import org.ackmark.bench.command.OptionValues;
 import org.ackmark.bench.command.Terminal;
 import org.ackmark.bench.input.Quantity;
@@ -35,16 +36,16 @@ final class PairedOptions {
   private static final long MAX_GROUP_BYTES = 16L << 20;
 
   @Option(
-      names = "--against",
-      paramLabel = "VARIANT",
+      names = "--variant",
       description = "Measure this variant against the device floor, in alternating slices.")
+  @Formerly("--against")
   private Variant variant;
 
   @Option(
       names = "--writers",
       defaultValue = "1",
       description =
-          "With --against: commits in flight at the same time (default: ${DEFAULT-VALUE}).")
+          "With --variant: commits in flight at the same time (default: ${DEFAULT-VALUE}).")
   private int writers;
 
   @Option(
@@ -52,27 +53,28 @@ final class PairedOptions {
       paramLabel = "KIND",
       defaultValue = "callbacks",
       description =
-          "With --against: how writers wait: platform, virtual (threads), callbacks or"
+          "With --variant: how writers wait: platform, virtual (threads), callbacks or"
               + " event-loop (default: ${DEFAULT-VALUE}).")
   private ThreadKind threads;
 
   @Option(
       names = "--pairs",
       defaultValue = "20",
-      description = "With --against: number of pairs of slices (default: ${DEFAULT-VALUE}).")
+      description = "With --variant: number of pairs of slices (default: ${DEFAULT-VALUE}).")
   private int pairs;
 
   @Option(
-      names = "--record",
+      names = "--record-bytes",
       paramLabel = "SIZE",
       defaultValue = "1KiB",
-      description = "With --against: size of a record (default: ${DEFAULT-VALUE}).")
+      description = "With --variant: size of a record (default: ${DEFAULT-VALUE}).")
+  @Formerly("--record")
   private String record;
 
   @Option(
       names = "--replication",
       description =
-          "With --against: replicate the log, such as log-3-2-2-synced-processes. The floor is then"
+          "With --variant: replicate the log, such as log-3-2-2-synced-processes. The floor is then"
               + " a round trip and a sync on all replicas at once, and the time of a commit is"
               + " split into network, sync and queue.")
   private String replication;
@@ -84,15 +86,14 @@ final class PairedOptions {
   boolean asked() {
     ParseResult parsed = spec.commandLine().getParseResult();
     for (String option :
-        List.of("--writers", "--threads", "--pairs", "--record", "--replication")) {
+        List.of("--writers", "--threads", "--pairs", "--record-bytes", "--replication")) {
       if (variant == null && parsed.hasMatchedOption(option)) {
-        throw new UsageException(
-            option + " needs --against VARIANT: a plain probe measures no log");
+        throw new UsageException(option + " needs --variant NAME: a plain probe measures no log");
       }
     }
     for (String option : List.of("--time", "--verify")) {
       if (variant != null && parsed.hasMatchedOption(option)) {
-        throw new UsageException(option + " can't be combined with --against; leave one of them");
+        throw new UsageException(option + " can't be combined with --variant; leave one of them");
       }
     }
     return variant != null;
@@ -101,10 +102,10 @@ final class PairedOptions {
   PairedLoad load() {
     OptionValues.within("--writers", writers, 1, MAX_COUNT);
     OptionValues.within("--pairs", pairs, MIN_PAIRS, MAX_COUNT);
-    long recordBytes = OptionValues.read("--record", record, Quantity::bytes);
+    long recordBytes = OptionValues.read("--record-bytes", record, Quantity::bytes);
     if (recordBytes < 1 || recordBytes > MAX_GROUP_BYTES / writers) {
       throw new UsageException(
-          "--record is %s, times --writers must be from 1B to 16MiB: the floor is one write of a"
+          "--record-bytes is %s, times --writers must be from 1B to 16MiB: the floor is one write of a"
                   .formatted(record)
               + " record of each writer");
     }

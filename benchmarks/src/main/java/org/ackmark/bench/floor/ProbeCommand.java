@@ -29,11 +29,12 @@ import picocli.CommandLine.Option;
     description =
         "Measure what one write and its sync cost here by each method, and what a network round"
             + " trip costs. Takes about 25 s.",
+    exitCodeList = {"0:measured", "3:with --verify, fio does not confirm the probe"},
     footer = {
       "",
       "Example: ackmark probe --dir /mnt/disk/ackmark-data --verify",
-      "         ackmark probe --against group --writers 64",
-      "         ackmark probe --against group --replication log-3-2-2-synced-processes"
+      "         ackmark probe --variant group --writers 64",
+      "         ackmark probe --variant group --replication log-3-2-2-synced-processes"
     })
 public final class ProbeCommand extends ResultCommand {
   private static final long FIO_SLICE_MS = 500;

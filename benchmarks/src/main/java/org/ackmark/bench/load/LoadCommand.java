@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.ackmark.bench.command.DoctorStrictness;
 import org.ackmark.bench.command.ExitCode;
+import org.ackmark.bench.command.Formerly;
 import org.ackmark.bench.command.RecordingCommand;
 import org.ackmark.bench.command.ReplicationOptions;
 import org.ackmark.bench.command.TunedOption;
@@ -29,21 +30,20 @@ import picocli.CommandLine.Option;
           + " an objective.",
       "The log is on this machine, or replicated; then this machine has the leader."
     },
+    exitCodeList = {
+      "0:measured; with --slo, a rate meets the objective",
+      "1:no rate meets the objective",
+      "3:inconclusive: too few values, or a disturbed machine",
+      "4:the doctor refused to measure",
+      "5:a load or the command failed, or a given --rate was missed",
+      "130:interrupted; what was measured is kept"
+    },
     footer = {
       "",
       "Example: ackmark load --dir /mnt/disk/ackmark-data --variant group",
-      "         ackmark load --rate 20k/s --rate 40k/s --duration 30s",
+      "         ackmark load --rate 20k/s --rate 40k/s --time 30s",
       "         ackmark load --slo 'p99<2ms,max<50ms'",
-      "         ackmark load --quorum 3/2/2 --processes 3 --rate 5k/s",
-      "",
-      "Exit codes:",
-      "    0  ok",
-      "    1  no rate meets the objective",
-      "    2  usage or directory error",
-      "    3  inconclusive: too few values, or a disturbed machine",
-      "    4  the doctor refused to measure",
-      "    5  a load failed, or missed a given --rate",
-      "  130  interrupted; what was measured is kept"
+      "         ackmark load --quorum 3/2/2 --processes 3 --rate 5k/s"
     })
 public final class LoadCommand extends RecordingCommand {
   static final String NAME = "load";
@@ -53,7 +53,10 @@ public final class LoadCommand extends RecordingCommand {
   @Mixin private TunedOption tuned;
   @Mixin private ReplicationOptions replication;
 
-  @Option(names = "--variant", description = "Measure this variant; repeatable (default: group).")
+  @Option(
+      names = "--variant",
+      split = ",",
+      description = "Measure this variant; repeatable (default: group).")
   private List<String> variants = new ArrayList<>();
 
   @Option(
@@ -85,10 +88,11 @@ public final class LoadCommand extends RecordingCommand {
   private Arrival arrival;
 
   @Option(
-      names = "--duration",
+      names = "--time",
       defaultValue = "5s",
       description = "Measure each rate for this long (default: ${DEFAULT-VALUE}).")
   @Within(min = "100ms", max = "24h")
+  @Formerly("--duration")
   private long duration;
 
   @Option(
@@ -116,11 +120,12 @@ public final class LoadCommand extends RecordingCommand {
   private ThreadKind threads;
 
   @Option(
-      names = "--outstanding",
+      names = "--writers",
       description =
           "Most records in flight. At this limit the sender waits, and records that become due"
               + " meanwhile are late (default: 4096, or 64 if threads wait).")
-  private Integer outstanding;
+  @Formerly("--outstanding")
+  private Integer writers;
 
   @Option(names = "--dry-run", description = "Only show what would run, and for how long.")
   private boolean dryRun;
@@ -172,7 +177,7 @@ public final class LoadCommand extends RecordingCommand {
         warmUp == null ? Quantity.ns(replication.warmUp().orElse(WARM_UP)) : warmUp,
         (int) recordBytes,
         threads,
-        LoadPlan.maxInFlight("--outstanding", outstanding, threads),
+        LoadPlan.maxInFlight("--writers", writers, threads),
         seed().orElseGet(SessionOptions::newSeed),
         /* cleansAll= */ true);
   }

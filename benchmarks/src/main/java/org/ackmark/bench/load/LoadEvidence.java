@@ -50,7 +50,7 @@ record LoadEvidence(
     if (commits == null || commits.count() == 0) {
       return new Limit(
           Limit.Cause.UNKNOWN,
-          "There were too few commits to judge; a longer --duration gives more.",
+          "There were too few commits to judge; a longer --time gives more.",
           null);
     }
     if (broken.isEmpty() && commits.fromNs() < QUICK_NS) {

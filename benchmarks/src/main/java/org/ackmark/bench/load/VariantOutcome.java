@@ -94,7 +94,7 @@ record VariantOutcome(
     }
     if (tooFew > 0) {
       reasons.add(
-          tooFew + " of " + trials.size() + " gave too few values; a longer --duration gives more");
+          tooFew + " of " + trials.size() + " gave too few values; a longer --time gives more");
     }
     return reasons.isEmpty() ? "the load failed" : String.join(", ", reasons);
   }

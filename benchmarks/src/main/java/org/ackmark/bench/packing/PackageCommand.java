@@ -16,6 +16,7 @@ import picocli.CommandLine.Option;
       "Pack ackmark for machines without Maven, a JDK or its sources, or install it on this one.",
       "Writes an archive with a Java runtime for this platform, and one for any Java 25."
     },
+    exitCodeList = {"0:packed, installed or removed"},
     footer = {
       "",
       "Example: ackmark package --out /tmp",

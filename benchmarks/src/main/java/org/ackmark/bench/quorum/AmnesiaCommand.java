@@ -27,14 +27,14 @@ import picocli.CommandLine.Option;
           + " data.",
       "Each prediction is tested on simulated disks, for every choice of replicas."
     },
+    exitCodeList = {
+      "0:every outcome was as predicted",
+      "6:an outcome differed from the prediction"
+    },
     footer = {
       "",
       "Example: ackmark quorum amnesia",
-      "         ackmark quorum amnesia --replicas 7 --level written --json",
-      "",
-      "Exit codes:",
-      "  0  every outcome was as predicted",
-      "  6  an outcome differed from the prediction"
+      "         ackmark quorum amnesia --replicas 7 --level written --json"
     })
 final class AmnesiaCommand extends ResultCommand {
 

@@ -43,18 +43,18 @@ import picocli.CommandLine.Parameters;
           + " behave like a single register. A replicated log loses its leader several times"
           + " meanwhile."
     },
+    exitCodeList = {
+      "0:linearizable, or the protocol does not promise it",
+      "1:the history in the file HISTORY is not linearizable",
+      "6:not linearizable, although the protocol promises it"
+    },
     footer = {
       "",
       "Example: ackmark quorum check",
       "         ackmark quorum check --replication lww-3-1-1-written --out history.json",
       "         ackmark quorum check --replication log-3-2-2-synced",
       "         ackmark quorum check --engine ratis",
-      "         ackmark quorum check history.json",
-      "",
-      "Exit codes:",
-      "  0  linearizable, or the protocol does not promise it",
-      "  1  the history in the file HISTORY is not linearizable",
-      "  6  not linearizable, although the protocol promises it"
+      "         ackmark quorum check history.json"
     })
 final class CheckCommand extends AckmarkCommand {
   private static final int DEFAULT_REPLICAS = 3;

@@ -27,6 +27,7 @@ import picocli.CommandLine.Option;
           + " loopback, it needs the secret that all nodes share, from --secret-file or from the"
           + " environment variable ACKMARK_SECRET."
     },
+    exitCodeList = {"0:the program that started this node has ended", "130:stopped by Ctrl-C"},
     footer = {
       "",
       "Example: ackmark quorum node --id 1",

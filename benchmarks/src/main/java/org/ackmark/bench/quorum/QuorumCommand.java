@@ -13,6 +13,10 @@ import picocli.CommandLine.Command;
       CheckCommand.class,
       StaleCommand.class
     },
+    exitCodeList = {
+      "0:the help was asked for; each command has its own codes",
+      "2:no command, or an unknown one"
+    },
     footer = {
       "",
       "Example: ackmark quorum run",

@@ -8,6 +8,13 @@ import picocli.CommandLine.Command;
     description =
         "Measure what N, W and the level of acknowledgement cost. This is ackmark run with the"
             + " default profile quorum.",
+    exitCodeList = {
+      "0:measured",
+      "4:the doctor refused to measure",
+      "5:a benchmark or the command failed",
+      "6:a variant lost more than it promises",
+      "130:interrupted; what was measured is kept"
+    },
     footer = {
       "",
       "Example: ackmark quorum run",

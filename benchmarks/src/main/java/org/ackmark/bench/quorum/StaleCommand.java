@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.concurrent.ThreadLocalRandom;
 import org.ackmark.bench.command.DirectoryOption;
 import org.ackmark.bench.command.ExitCode;
+import org.ackmark.bench.command.Formerly;
 import org.ackmark.bench.command.OptionValues;
 import org.ackmark.bench.command.PlaceOptions;
 import org.ackmark.bench.command.ResultCommand;
@@ -36,6 +37,11 @@ import picocli.CommandLine.Option;
           + " acknowledgement. The table shows how many reads miss the write, predicted and"
           + " measured. If R + W > N, none may miss it."
     },
+    exitCodeList = {
+      "0:measured",
+      "5:a replica did not answer, or the command failed",
+      "6:a read missed a write although R + W > N"
+    },
     footer = {
       "",
       "Example: ackmark quorum stale",
@@ -47,12 +53,7 @@ import picocli.CommandLine.Option;
           + " repair nothing. \"Predicted\" comes from the state of the replicas when reads began a"
           + " little earlier or later. \"Independent\" is probabilistically bounded staleness"
           + " (PBS), which draws the delay to and from each replica independently. Both take the"
-          + " time at which a value could be read from the replica's own clock.",
-      "",
-      "Exit codes:",
-      "  0  measured",
-      "  5  a replica did not answer",
-      "  6  a read missed a write although R + W > N"
+          + " time at which a value could be read from the replica's own clock."
     })
 final class StaleCommand extends ResultCommand {
   private static final int DEFAULT_REPLICAS = 3;
@@ -103,9 +104,10 @@ final class StaleCommand extends ResultCommand {
   private List<Long> afters = new ArrayList<>();
 
   @Option(
-      names = "--reads",
+      names = "--samples",
       defaultValue = "500",
       description = "Number of reads for each time of --after (default: ${DEFAULT-VALUE}).")
+  @Formerly("--reads")
   private int reads;
 
   @Option(
@@ -123,7 +125,7 @@ final class StaleCommand extends ResultCommand {
   @Override
   protected ExitCode run() throws IOException, InterruptedException {
     StaleReport.Setting setting = setting();
-    OptionValues.within("--reads", reads, 1, MAX_READS);
+    OptionValues.within("--samples", reads, 1, MAX_READS);
     return directory.measure("this command", terminal, work -> show(measure(setting, work)));
   }
 

@@ -38,7 +38,14 @@ import picocli.CommandLine.Parameters;
     description = {
       "Measure how noisy this machine is, by comparing this build with itself.",
       "The result is the margin and the number of blocks that comparisons here need. A calibration"
-          + " that would miss a build that is 20 %% slower is not kept (exit code 3)."
+          + " that would miss a build that is 20 %% slower is not kept."
+    },
+    exitCodeList = {
+      "0:calibrated, or checked",
+      "3:too noisy; the calibration is not kept",
+      "4:the doctor refused to measure",
+      "5:a benchmark or the command failed",
+      "130:interrupted; what was measured is kept"
     },
     footer = {
       "",

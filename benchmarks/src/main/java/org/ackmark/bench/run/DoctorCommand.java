@@ -18,6 +18,10 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "doctor",
     description = "Check whether this machine and directory are fit to measure on.",
+    exitCodeList = {
+      "0:fit to measure on, perhaps with warnings",
+      "4:not fit; with --strict, also if there are warnings"
+    },
     footer = {
       "",
       "Example: ackmark doctor --dir /mnt/disk/ackmark-data",

@@ -12,6 +12,11 @@ import picocli.CommandLine.Command;
 @Command(
     name = "jmh",
     description = "Run JMH's own command line, for single benchmarks by hand.",
+    exitCodeList = {
+      "0:JMH has ended; without -foe true, even if a benchmark failed",
+      "1:JMH rejected an option, found no benchmark, or failed",
+      "130:interrupted"
+    },
     footer = {"", "Example: ackmark jmh LogBenchmark.commit -p variant=group -t 8"})
 public final class JmhCommand implements Runnable {
 

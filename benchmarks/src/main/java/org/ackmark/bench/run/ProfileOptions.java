@@ -8,6 +8,7 @@ import picocli.CommandLine.Option;
 final class ProfileOptions {
   @Option(
       names = "--variant",
+      split = ",",
       description = "Measure only this variant of the profile; repeatable.")
   List<String> variants = new ArrayList<>();
 

@@ -43,6 +43,13 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = RunCommand.NAME,
     description = "Measure what the variants cost, and what they lose in simulated power cuts.",
+    exitCodeList = {
+      "0:measured",
+      "4:the doctor refused to measure",
+      "5:a benchmark or the command failed",
+      "6:a variant lost more than it promises",
+      "130:interrupted; what was measured is kept"
+    },
     footer = {
       "",
       "Example: ackmark run quick --dir /mnt/disk/ackmark-data --variant group",
@@ -51,8 +58,7 @@ import picocli.CommandLine.Parameters;
       "         ackmark run gate --against main",
       "         ackmark run --resume results/runs/2026-05-04T10-00-00-gate",
       "",
-      "--verbose adds the legend of the table and all findings of the doctor. The exit code is 6 if"
-          + " a variant loses more than it promises."
+      "--verbose adds the legend of the table and all findings of the doctor."
     })
 public class RunCommand extends RecordingCommand {
   public static final String NAME = "run";

@@ -23,22 +23,21 @@ import picocli.CommandLine.Option;
       "Check whether this disk can carry a system, such as PostgreSQL, at a given setting.",
       "If it can't, the answer names a setting that it can carry. Takes 30 s."
     },
+    exitCodeList = {
+      "0:yes, or no requirement was given",
+      "1:no",
+      "3:inconclusive",
+      "4:the doctor refused to measure"
+    },
     footer = {
       "",
       "Example: ackmark check etcd --dir /var/lib/etcd-disk/ackmark-data",
-      "         ackmark check postgresql --rate 2k/s --slo p99<5ms",
+      "         ackmark check postgresql --rate 2k/s --slo 'p99<5ms'",
       "         ackmark check redis appendfsync=always --quiet",
       "         ackmark check etcd --time 1h",
       "",
       "Without SETTING, the system's default is checked. Without --slo, the disk must also meet"
-          + " what the makers of the system require.",
-      "",
-      "Exit codes:",
-      "  0  yes, or no requirement was given",
-      "  1  no",
-      "  2  usage or directory error",
-      "  3  inconclusive",
-      "  4  the doctor refused to measure"
+          + " what the makers of the system require."
     })
 final class DiskCheckCommand extends ResultCommand {
   @Mixin private SystemOptions asked;
@@ -53,7 +52,7 @@ final class DiskCheckCommand extends ResultCommand {
   @Option(
       names = "--slo",
       paramLabel = "BOUNDS",
-      description = "Longest time that a write and its sync may take, such as p99<10ms.")
+      description = "Longest time that a write and its sync may take, such as 'p99<10ms'.")
   private Slo slo;
 
   @Option(

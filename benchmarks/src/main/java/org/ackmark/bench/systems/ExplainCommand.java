@@ -25,6 +25,11 @@ import picocli.CommandLine.Option;
     description =
         "Explain what the durability settings of PostgreSQL, Kafka, Redis and others risk, and what"
             + " they cost on this machine.",
+    exitCodeList = {
+      "0:shown; with --for, a setting meets the requirement",
+      "1:with --for, no setting meets it",
+      "3:with --for, inconclusive: the settings are not yet measured"
+    },
     footer = {
       "",
       "Example: ackmark explain",
@@ -33,12 +38,7 @@ import picocli.CommandLine.Option;
       "         ackmark explain postgresql --for 'p99<2ms,lose nothing'",
       "",
       "The costs come from the runs in results/runs, and what is measured of a system itself from"
-          + " ackmark systems.",
-      "",
-      "Exit codes with --for:",
-      "  0  a setting meets the requirement",
-      "  1  no setting does",
-      "  3  inconclusive: the settings are not yet measured"
+          + " ackmark systems."
     })
 final class ExplainCommand extends ResultCommand {
   private static final String SYSTEMS = "systems";

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.ackmark.bench.command.DirectoryOption;
 import org.ackmark.bench.command.ExitCode;
 import org.ackmark.bench.command.ForeignLogOptions;
+import org.ackmark.bench.command.Formerly;
 import org.ackmark.bench.command.ResultCommand;
 import org.ackmark.bench.command.Within;
 import org.ackmark.bench.input.NearestName;
@@ -40,21 +41,21 @@ import picocli.CommandLine.Parameters;
           + " settings.",
       "Each loss was measured by cutting the power, and stands beside what the documentation says."
     },
+    exitCodeList = {
+      "0:shown",
+      "2:a wrong option or file; if a result can't be read, the others are shown",
+      "3:a control did not come out as intended; nothing was stored",
+      "4:the doctor refused to measure costs here",
+      "130:interrupted; what was measured is kept"
+    },
     footer = {
       "",
       "Example: ackmark systems",
       "         ackmark systems sqlite redis",
       "         ackmark systems --cost --measure 10m",
-      "         ackmark systems --measure 10m --fs ext4 --file mine.yaml --out mine",
+      "         ackmark systems --measure 10m --fs ext4 --settings mine.yaml --out mine",
       "",
-      "A measurement continues where the last one stopped, and can be stopped at any time.",
-      "",
-      "Exit codes:",
-      "    0  shown",
-      "    2  usage or directory error, or a result can't be read; the others are shown",
-      "    3  a control did not come out as intended; nothing was stored",
-      "    4  the doctor refused to measure costs here",
-      "  130  interrupted; what was measured is kept"
+      "A measurement continues where the last one stopped, and can be stopped at any time."
     })
 public final class SystemsCommand extends ResultCommand {
   private static final String FOLDER = "systems";
@@ -95,9 +96,10 @@ public final class SystemsCommand extends ResultCommand {
   private List<FileSystemType> fileSystems = new ArrayList<>();
 
   @Option(
-      names = "--file",
+      names = "--settings",
       paramLabel = "FILE",
       description = "Measure the settings in this YAML file instead of those that are known.")
+  @Formerly("--file")
   private Path file;
 
   @Option(

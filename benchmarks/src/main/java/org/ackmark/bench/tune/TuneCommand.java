@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.ackmark.bench.command.DoctorStrictness;
 import org.ackmark.bench.command.ExitCode;
+import org.ackmark.bench.command.Formerly;
 import org.ackmark.bench.command.OptionValues;
 import org.ackmark.bench.command.RecordingCommand;
 import org.ackmark.bench.command.Within;
@@ -48,27 +49,26 @@ import picocli.CommandLine.Option;
       "the variants and their knobs: delay, groups in flight, interval, lag and",
       "preallocation. The best two are measured again in new processes on new files."
     },
+    exitCodeList = {
+      "0:a setting meets the objective",
+      "1:no setting meets the objective",
+      "3:inconclusive; the best setting is in unverified.yaml",
+      "4:the doctor refused to measure",
+      "5:the loads or the command failed",
+      "6:a log lost more than its guarantee allows",
+      "130:interrupted; continue with --resume"
+    },
     footer = {
       "",
       "Example: ackmark tune --slo 'p99<2ms' --rate 20k/s --lose nothing",
       "         ackmark tune --slo 'p99<500us' --lose 10ms",
-      "         ackmark tune --slo 'p99<5ms' --rate 5k/s --replicas 3 --failures one",
-      "         ackmark tune --rate 5k/s --current 'variant=async lagNs=50000000'",
-      "",
-      "Exit codes:",
-      "    0  a setting meets the objective",
-      "    1  no setting meets the objective",
-      "    2  usage or directory error",
-      "    3  inconclusive; the best setting is in unverified.yaml",
-      "    4  the doctor refused to measure",
-      "    5  the loads failed",
-      "    6  a log lost more than its guarantee allows",
-      "  130  interrupted; continue with --resume"
+      "         ackmark tune --slo 'p99<5ms' --rate 5k/s --quorum 3 --failures one",
+      "         ackmark tune --rate 5k/s --current 'variant=async lagNs=50000000'"
     })
 public final class TuneCommand extends RecordingCommand {
   static final String NAME = "tune";
 
-  private static final String REPLICAS = "--replicas";
+  private static final String QUORUM = "--quorum";
 
   @Mixin private DoctorStrictness doctor;
 
@@ -103,12 +103,13 @@ public final class TuneCommand extends RecordingCommand {
   private CrashKind survive;
 
   @Option(
-      names = "--budget",
+      names = "--time",
       defaultValue = "5m",
       description =
           "Longest time for the whole command; it ends sooner if the answer is clear (default:"
               + " ${DEFAULT-VALUE}).")
   @Within(min = "1s", max = "24h")
+  @Formerly("--budget")
   private long budget;
 
   @Option(
@@ -151,11 +152,12 @@ public final class TuneCommand extends RecordingCommand {
   private Long recoverWithin;
 
   @Option(
-      names = REPLICAS,
-      paramLabel = "N",
+      names = QUORUM,
+      paramLabel = "N|N/R/W",
       description =
           "Keep the log on N replicas, or N/R/W such as 3/2/2 (default: a majority writes). Also"
               + " finds out how safely each replica must store a record before it acknowledges it.")
+  @Formerly("--replicas")
   private String replicas;
 
   @Option(
@@ -218,7 +220,7 @@ public final class TuneCommand extends RecordingCommand {
   private List<LogProvider> ownLogs() {
     List<String> named = logs.named(List.of());
     if (replicas != null && !named.isEmpty()) {
-      throw new UsageException("--log can't be replicated; leave out " + REPLICAS);
+      throw new UsageException("--log can't be replicated; leave out " + QUORUM);
     }
     List<String> tried = named.isEmpty() && replicas == null ? logs.added() : named;
     return tried.stream().flatMap(name -> Logs.foreign(name).stream()).toList();
@@ -230,19 +232,18 @@ public final class TuneCommand extends RecordingCommand {
       String alone = failures != null ? "--failures" : hosts.isPresent() ? "--hosts" : null;
       if (alone != null) {
         throw new UsageException(
-            "%s is for a log on several machines: add %s %s".formatted(alone, REPLICAS, machines));
+            "%s is for a log on several machines: add %s %s".formatted(alone, QUORUM, machines));
       }
       return Optional.empty();
     }
     Failures together = failures == null ? Failures.ALL : failures;
     Placement placement = hosts.isPresent() ? Placement.HOSTS : Placement.ONE_PROCESS;
     ReplicaTerms terms =
-        OptionValues.read(
-            REPLICAS, replicas, text -> ReplicaTerms.parse(text, together, placement));
+        OptionValues.read(QUORUM, replicas, text -> ReplicaTerms.parse(text, together, placement));
     if (hosts.isPresent() && terms.n() > machines) {
       throw new UsageException(
           "%s is %s, but --hosts names %s, which with this one are %s; did you mean %s %s?"
-              .formatted(REPLICAS, terms.n(), machines - 1, machines, REPLICAS, machines));
+              .formatted(QUORUM, terms.n(), machines - 1, machines, QUORUM, machines));
     }
     return Optional.of(terms);
   }

@@ -46,7 +46,7 @@ record TunePlan(
     }
     if (!budget().fits()) {
       throw new UsageException(
-          "--budget %s is too short: the search and %s blocks of two settings take about %s here"
+          "--time %s is too short: the search and %s blocks of two settings take about %s here"
               .formatted(
                   Quantity.ofNs(budgetNs),
                   TimeBudget.MIN_BLOCKS,

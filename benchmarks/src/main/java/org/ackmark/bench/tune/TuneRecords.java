@@ -194,7 +194,7 @@ final class TuneRecords {
     if (made < TimeBudget.MIN_BLOCKS) {
       return "The budget allowed only %s of %s blocks: try again when nothing else uses"
               .formatted(made, TimeBudget.MIN_BLOCKS)
-          + " this machine, or with a larger --budget.";
+          + " this machine, or with a larger --time.";
     }
     if (best.blocks().size() < TimeBudget.MIN_BLOCKS) {
       return "The machine was disturbed in %s of %s blocks: try again when nothing else uses it."
@@ -209,7 +209,7 @@ final class TuneRecords {
     long minutes = Math.ceilDiv(budget.budgetNs() / 2 + budget.verificationNs(blocks), MINUTE_NS);
     return String.format(
         Locale.ROOT,
-        "About %d blocks would decide it: --budget %dm.",
+        "About %d blocks would decide it: --time %dm.",
         blocks,
         Math.max(budget.budgetNs() / MINUTE_NS + 1, minutes));
   }

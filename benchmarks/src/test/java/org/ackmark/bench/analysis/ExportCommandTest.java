@@ -27,7 +27,7 @@ class ExportCommandTest {
     "otava,    ',40025.0,'",
   })
   void shouldWriteToStandardOutputAndNothingElseThere(String format, String value) {
-    Invocation invocation = Invocation.of("export", valid("run").path(), "--to", format);
+    Invocation invocation = Invocation.of("export", valid("run").path(), "--format", format);
     assertEquals(ExitCode.OK.code(), invocation.code(), invocation.err());
     assertEquals("", invocation.err());
     assertTrue(invocation.out().contains(value), invocation.out());
@@ -38,16 +38,17 @@ class ExportCommandTest {
   void shouldWriteToAFileOrIntoAFolder() throws IOException {
     String run = valid("run").path();
     Path file = folder.resolve("results.json");
-    assertOk(Invocation.of("export", run, "--to", "bmf", "--out", file.toString()));
+    assertOk(Invocation.of("export", run, "--format", "bmf", "--out", file.toString()));
     assertTrue(Files.readString(file).contains("\"throughput\""));
-    assertOk(Invocation.of("export", run, "--to", "bmf", "--out", folder.toString()));
+    assertOk(Invocation.of("export", run, "--format", "bmf", "--out", folder.toString()));
     assertEquals(Files.readString(file), Files.readString(folder.resolve("bmf.json")));
   }
 
   @Test
   void shouldMakeAFolderForTheTwoFilesOfTheAction() throws IOException {
     Path out = folder.resolve("a/b");
-    assertOk(Invocation.of("export", valid("run").path(), "--to", "gha", "--out", out.toString()));
+    assertOk(
+        Invocation.of("export", valid("run").path(), "--format", "gha", "--out", out.toString()));
     assertTrue(Files.readString(out.resolve("customBiggerIsBetter.json")).contains("commits/s"));
     assertTrue(Files.readString(out.resolve("customSmallerIsBetter.json")).contains("p99Ns"));
   }
@@ -55,7 +56,7 @@ class ExportCommandTest {
   @Test
   void shouldJoinSeveralRunsWhereTheFormatCan() {
     Invocation otava =
-        Invocation.of("export", valid("a").path(), valid("b").path(), "--to", "otava");
+        Invocation.of("export", valid("a").path(), valid("b").path(), "--format", "otava");
     assertOk(otava);
     assertEquals(3, otava.out().lines().count());
   }
@@ -69,10 +70,11 @@ class ExportCommandTest {
                 RecordedRun.measured(null, 1).ok(),
                 RecordedRun.measured(null, 2).disturbed("the probe moved"),
                 RecordedRun.failed(3));
-    Invocation valid = Invocation.of("export", run.path(), "--to", "benchfmt");
+    Invocation valid = Invocation.of("export", run.path(), "--format", "benchfmt");
     assertEquals(2, benchmarks(valid));
     assertEquals("run: left out 1 disturbed, 1 failed (see --include-doubtful)\n", valid.err());
-    Invocation all = Invocation.of("export", run.path(), "--to", "benchfmt", "--include-doubtful");
+    Invocation all =
+        Invocation.of("export", run.path(), "--format", "benchfmt", "--include-doubtful");
     assertEquals(3, benchmarks(all));
     assertEquals("run: left out 1 failed\n", all.err());
   }
@@ -84,7 +86,7 @@ class ExportCommandTest {
             .with(RecordedRun.measured(null, 0).disturbed("the probe moved"));
     Path out = folder.resolve("out.json");
     Invocation invocation =
-        Invocation.of("export", run.path(), "--to", "jmh", "--out", out.toString());
+        Invocation.of("export", run.path(), "--format", "jmh", "--out", out.toString());
     assertEquals(ExitCode.INCONCLUSIVE.code(), invocation.code());
     assertTrue(invocation.err().contains("left out 1 disturbed"), invocation.err());
     assertTrue(invocation.err().contains("nothing to export"), invocation.err());
@@ -95,17 +97,18 @@ class ExportCommandTest {
   @Test
   void shouldAskWhichArmIfThereAreSeveral() {
     String run = arms().path();
-    assertRefused(Invocation.of("export", run, "--to", "jmh"), "base, candidate; choose one");
-    Invocation wrong = Invocation.of("export", run, "--to", "jmh", "--arm", "candidat");
+    assertRefused(Invocation.of("export", run, "--format", "jmh"), "base, candidate; choose one");
+    Invocation wrong = Invocation.of("export", run, "--format", "jmh", "--arm", "candidat");
     assertRefused(wrong, "did you mean 'candidate'?");
-    Invocation none = Invocation.of("export", valid("run").path(), "--to", "jmh", "--arm", "base");
+    Invocation none =
+        Invocation.of("export", valid("run").path(), "--format", "jmh", "--arm", "base");
     assertRefused(none, "has no arms");
   }
 
   @Test
   void shouldExportTheArmThatWasChosen() {
     Invocation invocation =
-        Invocation.of("export", arms().path(), "--to", "benchfmt", "--arm", "candidate");
+        Invocation.of("export", arms().path(), "--format", "benchfmt", "--arm", "candidate");
     assertOk(invocation);
     assertEquals(1, benchmarks(invocation));
     assertTrue(invocation.out().contains(" 80700 "), invocation.out());
@@ -118,9 +121,9 @@ class ExportCommandTest {
     Path observations = Path.of(run, "observations.jsonl");
     byte[] before = Files.readAllBytes(observations);
     assertRefused(
-        Invocation.of("export", run, "--to", "jmh", "--out", observations.toString()),
+        Invocation.of("export", run, "--format", "jmh", "--out", observations.toString()),
         "never changed");
-    assertOk(Invocation.of("export", run, "--to", "jmh", "--out", run));
+    assertOk(Invocation.of("export", run, "--format", "jmh", "--out", run));
     assertEquals(-1, Arrays.mismatch(before, Files.readAllBytes(observations)));
     assertFalse(Files.exists(Path.of(run, "jmh.json")), "the name of what JMH itself wrote");
   }
@@ -134,7 +137,7 @@ class ExportCommandTest {
             RecordedRun.at(folder.resolve("b"), 2, "6.1")
                 .with(RecordedRun.measured(null, 0).ok())
                 .path(),
-            "--to",
+            "--format",
             "otava");
     assertEquals(ExitCode.INCONCLUSIVE.code(), invocation.code());
     assertEquals("", invocation.out());
@@ -145,7 +148,7 @@ class ExportCommandTest {
     RecordedRun other =
         RecordedRun.at(folder.resolve("b"), 1, "6.2").with(RecordedRun.measured(null, 0).ok());
     Invocation invocation =
-        Invocation.of("export", valid("a").path(), other.path(), "--to", "otava");
+        Invocation.of("export", valid("a").path(), other.path(), "--format", "otava");
     assertOk(invocation);
     assertTrue(invocation.err().contains("different machines"), invocation.err());
   }
@@ -154,7 +157,7 @@ class ExportCommandTest {
   void shouldNameAFolderThatCannotBeWritten() {
     Path out = folder.resolve("missing/out.json");
     Invocation invocation =
-        Invocation.of("export", valid("run").path(), "--to", "jmh", "--out", out.toString());
+        Invocation.of("export", valid("run").path(), "--format", "jmh", "--out", out.toString());
     assertRefused(invocation, "cannot be written: no such directory");
   }
 

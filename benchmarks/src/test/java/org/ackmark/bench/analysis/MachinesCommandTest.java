@@ -83,8 +83,8 @@ class MachinesCommandTest {
   @Test
   void shouldRefuseAWrongOptionInOneSentence() throws IOException {
     String run = run("a").toString();
-    refused("did you mean 'html'?", run, "--to", "htm");
-    refused("leave one out", run, "--to", "csv", "--json");
+    refused("did you mean 'html'?", run, "--format", "htm");
+    refused("leave one out", run, "--format", "csv", "--json");
     refused("prices.txt: no such file", run, "--prices", folder + "/prices.txt");
     Path prices = Files.writeString(folder.resolve("prices.txt"), "a: 1.200 €");
     refused("prices.txt:1: write a host and its price", run, "--prices", prices.toString());

@@ -59,11 +59,21 @@ final class CommandReference {
       text.append("\n| argument | meaning |\n|---|---|\n").append(rows);
     }
     String footer =
-        Stream.of(command.usageMessage().footer())
+        Stream.concat(Stream.of(command.usageMessage().footer()), exitCodes(command))
             .flatMap(CommandReference::wrapped)
             .collect(Collectors.joining("\n"))
             .strip();
     return footer.isEmpty() ? text.toString() : text + "\n```\n" + footer + "\n```\n";
+  }
+
+  private static Stream<String> exitCodes(CommandSpec command) {
+    List<String> lines =
+        command.usageMessage().exitCodeList().entrySet().stream()
+            .map(code -> "%5s  %s".formatted(code.getKey(), code.getValue()))
+            .toList();
+    return lines.isEmpty()
+        ? Stream.empty()
+        : Stream.concat(Stream.of("", "Exit codes:"), lines.stream());
   }
 
   private static Stream<OptionSpec> options(CommandSpec command) {

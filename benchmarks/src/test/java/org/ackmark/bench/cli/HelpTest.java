@@ -1,16 +1,21 @@
 package org.ackmark.bench.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ackmark.bench.command.CommandLines;
+import org.ackmark.bench.command.ExitCode;
 import org.ackmark.bench.command.Terminal;
 import org.ackmark.wal.Variant;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
+import picocli.CommandLine.Help.Ansi;
+import picocli.CommandLine.Model.CommandSpec;
 
 /** Options are sorted by name: each text must be understood without its neighbours. */
 class HelpTest {
@@ -53,6 +58,63 @@ class HelpTest {
             .filter(line -> line.startsWith(" ") || line.startsWith("Example:"))
             .filter(line -> line.length() > 80)
             .toList());
+  }
+
+  @Test
+  void shouldListTheExitCodesOfEachCommand() {
+    assertEquals(
+        List.of(),
+        commands(new CommandLines(Ackmark.class, TERMINAL).create())
+            .filter(line -> !listsExitCodes(line.getUsageMessage(Ansi.OFF)))
+            .map(line -> line.getCommandSpec().qualifiedName())
+            .toList());
+  }
+
+  @Test
+  void shouldNoticeACommandThatHasOnlyTheCommonExitCodes() {
+    String help = Invocation.of("dump", "--help").out();
+    assertTrue(listsExitCodes(help), help);
+    assertFalse(listsExitCodes(help.replaceFirst("    0  .*\n", "")));
+  }
+
+  /** The list ends the help, begins with 0, and has only codes that exist, in rising order. */
+  private static boolean listsExitCodes(String help) {
+    String others =
+        Stream.of(ExitCode.values())
+            .filter(code -> code != ExitCode.OK)
+            .map(code -> "(%5s  \\S.*\n)?".formatted(code.code()))
+            .collect(Collectors.joining());
+    return help.matches("(?s:.*)\n\nExit codes:\n    0  \\S.*\n" + others);
+  }
+
+  @Test
+  void shouldNotBreakALineInsideAWord() {
+    commands(new CommandLines(Ackmark.class, TERMINAL).create())
+        .forEach(line -> {
+          String help = line.setUsageHelpWidth(80).getUsageMessage(Ansi.OFF);
+          assertEquals(List.of(), brokenWords(line.getCommandSpec(), help));
+          assertEquals(List.of(), help.lines().filter(each -> each.length() > 80).toList());
+        });
+  }
+
+  @Test
+  void shouldNoticeTheWordsThatPicocliBreaks() {
+    CommandSpec plain = CommandSpec.create();
+    plain.usageMessage().width(80).description("x".repeat(72) + " tuned.yaml");
+    String help = new CommandLine(plain).getUsageMessage(Ansi.OFF);
+    assertEquals(List.of("tuned.yaml"), brokenWords(plain, help));
+  }
+
+  private static List<String> brokenWords(CommandSpec command, String help) {
+    List<String> texts = new ArrayList<>(List.of(command.usageMessage().description()));
+    texts.addAll(List.of(command.usageMessage().footer()));
+    command.args().stream()
+        .filter(argument -> !argument.hidden())
+        .forEach(argument -> texts.addAll(List.of(argument.description())));
+    return texts.stream()
+        .flatMap(text -> Stream.of(text.replace("%%", "%").split(" ")))
+        .filter(word -> !help.contains(word))
+        .toList();
   }
 
   @Test

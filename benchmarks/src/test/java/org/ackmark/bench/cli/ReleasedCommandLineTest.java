@@ -1,22 +1,32 @@
 package org.ackmark.bench.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.reflect.Field;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.ackmark.bench.command.CommandLines;
 import org.ackmark.bench.command.ExitCode;
+import org.ackmark.bench.command.Formerly;
 import org.ackmark.bench.command.Terminal;
 import org.ackmark.bench.profile.ProfileReader;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -64,6 +74,68 @@ class ReleasedCommandLineTest {
         breaks(before, after));
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "probe,        --against,     --variant,      sync",
+    "probe,        --record,      --record-bytes, 4KiB",
+    "load,         --duration,    --time,         9s",
+    "load,         --outstanding, --writers,      8",
+    "tune,         --budget,      --time,         9m",
+    "tune,         --replicas,    --quorum,       3/2/2",
+    "export run,   --to,          --format,       bmf",
+    "machines run, --to,          --format,       csv",
+    "quorum stale, --reads,       --samples,      7",
+    "systems,      --file,        --settings,     mine.yaml"
+  })
+  void shouldSetTheSameFieldByAFormerName(
+      String command, String former, String name, String value) {
+    Map<String, Object> fields = fields(command + " " + name + " " + value);
+    assertEquals(fields, fields(command + " " + former + " " + value));
+    assertEquals(fields, fields(command + " " + former + "=" + value));
+
+    String help = Invocation.of((command + " --help").split(" ")).out();
+    assertTrue(help.contains(name + " "), help);
+    assertFalse(help.contains(former + " "), help);
+    String hint =
+        Invocation.of((command + " " + name + " " + value + " " + former + "x").split(" ")).err();
+    assertTrue(hint.contains("unknown option"), hint);
+    assertFalse(hint.contains("'" + former + "'"), hint);
+  }
+
+  @Test
+  void shouldNotRenameAParameterOrTheOptionOfAnotherCommand() {
+    assertEquals(List.of(Path.of("--to")), fields("export --to bmf -- --to").get("RUN"));
+    assertEquals(Path.of("kept"), fields("calibrate --to kept").get("--to"));
+    assertEquals("main", fields("run --against main").get("--against"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "run, --variant",
+    "load, --variant",
+    "crash, --variant",
+    "calibrate, --variant",
+    "history, --variant",
+    "run, --log"
+  })
+  void shouldTakeSeveralNamesWithCommas(String command, String option) {
+    assertEquals(List.of("a", "b"), fields(command + " " + option + " a,b").get(option));
+  }
+
+  /** Returns the value in the field of each option and parameter, after parsing. */
+  private static Map<String, Object> fields(String words) {
+    Terminal terminal = new Terminal(System.out, System.err, List.of());
+    CommandLine program = new CommandLines(Ackmark.class, terminal).create();
+    CommandLine command = program.parseArgs(words.split(" ")).asCommandLineList().getLast();
+    Map<String, Object> fields = new TreeMap<>();
+    for (ArgSpec argument : command.getCommandSpec().args()) {
+      fields.put(
+          argument instanceof OptionSpec option ? option.longestName() : argument.paramLabel(),
+          argument.getValue());
+    }
+    return fields;
+  }
+
   private static List<String> breaks(Set<String> released, Set<String> present) {
     List<String> breaks = new ArrayList<>();
     released.stream()
@@ -104,6 +176,9 @@ class ReleasedCommandLineTest {
       for (String word : option.names()) {
         describe(name, word, option, lines);
       }
+      for (String word : formerNames(option)) {
+        describe(name, word, option, lines);
+      }
     }
     for (PositionalParamSpec parameter : command.positionalParameters()) {
       describe(name, "parameter " + parameter.index(), parameter, lines);
@@ -124,8 +199,19 @@ class ReleasedCommandLineTest {
     if (argument.splitRegex() != null && !argument.splitRegex().isEmpty()) {
       lines.add(subject + " splits at " + argument.splitRegex());
     }
-    if (argument.required()) {
+    if (argument.required() && word.equals(firstName(argument, word))) {
       lines.add(command + NEEDS + word);
     }
+  }
+
+  /** An option that got a new name is not newly needed. */
+  private static String firstName(ArgSpec argument, String word) {
+    return formerNames(argument).stream().findFirst().orElse(word);
+  }
+
+  private static List<String> formerNames(ArgSpec argument) {
+    return argument.userObject() instanceof Field field && field.isAnnotationPresent(Formerly.class)
+        ? List.of(field.getAnnotation(Formerly.class).value())
+        : List.of();
   }
 }

@@ -58,12 +58,13 @@ class StoppedOptionsTest {
             + " that out to resume it",
         "load --rate 20k/s         | --slo p99<2ms   | without --slo, not with p99<2ms",
         "load --rate 1/s --rate 2/s| --rate 1/s      | with --rate 1/s, 2/s, not with 1/s",
-        "load --rate 20k/s         | --duration 9s   | with --duration 5s, not with 9s",
+        "load --rate 20k/s         | --time 9s       | with --time 5s, not with 9s",
         "run quick --variant sync  | --variant group | with --variant sync, not with group",
         "run quick                 | smoke           | with the profile quick, not with smoke",
         "crash quick --states 9    | --states 8      | with --states 9, not with 8",
         "crash quick               | night           | with the extent quick, not with night",
-        "tune --rate 1k/s          | --budget 9m     | with --budget 5m, not with 9m",
+        "tune --rate 1k/s          | --time 9m       | with --time 5m, not with 9m",
+        "tune --rate 1/s --budget 4m | --time 9m     | with --time 4m, not with 9m",
         "tune --rate 1k/s          | --seed 8        | with --seed 7, not with 8",
         "tune --rate 1k/s          | --out elsewhere | not in elsewhere: leave out --out",
         "load --tuned <home>/t.yaml| --json          | with --tuned <home>/t.yaml, part of which is"
@@ -81,6 +82,8 @@ class StoppedOptionsTest {
       delimiter = '|',
       value = {
         "load --rate 20k/s --rate 4k/s   | --rate 20000/s --rate 4k/s --duration 5s",
+        "load --duration=9s --outstanding 8 | --time 9s --writers 8",
+        "load --variant sync --variant group | --variant sync,group",
         "load --rate=20k/s --seed 7      | --rate 20k/s --seed 7 --allow-busy",
         "tune --rate 1k/s --budget 5m    | --budget 300s --rate 1k/s --lose nothing",
       })

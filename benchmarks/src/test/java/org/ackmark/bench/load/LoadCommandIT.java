@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class LoadCommandIT {
   private static Invocation load(DiskFolder folder, String... words) throws IOException {
     Path data = Files.createDirectories(folder.path().resolve("data"));
-    List<String> all = new ArrayList<>(List.of("load", "--allow-busy", "--duration", "1500ms"));
+    List<String> all = new ArrayList<>(List.of("load", "--allow-busy", "--time", "1500ms"));
     all.addAll(List.of("--warm-up", "100ms", "--dir", data.toString()));
     all.addAll(List.of("--out", folder.path().resolve("out").toString()));
     all.addAll(List.of(words));
@@ -47,7 +47,7 @@ class LoadCommandIT {
   void shouldEndWithFiveWhereARateThatWasAskedForIsNotHeld() throws IOException {
     try (DiskFolder folder = new DiskFolder()) {
       Invocation invocation =
-          load(folder, "--rate", "1M/s", "--variant", "sync", "--outstanding", "64");
+          load(folder, "--rate", "1M/s", "--variant", "sync", "--writers", "64");
       assertEquals(ExitCode.FAILED.code(), invocation.code(), invocation.err());
       assertTrue(invocation.out().contains("missed its rate"), invocation.out());
     }

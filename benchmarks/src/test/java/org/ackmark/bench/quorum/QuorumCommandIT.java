@@ -154,7 +154,7 @@ class QuorumCommandIT {
     "stale --processes 3 --namespaces 3, name one",
     "stale --delay 1ms, '--delay works only between processes: add --processes 3'",
     "stale --after 3, needs a unit",
-    "stale --reads 0, --reads is 0",
+    "stale --samples 0, --samples is 0",
     "stale --variant memory, never reaches level 'synced'",
     "run --level synced --protocol paxos, can't be 'paxos'",
     "run --engine raft, --engine is 'raft'",

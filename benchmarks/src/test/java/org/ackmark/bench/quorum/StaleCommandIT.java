@@ -32,7 +32,7 @@ class StaleCommandIT {
 
   @Test
   void shouldMissNoWriteWithOverlappingQuorums() throws IOException {
-    JsonNode tree = tree(stale("--quorum 3/2/2 --reads 20 --after 0us,1ms --lag 20ms --json"));
+    JsonNode tree = tree(stale("--quorum 3/2/2 --samples 20 --after 0us,1ms --lag 20ms --json"));
     assertEquals("none", tree.path("readRepair").asText());
     assertEquals(20_000_000, tree.path("emulatedLagNs").asLong());
     assertEquals(2, tree.path("steps").size());
@@ -48,7 +48,8 @@ class StaleCommandIT {
   /** One replica gets each write late, and may be the first to answer: then a read is stale. */
   @Test
   void shouldDetectALaggingReplica() throws IOException {
-    JsonNode tree = tree(stale("--quorum 2/1/1 --reads 20 --after 0us,250ms --json --lag " + LAG));
+    JsonNode tree =
+        tree(stale("--quorum 2/1/1 --samples 20 --after 0us,250ms --json --lag " + LAG));
     JsonNode atOnce = tree.path("steps").path(0);
     assertTrue(atOnce.path("stale").asInt() > 0, atOnce.toString());
     assertTrue(atOnce.path("predictedShare").asDouble() > 0, atOnce.toString());
@@ -60,7 +61,7 @@ class StaleCommandIT {
 
   @Test
   void shouldShowTheGuaranteeAndTheEmulatedDelays() throws IOException {
-    Invocation table = stale("--processes 2 --reads 10 --after 0us --lag 20ms --delay 1ms");
+    Invocation table = stale("--processes 2 --samples 10 --after 0us --lag 20ms --delay 1ms");
     assertEquals(0, table.code(), table.err());
     String text = table.out().replaceAll("\\s+", " ");
     assertTrue(text.contains("acknowledged at SYNCED (POWER_LOSS)"), table.out());

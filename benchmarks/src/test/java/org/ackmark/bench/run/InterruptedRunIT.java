@@ -77,7 +77,7 @@ class InterruptedRunIT {
       Path data = Files.createDirectory(folder.path().resolve("data"));
       Path out = folder.path().resolve("out");
       List<String> words =
-          new ArrayList<>(List.of("load", "--allow-busy", "--duration", "200ms", "--warm-up"));
+          new ArrayList<>(List.of("load", "--allow-busy", "--time", "200ms", "--warm-up"));
       words.addAll(List.of("100ms", "--dir", data.toString(), "--out", out.toString()));
       for (int i = 1; i <= POINTS; i++) {
         words.addAll(List.of("--rate", 100 * i + "/s"));

@@ -192,7 +192,7 @@ class TuneRecordsTest {
         result
             .settle()
             .matches(
-                "About \\d+ blocks would decide it: --budget \\d+m\\.|The result is too close.*"));
+                "About \\d+ blocks would decide it: --time \\d+m\\.|The result is too close.*"));
     assertTrue(
         text(result)
             .startsWith(
