@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -27,6 +28,7 @@ record ManPage(CommandSpec command) {
     addArguments(lines);
     addSubcommands(lines);
     addFooter(lines);
+    addExitCodes(lines);
     if (command.parent() != null) {
       lines.addAll(List.of(".SH SEE ALSO", new ManPage(command.parent()).reference()));
     }
@@ -84,6 +86,14 @@ record ManPage(CommandSpec command) {
         lines.add(line.isEmpty() ? ".PP" : escaped(line));
       }
     }
+  }
+
+  private void addExitCodes(List<String> lines) {
+    Map<String, String> codes = command.usageMessage().exitCodeList();
+    if (!codes.isEmpty()) {
+      lines.add(".SH EXIT STATUS");
+    }
+    codes.forEach((code, meaning) -> lines.addAll(List.of(".TP", ".B " + code, escaped(meaning))));
   }
 
   /** Keeps a text from being read as a request, and its quotes and hyphens fit for a shell. */

@@ -23,7 +23,6 @@ public final class ForeignLogOptions {
 
   @Option(
       names = "--log",
-      split = ",",
       description =
           "Also use this log, your own or one of run peers, by its LogProvider's name; repeatable"
               + " (default: all that --log-path and the folders named plugins hold).")
@@ -47,11 +46,16 @@ public final class ForeignLogOptions {
   public List<String> named(List<String> variants) {
     load();
     List<String> added = added();
-    names.forEach(this::require);
+    List<String> asked = // a provider may have a comma in its name
+        names.stream()
+            .flatMap(
+                name -> added.contains(name) ? Stream.of(name) : Stream.of(name.split(",", -1)))
+            .toList();
+    asked.forEach(this::require);
     if (names.isEmpty() && added.isEmpty() && !places.isEmpty()) {
       throw new UsageException(NO_LOG);
     }
-    return Stream.concat(names.stream(), variants.stream().filter(added::contains))
+    return Stream.concat(asked.stream(), variants.stream().filter(added::contains))
         .distinct()
         .toList();
   }

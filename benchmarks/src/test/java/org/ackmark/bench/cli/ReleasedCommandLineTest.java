@@ -26,6 +26,7 @@ import org.ackmark.bench.profile.ProfileReader;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
@@ -110,16 +111,15 @@ class ReleasedCommandLineTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "run, --variant",
-    "load, --variant",
-    "crash, --variant",
-    "calibrate, --variant",
-    "history, --variant",
-    "run, --log"
-  })
-  void shouldTakeSeveralNamesWithCommas(String command, String option) {
-    assertEquals(List.of("a", "b"), fields(command + " " + option + " a,b").get(option));
+  @ValueSource(strings = {"run", "load", "crash", "calibrate", "history"})
+  void shouldTakeSeveralVariantsWithCommas(String command) {
+    assertEquals(List.of("a", "b"), fields(command + " --variant a,b").get("--variant"));
+  }
+
+  @Test
+  void shouldLookForEachOfSeveralLogsWithCommas() {
+    String error = Invocation.of("run", "--dry-run", "--log", "plain-file,gone").err();
+    assertTrue(error.contains("there is no log 'gone'"), error);
   }
 
   /** Returns the value in the field of each option and parameter, after parsing. */
