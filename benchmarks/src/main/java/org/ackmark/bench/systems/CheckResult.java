@@ -9,6 +9,7 @@ import org.ackmark.results.ProbePoint;
 /**
  * The commit rate that a disk sustains for a system, and whether that is enough. Immutable.
  *
+ * @param note which product is meant, if it has a namesake; absent if not
  * @param directory description of the devices below the directory
  * @param writeCache {@code write back} or {@code write through}; absent if the device does not
  *     report it
@@ -22,7 +23,9 @@ import org.ackmark.results.ProbePoint;
  * @param source source of the requirement; absent if the user gave it
  * @param outcome whether the requirement is met; absent if there is none
  * @param reason why the outcome is inconclusive; absent if it is not
- * @param instead other settings that still sync and meet the requirement; only if this one does not
+ * @param notJudged what the makers require besides; absent if nothing
+ * @param instead other settings that still sync, and meet the requirement or let no commit wait for
+ *     the disk; only if this one does not meet it
  * @param syncs the doctor's findings about syncs
  * @param plateaus the levels of the rate in a long check: one if it never dropped; absent in a
  *     short check. The other values and the outcome are those of the last, which is the lowest
@@ -32,6 +35,7 @@ import org.ackmark.results.ProbePoint;
 record CheckResult(
     String system,
     String setting,
+    String note,
     String directory,
     String writeCache,
     String written,
@@ -43,6 +47,7 @@ record CheckResult(
     String source,
     Outcome outcome,
     String reason,
+    String notJudged,
     List<DurabilitySetting> instead,
     List<Finding> syncs,
     List<Plateau> plateaus,
@@ -59,6 +64,7 @@ record CheckResult(
     return new CheckResult(
         system,
         setting,
+        note,
         directory,
         writeCache,
         written,
@@ -70,6 +76,7 @@ record CheckResult(
         source,
         outcome,
         reason,
+        notJudged,
         instead,
         syncs,
         plateaus,

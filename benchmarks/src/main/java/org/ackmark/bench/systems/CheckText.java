@@ -29,6 +29,9 @@ final class CheckText {
 
   private String all() {
     out.paragraph(result.system() + ": " + result.setting());
+    if (result.note() != null) {
+      field("note", result.note());
+    }
     field("disk", result.directory());
     field("written", result.written());
     if (result.droppedAtNs() == null) {
@@ -106,7 +109,9 @@ final class CheckText {
   }
 
   private String answer() {
-    return verdict() + drop();
+    return verdict()
+        + (result.notJudged() == null ? "" : " Not judged: " + result.notJudged() + ".")
+        + drop();
   }
 
   private String drop() {
@@ -135,7 +140,12 @@ final class CheckText {
     }
     return switch (result.outcome()) {
       case MET ->
-          "YES, this disk carries " + result.system() + " (" + asked + "): " + carries + ".";
+          "YES, %sthis disk carries %s (%s): %s."
+              .formatted(
+                  result.notJudged() == null ? "" : "as far as judged, ",
+                  result.system(),
+                  asked,
+                  carries);
       case NOT_MET ->
           "NO, this disk is too slow for " + result.system() + " (" + asked + "): " + carries + ".";
       case INCONCLUSIVE ->
@@ -157,8 +167,13 @@ final class CheckText {
         result.instead().isEmpty()
             ? "None of its other settings that still sync would meet this here."
             : "It carries these settings, which still sync; check what they may lose:");
-    result
-        .instead()
-        .forEach(each -> out.beside("  - ", each.title() + ": survives " + each.loses().worth()));
+    result.instead().forEach(each -> out.beside("  - ", offer(each)));
+  }
+
+  private static String offer(DurabilitySetting setting) {
+    return setting.title()
+        + ": survives "
+        + setting.worth()
+        + (setting.waits() ? "" : ". No commit waits for a sync, so only a rate was judged.");
   }
 }

@@ -14,8 +14,10 @@ import org.ackmark.bench.machine.probe.ProbePlan;
 import org.ackmark.bench.machine.probe.ProbeSeries;
 import org.ackmark.results.Finding;
 import org.ackmark.results.Finding.Severity;
+import org.ackmark.results.Guarantee;
 import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.ProbePoint;
+import org.ackmark.results.Quantities;
 
 /** Writes to a disk as a system does, and judges whether the disk is fast enough. Immutable. */
 final class DiskCheck {
@@ -104,6 +106,7 @@ final class DiskCheck {
     return new CheckResult(
         system.name(),
         setting.title(),
+        system.note(),
         directory.describe(),
         directory.writeCache().orElse(null),
         pattern.words(system.writes()) + (setting.waits() ? "" : "; no commit waits for its sync"),
@@ -115,6 +118,7 @@ final class DiskCheck {
         need.source().orElse(null),
         outcome,
         outcome == Outcome.INCONCLUSIVE ? reason(carried, syncs) : null,
+        need.further().orElse(null),
         outcome == Outcome.NOT_MET ? instead(carried) : List.of(),
         syncs,
         plateaus,
@@ -145,10 +149,17 @@ final class DiskCheck {
             .findFirst();
   }
 
-  private static String reason(MeasuredWrites carried, List<Finding> syncs) {
+  private String reason(MeasuredWrites carried, List<Finding> syncs) {
     ProbePoint alone = carried.alone();
     if (alone.skipped() != null) {
       return "this kind of write is not possible here: " + alone.skipped();
+    }
+    if (carried.leavesUnjudged(setting, need)) {
+      return "the bound was not judged, because "
+          + (setting.waits()
+              ? "a commit also waits for the system's timer"
+              : "no commit waits for a sync; a write and its sync, at p50 %s, are not shown to meet it"
+                  .formatted(Quantities.time(alone.latency().p50Ns())));
     }
     return doubt(carried, syncs)
         .map(why -> why + ", so its speed proves nothing")
@@ -162,13 +173,18 @@ final class DiskCheck {
                     carried.driftPercent()));
   }
 
-  /** Returns only settings that sync, because giving up syncs is no solution for a slow disk. */
+  /**
+   * Returns only settings that sync, because giving up syncs is no solution for a slow disk. Nor is
+   * a setting that gives up durability and still waits for a sync.
+   */
   private List<DurabilitySetting> instead(MeasuredWrites carried) {
     return system.settings().stream()
         .filter(each -> !each.equals(setting) && each.sync().isMade() && each.advisable())
+        .filter(each -> !each.waits() || each.guarantee() == Guarantee.POWER_LOSS)
         .filter(each ->
             !each.waits() || WritePattern.of(system.writes(), each).method() == pattern.method())
-        .filter(each -> carried.outcome(each, need) == Outcome.MET)
+        .filter(each ->
+            (each.waits() ? carried.outcome(each, need) : carried.often(each, need)) == Outcome.MET)
         .toList();
   }
 }

@@ -10,9 +10,10 @@ import org.ackmark.bench.objective.Slo;
  * The requirements for a disk. Immutable.
  *
  * @param slo bounds for the time of a write and its sync
- * @param source source of the bounds, unless the user gave them
+ * @param published what the makers of the system require, unless the user gave bounds
  */
-record DiskRequirement(Optional<Slo> slo, OptionalLong ratePerSecond, Optional<String> source) {
+record DiskRequirement(
+    Optional<Slo> slo, OptionalLong ratePerSecond, Optional<StorageSystem.Requirement> published) {
 
   /** Returns the user's requirements. If they have no bounds, the system's published ones apply. */
   static DiskRequirement of(
@@ -20,9 +21,21 @@ record DiskRequirement(Optional<Slo> slo, OptionalLong ratePerSecond, Optional<S
     Optional<StorageSystem.Requirement> published =
         system.map(StorageSystem::requires).filter(each -> slo.isEmpty());
     return new DiskRequirement(
-        slo.or(() -> published.map(each -> Slo.parse(each.slo()))),
-        ratePerSecond,
-        published.map(StorageSystem.Requirement::source));
+        slo.or(() -> published.map(each -> Slo.parse(each.slo()))), ratePerSecond, published);
+  }
+
+  Optional<String> source() {
+    return published.map(StorageSystem.Requirement::source);
+  }
+
+  /** Returns the minimum rate of writes with a sync, one after another. */
+  Optional<Integer> syncsPerSecond() {
+    return published.map(StorageSystem.Requirement::syncsPerSecond);
+  }
+
+  /** Returns what the makers require beyond what a check can judge. */
+  Optional<String> further() {
+    return published.map(StorageSystem.Requirement::further);
   }
 
   boolean empty() {
@@ -32,6 +45,9 @@ record DiskRequirement(Optional<Slo> slo, OptionalLong ratePerSecond, Optional<S
   @Override
   public String toString() {
     Stream<String> rate = ratePerSecond.stream().mapToObj(each -> each + "/s");
-    return Stream.concat(slo.stream().map(Slo::toString), rate).collect(Collectors.joining(", "));
+    Stream<String> syncs = syncsPerSecond().stream().map(each -> each + " syncs a second");
+    return Stream.of(slo.stream().map(Slo::toString), syncs, rate)
+        .flatMap(each -> each)
+        .collect(Collectors.joining(", "));
   }
 }

@@ -18,8 +18,10 @@ import org.ackmark.wal.Variant;
  * One configuration of a system, with its guarantees and costs. Immutable.
  *
  * @param set names and values that take effect together
+ * @param also other values, as {@code name=value}, with which the same holds
  * @param policy when the log is synced
  * @param syncs number of syncs that a commit or group waits for
+ * @param damages whether a crash may damage the files beyond repair
  * @param copies replication of the data; absent if the setting is not about it
  * @param variant the equal variant of Ackmark, or the most similar one
  * @param equal whether that variant syncs at the same times and gives the same guarantee
@@ -28,11 +30,13 @@ import org.ackmark.wal.Variant;
  */
 record DurabilitySetting(
     Map<String, String> set,
+    List<String> also,
     @JsonProperty("default") boolean usual,
     Variant.Policy policy,
     SyncCall sync,
     int syncs,
     LossByCrash loses,
+    boolean damages,
     Copies copies,
     String variant,
     boolean equal,
@@ -43,6 +47,7 @@ record DurabilitySetting(
 
   DurabilitySetting {
     set = Collections.unmodifiableMap(new LinkedHashMap<>(set));
+    also = List.copyOf(also);
     lines = List.copyOf(lines);
   }
 
@@ -70,7 +75,7 @@ record DurabilitySetting(
    * date.
    */
   boolean advisable() {
-    return policy != Variant.Policy.NEVER || equal;
+    return !damages && (policy != Variant.Policy.NEVER || equal);
   }
 
   /**
@@ -93,19 +98,13 @@ record DurabilitySetting(
     return configured.entrySet().containsAll(set.entrySet());
   }
 
-  /** Returns whether {@code text}, a name or {@code name=value}, matches this setting. */
-  boolean isMeantBy(String text) {
-    String[] parts = text.split("=", 2);
-    return valuesOf(parts[0].strip())
-        .anyMatch(value -> parts.length == 1 || value.equalsIgnoreCase(parts[1].strip()));
-  }
-
-  String valueOf(String name) {
-    return valuesOf(name).findFirst().orElseThrow();
-  }
-
-  private Stream<String> valuesOf(String name) {
-    return set.entrySet().stream()
+  /** Returns the values that this setting has under a name, in any letter case. */
+  Stream<String> valuesOf(String name) {
+    Stream<Map.Entry<String, String>> others =
+        also.stream()
+            .map(each -> each.split("=", 2))
+            .map(each -> Map.entry(each[0].strip(), each[1].strip()));
+    return Stream.concat(set.entrySet().stream(), others)
         .filter(each -> names(each.getKey()).anyMatch(name::equalsIgnoreCase))
         .map(Map.Entry::getValue);
   }
@@ -141,6 +140,16 @@ record DurabilitySetting(
     return policy == Variant.Policy.PER_COMMIT
         || policy == Variant.Policy.GROUP
         || guarantee() == Guarantee.POWER_LOSS;
+  }
+
+  /** Returns whether a commit waits for a timer before its sync begins. */
+  boolean waitsForTimer() {
+    return policy == Variant.Policy.INTERVAL && waits();
+  }
+
+  /** Describes what it survives, and what worse crashes may lose. */
+  String worth() {
+    return loses.worth() + (damages ? "; the files may be damaged beyond repair" : "");
   }
 
   /** Returns whether other copies must answer before a write is acknowledged. */

@@ -60,6 +60,9 @@ final class ExplainText {
     text.out.paragraph(
         "%s: by default (%s) an acknowledged write survives %s."
             .formatted(system.name(), usual.title(), Words.survived(usual.guarantee())));
+    if (system.note() != null) {
+      text.out.paragraph(system.note());
+    }
     boolean whole = shown.equals(system);
     text.settings(shown, whole, here, measured);
     if (whole) {
@@ -86,7 +89,8 @@ final class ExplainText {
     for (DurabilitySetting setting : system.settings()) {
       out.line("");
       out.paragraph(setting.title() + (setting.usual() ? "  (the default)" : ""));
-      field("survives", setting.loses().worth());
+      field("also for", whole ? "" : String.join(", ", setting.also()));
+      field("survives", setting.worth());
       field("syncs", setting.timing());
       field("copies", setting.replication());
       field("costs as", cost(setting, here.get(setting.variant())));

@@ -1,8 +1,9 @@
 package org.ackmark.bench.systems;
 
+import java.util.function.DoubleFunction;
+import java.util.stream.Stream;
 import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.machine.probe.ProbeResult;
-import org.ackmark.results.Latency;
 import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.ProbePoint;
 import org.ackmark.wal.Variant;
@@ -39,22 +40,52 @@ record MeasuredWrites(
     return (own ? one : Math.max(one, grouped.opsPerSecond() * groupSize)) / setting.syncs();
   }
 
-  /** Returns whether the requirement is met. It is inconclusive if only some rounds meet it. */
+  /**
+   * Returns whether the requirement is met. It is inconclusive if only some rounds meet it, or if
+   * its bounds {@linkplain #leavesUnjudged can't be judged}.
+   */
   Outcome outcome(DurabilitySetting setting, DiskRequirement need) {
-    double spread = Math.sqrt(1 + driftPercent / 100);
-    Outcome slowest = outcome(setting, need, spread);
-    return slowest == outcome(setting, need, 1 / spread) ? slowest : Outcome.INCONCLUSIVE;
+    Outcome soon = leavesUnjudged(setting, need) ? Outcome.INCONCLUSIVE : soon(setting, need);
+    return Outcome.ofAll(Stream.of(soon, often(setting, need)));
   }
 
-  /** Returns the outcome if everything took {@code slower} times as long. */
-  private Outcome outcome(DurabilitySetting setting, DiskRequirement need, double slower) {
-    Latency sync = alone.latency().times(setting.syncs() * slower);
-    Outcome soon =
-        setting.waits()
-            ? need.slo().map(slo -> slo.outcome(sync)).orElse(Outcome.MET)
-            : Outcome.MET;
-    boolean enough = perSecond(setting) / slower >= need.ratePerSecond().orElse(0);
-    Outcome often = enough ? Outcome.MET : Outcome.NOT_MET;
-    return soon.compareTo(often) > 0 ? soon : often;
+  /**
+   * Returns whether the time of a sync decides nothing about the bounds. A commit that waits for no
+   * sync may be faster than a slow one, and a commit that waits for a timer slower than a fast one.
+   */
+  boolean leavesUnjudged(DurabilitySetting setting, DiskRequirement need) {
+    Outcome sync = soon(setting, need);
+    return need.slo().isPresent()
+        && (setting.waits()
+            ? setting.waitsForTimer() && sync != Outcome.NOT_MET
+            : sync != Outcome.MET);
+  }
+
+  /** Returns whether the required rates are reached. */
+  Outcome often(DurabilitySetting setting, DiskRequirement need) {
+    return inAllRounds(slower ->
+        perSecond(setting) / slower >= need.ratePerSecond().orElse(0)
+                && alone.opsPerSecond() / slower >= need.syncsPerSecond().orElse(0)
+            ? Outcome.MET
+            : Outcome.NOT_MET);
+  }
+
+  /** Returns whether the syncs of a commit are within the bounds. */
+  private Outcome soon(DurabilitySetting setting, DiskRequirement need) {
+    return inAllRounds(slower ->
+        need.slo()
+            .map(slo -> slo.outcome(alone.latency().times(setting.syncs() * slower)))
+            .orElse(Outcome.MET));
+  }
+
+  /**
+   * Returns the outcome if it is the same in the slowest and in the fastest round.
+   *
+   * @param judge gives the outcome if everything took so many times as long
+   */
+  private Outcome inAllRounds(DoubleFunction<Outcome> judge) {
+    double spread = Math.sqrt(1 + driftPercent / 100);
+    Outcome slowest = judge.apply(spread);
+    return slowest == judge.apply(1 / spread) ? slowest : Outcome.INCONCLUSIVE;
   }
 }

@@ -175,7 +175,9 @@ final class SettingList {
                     "'ackmark explain %s' has no such setting; state 'loses' and 'source'"
                         .formatted(name)));
     return documented(
-        explained.loses().power(), damages, fields.one("source", Rule.text(), explained.source()));
+        explained.loses().power(),
+        damages || explained.damages(),
+        fields.one("source", Rule.text(), explained.source()));
   }
 
   /** Returns the most specific setting that applies. */
@@ -183,7 +185,26 @@ final class SettingList {
       StorageSystem system, Map<String, String> set) {
     return system.settings().stream()
         .filter(each -> each.appliesTo(set))
-        .max(Comparator.comparingInt(each -> each.set().size()));
+        .max(Comparator.comparingInt(each -> each.set().size()))
+        .or(() -> completed(system, set));
+  }
+
+  /**
+   * Returns a setting that has further names, if the loss is the same whatever their values are.
+   */
+  private static Optional<DurabilitySetting> completed(
+      StorageSystem system, Map<String, String> set) {
+    Map<String, String> known = new HashMap<>(set);
+    known
+        .keySet()
+        .removeIf(
+            name -> system.settings().stream().noneMatch(each -> each.set().containsKey(name)));
+    List<DurabilitySetting> fitting =
+        system.settings().stream()
+            .filter(each -> !known.isEmpty() && each.set().entrySet().containsAll(known.entrySet()))
+            .toList();
+    boolean alike = fitting.stream().map(each -> each.loses().power()).distinct().count() == 1;
+    return fitting.stream().filter(_ -> alike).findFirst();
   }
 
   private static DocumentedLoss documented(String text, boolean damages, String source) {

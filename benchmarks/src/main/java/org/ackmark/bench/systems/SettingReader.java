@@ -18,8 +18,8 @@ final class SettingReader {
 
   static final List<String> KEYS =
       List.of(
-          ("set default policy sync syncs loses copies variant nearest note source evidence"
-                  + " lines")
+          ("set also default policy sync syncs loses damages copies variant nearest note source"
+                  + " evidence lines")
               .split(" "));
 
   private static final int MAX_SYNCS = 100;
@@ -72,11 +72,13 @@ final class SettingReader {
       Fields fields, Map<String, String> set, boolean equal, String line) {
     return new DurabilitySetting(
         set,
+        fields.many("also", SettingReader::assignment, List.of()),
         fields.one("default", Rule.choice(List.of(true, false), String::valueOf), false),
         fields.required("policy", Rule.constant(POLICIES)),
         fields.required("sync", Rule.choice(Arrays.asList(SyncCall.values()), SyncCall::label)),
         fields.one("syncs", Rule.count(1, MAX_SYNCS), 1),
         loss(fields),
+        fields.one("damages", Rule.choice(List.of(true, false), String::valueOf), false),
         copies(fields),
         fields.required(
             equal ? "variant" : "nearest", Rule.choice(Variant.labels(), label -> label)),
@@ -94,6 +96,13 @@ final class SettingReader {
         fields.required("process", Rule.text()),
         fields.required("os", Rule.text()),
         fields.required("power", Rule.text()));
+  }
+
+  private static String assignment(String text) {
+    if (!text.matches("[^=]+=.+")) {
+      throw new IllegalArgumentException("must be name=value, not '" + text + "'");
+    }
+    return text;
   }
 
   private static Copies copies(Fields setting) {

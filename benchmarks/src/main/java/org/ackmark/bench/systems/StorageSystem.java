@@ -9,6 +9,7 @@ import org.ackmark.results.Labelled;
 /**
  * A storage system, with the settings that decide which data a crash can destroy. Immutable.
  *
+ * @param note which product is meant, if it has a namesake; absent if not
  * @param version the version that the statements are about
  * @param source where that version was read
  * @param configuredIn place of its settings, such as a file
@@ -20,6 +21,7 @@ import org.ackmark.results.Labelled;
 record StorageSystem(
     String name,
     List<String> aliases,
+    String note,
     String version,
     String source,
     String configuredIn,
@@ -49,34 +51,34 @@ record StorageSystem(
    *
    * @param slo limits for the time of a write with its sync
    * @param source where it is stated
+   * @param syncsPerSecond minimum rate of writes with a sync, one after another; absent if none
+   * @param further what else is required, which a check does not judge; absent if nothing
    */
-  record Requirement(String slo, String source) {}
+  record Requirement(String slo, String source, Integer syncsPerSecond, String further) {}
 
   Stream<String> names() {
     return Stream.concat(Stream.of(name), aliases.stream());
   }
 
-  /**
-   * Returns a copy with only the statements about {@code setting}, a name or {@code name=value}.
-   */
-  StorageSystem about(String setting) {
-    String name = setting.split("=", 2)[0].strip();
+  /** Returns a copy with only the statements about {@code setting}. */
+  StorageSystem about(SettingName setting) {
     return new StorageSystem(
-        this.name,
+        name,
         aliases,
+        note,
         version,
         source,
         configuredIn,
         writes,
         requires,
-        settings.stream().filter(each -> each.isMeantBy(setting)).toList(),
-        grouping.stream().filter(each -> each.mentions(name)).toList(),
-        traps.stream().filter(each -> each.mentions(name)).toList());
+        settings.stream().filter(setting::matches).toList(),
+        grouping.stream().filter(setting::isMentionedIn).toList(),
+        traps.stream().filter(setting::isMentionedIn).toList());
   }
 
   String hint(String setting) {
     List<String> names = settings.stream().flatMap(DurabilitySetting::names).distinct().toList();
-    return NearestName.hint(setting.split("=", 2)[0].strip(), names);
+    return NearestName.hint(setting, names);
   }
 
   boolean empty() {

@@ -1,9 +1,7 @@
 package org.ackmark.bench.systems;
 
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.ackmark.bench.input.UsageException;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -46,34 +44,11 @@ final class SystemOptions {
 
   /** Returns the system with only the settings that were named; with all if none was. */
   StorageSystem selected(StorageSystem whole) {
-    if (setting == null) {
-      return whole;
-    }
-    StorageSystem selected = whole.about(setting);
-    if (selected.empty()) {
-      throw new UsageException(
-          "%s has no setting '%s'; %s".formatted(whole.name(), setting, whole.hint(setting)));
-    }
-    return selected;
+    return setting == null ? whole : SettingName.parse(setting).select(whole);
   }
 
   /** Returns the one setting that was named, or the system's default. */
   DurabilitySetting one(StorageSystem whole) {
-    if (setting == null) {
-      return whole.usual();
-    }
-    List<DurabilitySetting> named = selected(whole).settings();
-    if (named.isEmpty() || (named.size() > 1 && !setting.contains("="))) {
-      String values =
-          named.stream()
-              .map(each -> setting + "=" + each.valueOf(setting))
-              .distinct()
-              .collect(Collectors.joining(", "));
-      throw new UsageException(
-          "'%s' does not name a single setting of %s; add a value: %s"
-              .formatted(
-                  setting, whole.name(), named.isEmpty() ? "ackmark explain shows them" : values));
-    }
-    return named.getFirst();
+    return setting == null ? whole.usual() : SettingName.parse(setting).one(whole);
   }
 }

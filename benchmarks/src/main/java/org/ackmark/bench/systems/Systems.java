@@ -30,9 +30,10 @@ record Systems(List<StorageSystem> all) {
 
   static final List<String> SYSTEM_KEYS =
       List.of(
-          "name aliases version source configure writes requires settings grouping traps"
+          "name aliases note version source configure writes requires settings grouping traps"
               .split(" "));
 
+  private static final int MAX_SYNCS_PER_SECOND = 1_000_000;
   private static final Rule<Long> SIZE = Rule.between("1B", "1MiB"); // the probe writes no more
 
   Systems {
@@ -123,6 +124,7 @@ record Systems(List<StorageSystem> all) {
     return new StorageSystem(
         fields.required("name", Rule.text()),
         fields.many("aliases", Rule.text(), List.of()),
+        fields.one("note", Rule.text(), null),
         fields.required("version", Rule.text()),
         fields.required("source", Rule.text()),
         configure.required("in", Rule.text()),
@@ -149,10 +151,13 @@ record Systems(List<StorageSystem> all) {
     if (system.node("requires").isEmpty()) {
       return null;
     }
-    Fields fields = system.section("requires", List.of("slo", "source"));
+    Fields fields =
+        system.section("requires", List.of("slo", "syncsPerSecond", "further", "source"));
     return new Requirement(
         fields.required("slo", text -> Slo.parse(text).toString()),
-        fields.required("source", Rule.text()));
+        fields.required("source", Rule.text()),
+        fields.one("syncsPerSecond", Rule.count(1, MAX_SYNCS_PER_SECOND), null),
+        fields.one("further", Rule.text(), null));
   }
 
   private static List<Remark> remarks(Fields system, String key) {

@@ -12,6 +12,7 @@ systems:
       (wal_block_size)'}
   settings:
   - set: {synchronous_commit: 'on'}
+    also: [synchronous_commit=true, fsync=on, full_page_writes=on, wal_sync_method=fdatasync]
     default: true
     policy: group
     sync: fdatasync
@@ -20,6 +21,7 @@ systems:
     note: The acknowledgement waits until the log is flushed; backends that wait share one flush.
     source: 'doc 15.20: runtime-config-wal'
   - set: {synchronous_commit: 'off'}
+    also: [synchronous_commit=false]
     policy: interval
     sync: fdatasync
     loses: {process: 600ms, os: 600ms, power: 600ms}
@@ -64,6 +66,8 @@ systems:
     source: 'doc 15.20: runtime-config-wal'
     lines: [synchronous_commit = local, 'synchronous_standby_names = ''standby1'' # its application_name']
   - set: {fsync: 'off'}
+    also: [fsync=false]
+    damages: true
     policy: never
     sync: none
     loses: {process: none, os: writeback, power: writeback}
@@ -72,6 +76,7 @@ systems:
       one.'
     source: 'doc 15.20: runtime-config-wal'
   - set: {full_page_writes: 'off'}
+    damages: true
     policy: group
     sync: fdatasync
     loses: {process: none, os: 'any page, by tearing it', power: 'any page, by tearing it'}
@@ -80,6 +85,7 @@ systems:
       an 8 KiB write.
     source: 'doc 15.20: runtime-config-wal'
   - set: {wal_sync_method: open_datasync}
+    also: [wal_sync_method=open_sync]
     policy: group
     sync: O_DSYNC
     loses: {process: none, os: none, power: none}
@@ -162,20 +168,38 @@ systems:
       (copies of 8.x)
     evidence: derived
     lines: [innodb_flush_log_at_trx_commit = 1, 'sync_binlog = 100 # N']
-  - set: {innodb_flush_log_at_trx_commit: '2'}
+  - set: {innodb_flush_log_at_trx_commit: '2', sync_binlog: '1'}
+    policy: group
+    sync: fdatasync
+    loses: {process: none, os: 1s, power: 1s}
+    nearest: group
+    note: 'What you get by only setting 2: the binary log is on and sync_binlog is 1 by default, so each group still waits
+      for one sync. The tables may lose commits that the binary log has.'
+    source: storage/innobase/handler/ha_innodb.cc @312d9ed741ee; sql/sys_vars.cc @312d9ed741ee
+    evidence: derived
+  - set: {innodb_flush_log_at_trx_commit: '2', sync_binlog: '0'}
     policy: interval
     sync: fdatasync
     loses: {process: none, os: 1s, power: 1s}
     variant: async
-    note: Written at each commit, synced each innodb_flush_log_at_timeout. The interval is not guaranteed under load.
-    source: storage/innobase/handler/ha_innodb.cc @312d9ed741ee
-  - set: {innodb_flush_log_at_trx_commit: '0'}
+    note: Written at each commit, synced each innodb_flush_log_at_timeout. The interval is not guaranteed under load. The
+      binary log may lose more, and recovery then rolls back what was only prepared. With skip-log-bin the tables fare the same.
+    source: storage/innobase/handler/ha_innodb.cc @312d9ed741ee; sql/sys_vars.cc @312d9ed741ee
+  - set: {innodb_flush_log_at_trx_commit: '0', sync_binlog: '1'}
+    policy: group
+    sync: fdatasync
+    loses: {process: 1s, os: 1s, power: 1s}
+    nearest: group
+    note: 'What you get by only setting 0: each group still waits for the sync of the binary log.'
+    source: storage/innobase/handler/ha_innodb.cc @312d9ed741ee; sql/sys_vars.cc @312d9ed741ee
+    evidence: derived
+  - set: {innodb_flush_log_at_trx_commit: '0', sync_binlog: '0'}
     policy: interval
     sync: fdatasync
     loses: {process: 1s, os: 1s, power: 1s}
     nearest: async
-    note: 'Nothing is written at commit: a kill of mysqld loses up to a second too.'
-    source: storage/innobase/handler/ha_innodb.cc @312d9ed741ee
+    note: 'No redo log is written at commit: a kill of mysqld loses up to a second too.'
+    source: storage/innobase/handler/ha_innodb.cc @312d9ed741ee; sql/sys_vars.cc @312d9ed741ee
   - set: {skip-log-bin: 'on', innodb_flush_log_at_trx_commit: '1'}
     policy: group
     sync: fdatasync
@@ -321,6 +345,7 @@ systems:
   writes: {size: 4KiB, file: growing, evidence: unverified}
   settings:
   - set: {journal_mode: DELETE, synchronous: FULL}
+    also: [synchronous=2]
     default: true
     policy: per-commit
     sync: fdatasync
@@ -333,6 +358,7 @@ systems:
     source: 'doc 3.40.1: pragma.html; pager_end_transaction() in src/pager.c; strace'
     evidence: tried
   - set: {journal_mode: DELETE, synchronous: EXTRA}
+    also: [synchronous=3]
     policy: per-commit
     sync: fdatasync
     syncs: 5
@@ -342,6 +368,7 @@ systems:
     source: 'doc 3.40.1: pragma.html; strace'
     evidence: tried
   - set: {journal_mode: TRUNCATE or PERSIST, synchronous: FULL}
+    also: [journal_mode=TRUNCATE, journal_mode=PERSIST, synchronous=2]
     policy: per-commit
     sync: fdatasync
     syncs: 5
@@ -352,6 +379,7 @@ systems:
     evidence: tried
     lines: [PRAGMA journal_mode = TRUNCATE;, PRAGMA synchronous = FULL;]
   - set: {journal_mode: WAL, synchronous: FULL}
+    also: [synchronous=2]
     policy: per-commit
     sync: fdatasync
     loses: {process: none, os: none, power: none}
@@ -360,6 +388,7 @@ systems:
     source: 'doc 3.40.1: pragma.html, wal.html; strace'
     evidence: tried
   - set: {journal_mode: WAL, synchronous: NORMAL}
+    also: [synchronous=1]
     policy: never
     sync: fdatasync
     loses: {process: none, os: all since the last checkpoint, power: all since the last checkpoint}
@@ -367,7 +396,21 @@ systems:
     note: Syncs at checkpoints only. The database stays consistent; the newest commits are gone.
     source: 'doc 3.40.1: pragma.html, wal.html; strace'
     evidence: tried
+  - set: {journal_mode: DELETE, synchronous: NORMAL}
+    also: [synchronous=1]
+    damages: true
+    policy: per-commit
+    sync: fdatasync
+    syncs: 3
+    loses: {process: none, os: the last commit, power: the last commit}
+    nearest: sync
+    note: What you get by only setting NORMAL. The manual allows a very small chance of corruption on an older file system,
+      and takes modern ones to be probably safe.
+    source: 'doc 3.40.1: pragma.html; strace'
+    evidence: tried
   - set: {synchronous: 'OFF'}
+    also: [synchronous=0]
+    damages: true
     policy: never
     sync: none
     loses: {process: none, os: writeback, power: writeback}
@@ -375,6 +418,8 @@ systems:
     note: An OS crash may also corrupt the database.
     source: 'doc 3.40.1: pragma.html'
   - set: {journal_mode: MEMORY or OFF}
+    also: [journal_mode=MEMORY, journal_mode=OFF]
+    damages: true
     policy: per-commit
     sync: fdatasync
     loses: {process: the whole database, os: the whole database, power: the whole database}
@@ -444,14 +489,14 @@ systems:
     variant: buffered
     note: Written before the reply, never synced.
     source: src/aof.c 7.4.1 flushAppendOnlyFile()
-  - set: {no-appendfsync-on-rewrite: 'yes'}
+  - set: {appendonly: 'yes', no-appendfsync-on-rewrite: 'yes'}
     policy: never
     sync: none
     loses: {process: none, os: writeback, power: writeback}
     nearest: buffered
     note: No sync while a snapshot or rewrite runs, with appendfsync=always too.
     source: src/aof.c 7.4.1 flushAppendOnlyFile()
-  - set: {appendfsync: everysec, WAIT: 1 0 after each write}
+  - set: {appendonly: 'yes', appendfsync: everysec, WAIT: 1 0 after each write}
     policy: interval
     sync: fdatasync
     loses: {process: 2s, os: 2s, power: 2s}
@@ -461,7 +506,7 @@ systems:
     source: redis-doc commands/wait.md; src/replication.c
     evidence: derived
     lines: none
-  - set: {appendfsync: everysec, WAITAOF: 1 1 0 after each write}
+  - set: {appendonly: 'yes', appendfsync: everysec, WAITAOF: 1 1 0 after each write}
     policy: interval
     sync: fdatasync
     loses: {process: none, os: none, power: none}
@@ -475,6 +520,14 @@ systems:
   - text: One event-loop turn is one group; pipelining makes larger groups.
     source: redis-doc docs/management/persistence.md
   traps:
+  - text: 'A power loss may leave zeros at the end of the log, in what appendfsync had not synced yet. The server then
+      does not start, in spite of aof-load-truncated, until redis-check-aof --fix has run. Since 8.4
+      aof-load-corrupt-tail-max-size lets it cut such a tail off.'
+    source: redis/redis issue 5177, pull request 14349; release notes of 8.4-RC1
+  - text: 'With appendfsync everysec, 7.0.15 did not start after some power cuts on ext4: a rewrite had just begun, and
+      the file before the last ended within a command. A second start succeeded.'
+    source: results/recorded/2026-12-26-2core-virtio-league/README.md
+    evidence: tried
   - text: 'Replication is asynchronous, and min-replicas-to-write (0) only refuses writes beforehand: a failover loses
       what the replica had not received.'
     source: redis.conf 7.4.1
@@ -528,14 +581,14 @@ systems:
     variant: buffered
     note: Written before the reply, never synced.
     source: src/aof.c 8.0.1 flushAppendOnlyFile()
-  - set: {no-appendfsync-on-rewrite: 'yes'}
+  - set: {appendonly: 'yes', no-appendfsync-on-rewrite: 'yes'}
     policy: never
     sync: none
     loses: {process: none, os: writeback, power: writeback}
     nearest: buffered
     note: No sync while a snapshot or rewrite runs, with appendfsync=always too.
     source: src/aof.c 8.0.1 flushAppendOnlyFile()
-  - set: {appendfsync: everysec, WAIT: 1 0 after each write}
+  - set: {appendonly: 'yes', appendfsync: everysec, WAIT: 1 0 after each write}
     policy: interval
     sync: fdatasync
     loses: {process: 2s, os: 2s, power: 2s}
@@ -545,7 +598,7 @@ systems:
     source: redis-doc commands/wait.md; src/replication.c
     evidence: derived
     lines: none
-  - set: {appendfsync: everysec, WAITAOF: 1 1 0 after each write}
+  - set: {appendonly: 'yes', appendfsync: everysec, WAITAOF: 1 1 0 after each write}
     policy: interval
     sync: fdatasync
     loses: {process: none, os: none, power: none}
@@ -559,6 +612,9 @@ systems:
   - text: One event-loop turn is one group; pipelining makes larger groups.
     source: redis-doc docs/management/persistence.md
   traps:
+  - text: 'A power loss may leave zeros at the end of the log, in what appendfsync had not synced yet. The server then
+      does not start, in spite of aof-load-truncated, until the file is repaired.'
+    source: valkey-io/valkey issue 1148
   - text: 'Replication is asynchronous, and min-replicas-to-write (0) only refuses writes beforehand: a failover loses
       what the replica had not received.'
     source: valkey.conf 8.0.1
@@ -568,13 +624,14 @@ systems:
 
 - name: Apache Kafka
   aliases: [kafka]
-  version: 3.9.0-rc3 (the newest tag at hand; 4.x not read)
-  source: apache/kafka 3.9.0-rc3
+  version: 3.9.0-rc3; of 4.x only the producer's settings, at 0106e705f28a
+  source: apache/kafka 3.9.0-rc3; clients ProducerConfig.java @0106e705f28a
   configure: {in: server.properties of each broker, line: '{name}={value}'}
   writes: {size: 16KiB, file: growing, source: ProducerConfig.java (batch.size); broker settings (log.preallocate = false),
     evidence: derived}
   settings:
   - set: {acks: all, default.replication.factor: '1', min.insync.replicas: '1'}
+    also: [acks=-1]
     default: true
     policy: never
     sync: none
@@ -585,6 +642,7 @@ systems:
     source: clients ProducerConfig.java; server-common ServerLogConfigs.java; ReplicationConfigs.java
     lines: ['acks=all # of the producer, its default']
   - set: {acks: all, replication factor: '3', min.insync.replicas: '2'}
+    also: [acks=-1]
     policy: never
     sync: none
     loses: {process: none, os: writeback, power: writeback}
@@ -615,12 +673,14 @@ systems:
   - set: {flush.messages (log.flush.interval.messages): '1'}
     policy: per-commit
     sync: fsync
+    syncs: 3
     loses: {process: none, os: none, power: none}
     copies: {n: 3, w: 2, level: synced}
     variant: sync-full
-    note: 'Syncs inside the append, for each batch and partition; followers do the same before they count. Default: 9223372036854775807,
-      so never.'
-    source: core UnifiedLog.scala append; FileRecords.java
+    note: 'Syncs inside the append, for each batch and partition; followers do the same before they count. A flush is an fsync
+      of the log and an msync of each of two indexes; an index of aborted transactions adds a fourth. Default:
+      9223372036854775807, so never.'
+    source: core UnifiedLog.scala append; storage LogSegment.java flush(), AbstractIndex.java, TransactionIndex.java
     evidence: derived
     lines: [log.flush.interval.messages=1]
   - set: {flush.ms (log.flush.interval.ms): '1000, alone'}
@@ -641,8 +701,8 @@ systems:
     evidence: derived
     lines: [log.flush.interval.ms=1000, log.flush.scheduler.interval.ms=1000]
   grouping:
-  - text: 'linger.ms = 0: how long the producer gathers a batch.'
-    source: clients ProducerConfig.java
+  - text: 'linger.ms = 5 (0 before 4.0): how long the producer gathers a batch.'
+    source: clients ProducerConfig.java @0106e705f28a
   - text: 'batch.size = 16384: bytes that end the wait.'
     source: clients ProducerConfig.java
   traps:
@@ -660,7 +720,7 @@ systems:
   version: 4.17.4
   source: apache/bookkeeper release-4.17.4
   configure: {in: conf/bk_server.conf, line: '{name}={value}'}
-  writes: {size: 4KiB, file: reserved, source: bookie/JournalChannel.java, evidence: derived}
+  writes: {size: 4KiB, file: growing, source: 'bookie/JournalChannel.java: preAllocIfNeeded() leaves a hole', evidence: derived}
   settings:
   - set: {journalSyncData: 'true'}
     default: true
@@ -705,6 +765,10 @@ systems:
   - text: 'journalFlushWhenQueueEmpty = false: a lone writer pays the full wait unless this is true.'
     source: bookie/Journal.java
   traps:
+  - text: After a power cut the journal of 4.18.2 returned a record with wrong bytes that it had not acknowledged. The
+      digest that a client checks was not part of the test.
+    source: results/recorded/2026-12-26-2core-virtio-league/README.md
+    evidence: tried
   - text: One writer with one entry outstanding waits out the group time (2 ms) before each sync.
     source: bookie/Journal.java
     evidence: derived
@@ -715,7 +779,8 @@ systems:
     not determined
   source: apache/pulsar
   configure: {in: conf/broker.conf, line: '{name}={value}'}
-  writes: {size: 4KiB, file: reserved, source: BookKeeper bookie/JournalChannel.java, evidence: derived}
+  writes: {size: 4KiB, file: growing, source: 'BookKeeper 4.17.4 bookie/JournalChannel.java: preAllocIfNeeded() leaves a hole',
+    evidence: derived}
   settings:
   - set: {managedLedgerDefaultEnsembleSize: '2', managedLedgerDefaultWriteQuorum: '2', managedLedgerDefaultAckQuorum: '2'}
     default: true
@@ -761,7 +826,7 @@ systems:
   version: 4.3.5 with Ra 3.1.10
   source: rabbitmq/rabbitmq-server v4.3.5; rabbitmq/ra v3.1.10; rabbitmq/rabbitmq-website @0acf2a429
   configure: {in: rabbitmq.conf, line: '{name} = {value}'}
-  writes: {size: 4KiB, file: reserved, source: rabbitmq/ra 3.1.10 src/ra_log_wal.erl, evidence: derived}
+  writes: {size: 4KiB, file: growing, source: 'rabbitmq/ra 3.1.10 src/ra_system.erl (wal_pre_allocate = false)', evidence: derived}
   settings:
   - set: {x-queue-type: quorum, publisher confirms: 'on'}
     policy: group
@@ -831,12 +896,16 @@ systems:
     evidence: derived
 
 - name: etcd
-  version: 3.6.14
-  source: etcd-io/etcd v3.6.14
+  version: 3.7.1, with its documentation of 2026-08-20
+  source: etcd-io/etcd v3.7.1; etcd-io/website @82459793
   configure: {in: the command line, line: '{name}={value}'}
-  writes: {size: 2300B, file: reserved, source: 'etcd-io/website content/en/docs/v3.6/faq.md, and the fio example that
+  writes: {size: 2300B, file: reserved, source: 'etcd-io/website content/en/docs/v3.7/faq.md, and the fio example that
       it points to; server/storage/wal/wal.go'}
-  requires: {slo: p99<10ms, source: etcd-io/website content/en/docs/v3.6/faq.md (wal_fsync_duration_seconds)}
+  requires:
+    slo: p99<10ms
+    syncsPerSecond: 50
+    further: backend commits with p99<25ms, and the 500 syncs a second that are advised for a heavy load
+    source: etcd-io/website content/en/docs/v3.7/faq.md, op-guide/hardware.md
   settings:
   - set: {--unsafe-no-fsync: 'false'}
     default: true
@@ -846,7 +915,7 @@ systems:
     copies: {n: 3, w: 2, level: synced}
     variant: group
     note: Raft entries that are ready together share a sync; a majority has synced.
-    source: server/storage/wal/wal.go v3.6.14
+    source: server/storage/wal/wal.go v3.7.1
   - set: {--unsafe-no-fsync: 'true'}
     policy: never
     sync: none
@@ -854,15 +923,18 @@ systems:
     copies: {n: 3, w: 2, level: written}
     variant: buffered
     note: For tests. Also turns off syncs of the key-value file.
-    source: server/storage/wal/wal.go v3.6.14; server/embed/config.go
+    source: server/storage/wal/wal.go v3.7.1; server/embed/config.go
   grouping:
   - text: What is ready is written together; backend-batch-interval (100ms) concerns the key-value file, not durability.
     source: server/storage/backend/backend.go
   traps:
+  - text: Its makers ask for syncs of the log with p99 below 10 ms, commits of the key-value file with p99 below 25 ms
+      (backend_commit_duration_seconds), and 50 sequential IOPS, or 500 under a heavy load.
+    source: etcd-io/website content/en/docs/v3.7/faq.md, op-guide/hardware.md
   - text: With one member, versions before 3.5.5 and 3.4.21 could acknowledge before the sync.
     source: CHANGELOG/CHANGELOG-3.5.md, CHANGELOG-3.4.md
   - text: It warns when one sync takes over a second; elections suffer long before that.
-    source: server/storage/wal/wal.go v3.6.14
+    source: server/storage/wal/wal.go v3.7.1
 
 - name: Apache ZooKeeper
   aliases: [zookeeper, zk]
@@ -945,11 +1017,11 @@ systems:
     note: Each write asks for a sync at once; those that wait share it.
     source: db/commitlog/BatchCommitLogService.java
   - set: {commitlog_sync: group, commitlog_sync_group_window: 1000ms}
-    policy: group
+    policy: interval
     sync: msync
     loses: {process: none, os: none, power: none}
     copies: {n: 3, w: 2, level: synced}
-    variant: mmap-group
+    nearest: mmap-async
     note: 'As batch, but syncs come no faster than the window: a write waits up to that long.'
     source: db/commitlog/GroupCommitLogService.java
   - set: {durable_writes (keyspace): 'false'}
@@ -1098,7 +1170,8 @@ systems:
   version: 11.8.1
   source: facebook/rocksdb v11.8.1
   configure: {in: the program, line: '{name} = {value};'}
-  writes: {size: 4KiB, file: growing, evidence: unverified}
+  writes: {size: 4KiB, file: growing, source: 'env/fs_posix.cc: blocks are reserved, but each write changes the size',
+    evidence: derived}
   settings:
   - set: {WriteOptions.sync: 'false'}
     default: true
@@ -1129,12 +1202,12 @@ systems:
     nearest: memory
     note: Lost is what no memtable flush has written.
     source: include/rocksdb/options.h
-  - set: {DBOptions.use_fsync: 'true'}
+  - set: {WriteOptions.sync: 'true', DBOptions.use_fsync: 'true'}
     policy: group
     sync: fsync
     loses: {process: none, os: none, power: none}
     nearest: group
-    note: 'With sync=true: fsync in place of fdatasync; seldom needed.'
+    note: fsync in place of fdatasync; seldom needed. Without sync = true it syncs no commit.
     source: include/rocksdb/options.h
   grouping:
   - text: 'max_write_batch_group_size_bytes = 1MB: size of a group.'
@@ -1197,6 +1270,7 @@ systems:
     note: One sync less; an OS crash may undo the newest transaction. Stays consistent.
     source: libraries/liblmdb/lmdb.h, mdb.c
   - set: {MDB_NOSYNC: set}
+    damages: true
     policy: never
     sync: none
     loses: {process: none, os: writeback, power: writeback}
@@ -1212,6 +1286,7 @@ systems:
     note: msync of the map, then of the meta page.
     source: libraries/liblmdb/lmdb.h, mdb.c
   - set: {MDB_WRITEMAP: set, MDB_MAPASYNC: set}
+    damages: true
     policy: never
     sync: msync
     loses: {process: none, os: writeback, power: writeback}
@@ -1373,6 +1448,7 @@ systems:
 
 - name: ActiveMQ Artemis
   aliases: [artemis, activemq]
+  note: This is Artemis. ActiveMQ Classic is another product, with other settings, and is not described here.
   version: 2.44.0
   source: apache/activemq-artemis 2.44.0
   configure: {in: 'broker.xml, element core', line: '<{name}>{value}</{name}>'}
@@ -1431,6 +1507,9 @@ systems:
   - text: 'journal-buffer-size = 490KiB: size that ends the wait.'
     source: docs/user-manual/persistence.adoc
   traps:
+  - text: After a power cut the journal of 2.57.0 returned whole records that it had not acknowledged, behind missing ones.
+    source: results/recorded/2026-12-26-2core-virtio-league/README.md
+    evidence: tried
   - text: 'A lone sender waits for the timer: about 300 messages a second with NIO, whatever the disk can do.'
     source: docs/user-manual/persistence.adoc
     evidence: derived
@@ -1478,6 +1557,9 @@ systems:
   - text: Call sync() after several messages.
     source: StoreAppender.java
   traps:
+  - text: After a power cut 2026.4 returned a record that it had not acknowledged, with zeros in place of a sector.
+    source: results/recorded/2026-12-26-2core-virtio-league/README.md
+    evidence: tried
   - text: 'sync() does nothing with syncMode NONE and waits for nothing with ASYNC, the default: set SYNC as well.'
     source: MappedBytesStore.java
     evidence: derived
@@ -1525,6 +1607,10 @@ systems:
   - text: A block is what a poll returned.
     source: RecordingWriter.java
   traps:
+  - text: After a power cut 1.51.0 returned a record with wrong bytes that it had not acknowledged, although its checksums
+      were on.
+    source: results/recorded/2026-12-26-2core-virtio-league/README.md
+    evidence: tried
   - text: aeron.archive.catalog.file.sync.level must not be lower than the level of the files, or the archive refuses
       to start.
     source: Archive.java
@@ -1631,7 +1717,7 @@ systems:
     source: ratis-docs configurations.md; RaftServerConfigKeys.java
 
 - name: H2
-  version: 2.4.240
+  version: 2.4.240; the loss of synced commits was seen with 2.5.252
   source: h2database/h2database version-2.4.240
   configure: {in: SQL, line: 'SET {name} {value};'}
   writes: {size: 4KiB, file: growing, evidence: unverified}
@@ -1640,7 +1726,7 @@ systems:
     default: true
     policy: interval
     sync: none
-    loses: {process: 500ms, os: writeback, power: writeback}
+    loses: {process: 'half a second, or more in a file older than 45 s', os: writeback, power: writeback}
     nearest: buffered
     note: 'Written each half second, and no commit syncs (compaction sometimes does): the manual speaks of a bit more
       than a second, but only the kernel decides.'
@@ -1649,21 +1735,28 @@ systems:
   - set: {WRITE_DELAY: '0'}
     policy: never
     sync: none
-    loses: {process: none, os: writeback, power: writeback}
-    variant: buffered
+    loses: {process: commits of a file older than 45 s, os: writeback, power: writeback}
+    nearest: buffered
     note: 'Each commit is written, still not synced. Counted: 20 commits, 20 writes, no sync.'
     source: mvstore/tx/TransactionStore.java; org/h2/mvstore/{FileStore,RandomAccessStore,SingleFileStore}.java; strace
     evidence: tried
   - set: {WRITE_DELAY: '0', CHECKPOINT SYNC: after each commit}
     policy: per-commit
     sync: fsync
-    loses: {process: none, os: none, power: none}
-    variant: sync-full
-    note: The only durable way; needs admin rights.
-    source: org/h2/res/help.csv; mvstore/db/Store.java
+    loses: {process: commits of a file older than 45 s, os: commits of a file older than 45 s,
+      power: commits of a file older than 45 s}
+    nearest: sync-full
+    note: 'Meant to be durable, and needs admin rights. But once space in the file is reused, a copy of the file taken right
+      after the sync may lack the commit: 87 of 150 did with 2.5.252, and none in a new file.'
+    source: org/h2/res/help.csv; mvstore/db/Store.java;
+      results/recorded/2026-12-26-2core-virtio-league/failed/H2Sql.java
     evidence: tried
     lines: [SET WRITE_DELAY 0;, CHECKPOINT SYNC; -- after each commit]
   traps:
+  - text: 'MVStore 2.5.252 misses commits after sync() or CHECKPOINT SYNC once it reuses space, which begins after 45 s.
+      A kill is enough. The measured power cuts show no loss only because their runs are shorter.'
+    source: results/recorded/2026-12-26-2core-virtio-league/README.md
+    evidence: tried
   - text: RETENTION_TIME (45 s) assumes that the kernel has written old data by then; lower values risk the database itself
       after a power loss.
     source: org/h2/res/help.csv

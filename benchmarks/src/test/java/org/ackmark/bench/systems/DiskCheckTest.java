@@ -1,6 +1,7 @@
 package org.ackmark.bench.systems;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -75,6 +76,81 @@ class DiskCheckTest {
     String text = CheckText.render(result, TableStyle.plain().withWidth(80));
     assertTrue(text.contains("any crash may take 600 ms"), text);
     assertTrue(text.lines().allMatch(line -> line.length() <= 80), text);
+  }
+
+  @Test
+  void shouldNotSayYesToABoundThatItDidNotJudge() {
+    CheckResult slow = check("sqlite", "synchronous=NORMAL", "p99<1us", 0, carried(5, 0, false));
+    assertEquals(Outcome.INCONCLUSIVE, slow.outcome());
+    String line = CheckText.line(slow, TableStyle.plain());
+    assertTrue(line.contains("the bound was not judged, because no commit waits"), line);
+    assertEquals(
+        Outcome.MET,
+        check("sqlite", "synchronous=NORMAL", "p99<6ms", 0, carried(5, 0, false)).outcome());
+    assertEquals(
+        Outcome.NOT_MET,
+        check("sqlite", "synchronous=NORMAL", "p99<1us", 9_000, carried(5, 0, false)).outcome());
+  }
+
+  @Test
+  void shouldSayYesToAnImpossibleBoundForNoSetting() {
+    for (StorageSystem system : Systems.embedded().all()) {
+      for (DurabilitySetting setting : system.settings()) {
+        CheckResult result = check(system, setting, "p99<1us", 0, carried(5, 0, false), FLUSHED);
+        assertNotEquals(Outcome.MET, result.outcome(), system.name() + " " + setting.title());
+      }
+    }
+  }
+
+  /** A write waits up to a second for the next sync, however fast that is. */
+  @Test
+  void shouldNotTakeASyncForACommitThatWaitsForATimer() {
+    String group = "commitlog_sync=group";
+    assertEquals(
+        Outcome.INCONCLUSIVE,
+        check("cassandra", group, "p99<5ms", 0, carried(1, 0, false)).outcome());
+    assertEquals(
+        Outcome.NOT_MET, check("cassandra", group, "p99<5ms", 0, carried(9, 0, false)).outcome());
+  }
+
+  @Test
+  void shouldNotOfferASettingWhoseBinaryLogStillWaitsForASync() {
+    assertEquals(
+        List.of(
+            "innodb_flush_log_at_trx_commit = 2, sync_binlog = 0",
+            "innodb_flush_log_at_trx_commit = 0, sync_binlog = 0"),
+        offered(check("mysql", "p99<1ms", 0, carried(2, 0, false), FLUSHED)));
+    assertEquals(
+        List.of(
+            "innodb_flush_log_at_trx_commit = 2, sync_binlog = 0",
+            "innodb_flush_log_at_trx_commit = 0, sync_binlog = 0",
+            "skip-log-bin = on, innodb_flush_log_at_trx_commit = 1"),
+        offered(check("mysql", "p99<3ms", 0, carried(2, 0, false), FLUSHED)));
+  }
+
+  @Test
+  void shouldNotOfferASettingThatMayDamageTheFiles() {
+    assertEquals(
+        List.of("journal_mode = WAL, synchronous = FULL"),
+        offered(check("sqlite", "p99<7ms", 0, carried(2, 0, false), FLUSHED)));
+  }
+
+  @Test
+  void shouldJudgeOrNameAllThatTheMakersRequire() {
+    String line =
+        CheckText.line(check("etcd", "", 100, carried(2, 0, false), FLUSHED), TableStyle.plain());
+    assertTrue(line.startsWith("YES, as far as judged,"), line);
+    assertTrue(line.contains("(p99<10ms, 50 syncs a second, as its makers require, 100/s)"), line);
+    assertTrue(line.contains("Not judged: backend commits with p99<25ms"), line);
+    Latency stalling = new Latency(1L, 1L, 1L, 9_000_000_000L, null);
+    ProbePoint rare = ProbePoint.measured("fdatasync", 4096, 1, 49, stalling, null);
+    assertEquals(
+        Outcome.NOT_MET,
+        check("etcd", "", 0, new MeasuredWrites(rare, rare, 16, 0, false), FLUSHED).outcome());
+  }
+
+  private static List<String> offered(CheckResult result) {
+    return result.instead().stream().map(DurabilitySetting::title).toList();
   }
 
   /** SQLite has one writer, and MySQL two syncs for each group. */
@@ -168,12 +244,28 @@ class DiskCheckTest {
   private static CheckResult check(
       String name, String slo, long perSecond, MeasuredWrites carried, Finding finding) {
     StorageSystem system = Systems.embedded().named(name).orElseThrow();
+    return check(system, system.usual(), slo, perSecond, carried, finding);
+  }
+
+  private static CheckResult check(
+      String name, String setting, String slo, long perSecond, MeasuredWrites carried) {
+    StorageSystem system = Systems.embedded().named(name).orElseThrow();
+    return check(system, SettingName.parse(setting).one(system), slo, perSecond, carried, FLUSHED);
+  }
+
+  private static CheckResult check(
+      StorageSystem system,
+      DurabilitySetting setting,
+      String slo,
+      long perSecond,
+      MeasuredWrites carried,
+      Finding finding) {
     DiskRequirement need =
         DiskRequirement.of(
             Optional.of(slo).filter(text -> !text.isEmpty()).map(Slo::parse),
             perSecond == 0 ? OptionalLong.empty() : OptionalLong.of(perSecond),
             Optional.of(system));
     MeasuredDirectory here = MeasuredDirectory.of(Path.of("."));
-    return new DiskCheck(system, system.usual(), need).judged(carried, here, List.of(finding));
+    return new DiskCheck(system, setting, need).judged(carried, here, List.of(finding));
   }
 }

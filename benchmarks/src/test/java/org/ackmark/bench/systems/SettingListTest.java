@@ -40,7 +40,19 @@ class SettingListTest {
     assertEquals("nothing", documented.get("SQLite journal_mode = WAL, synchronous = FULL"));
     assertEquals("1 commit", documented.get("SQLite journal_mode = DELETE, synchronous = FULL"));
     assertEquals("all data", documented.get("PostgreSQL fsync = off"));
+    assertEquals("all data", documented.get("SQLite journal_mode = DELETE, synchronous = NORMAL"));
     assertEquals("nothing", documented.get("Ackmark variant = group"));
+  }
+
+  @Test
+  void shouldNotAskForASecondSettingThatLeavesTheLossAsItIs() throws IOException {
+    String mysql =
+        REDIS
+            .replace("Redis", "MySQL")
+            .replace(
+                "appendonly: 'yes', appendfsync: everysec",
+                "innodb_flush_log_at_trx_commit: '2', port: '1'");
+    assertEquals("1 s", SettingList.read(file(mysql)).getFirst().documented().words());
   }
 
   @ParameterizedTest

@@ -94,9 +94,38 @@ class SystemsTest {
         new MeasuredSystems(List.of(), List.of(cost), Map.of()).settings(List.of());
     String text =
         ExplainText.system(
-            sqlite, sqlite.about("synchronous=off"), Map.of(), measured, TableStyle.plain());
+            sqlite,
+            sqlite.about(SettingName.parse("synchronous=off")),
+            Map.of(),
+            measured,
+            TableStyle.plain());
     String line = text.lines().filter(each -> each.contains("measured")).findFirst().orElse(text);
     assertTrue(line.contains("with journal_mode = WAL, synchronous = OFF: 5,000 commits/s"), text);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          kafka | linger.ms = 5
+          kafka | 3 fsync for each commit
+          activemq | ActiveMQ Classic is another product
+          redis | aof-load-corrupt-tail-max-size
+          etcd | p99 below 25 ms
+          h2 | any crash may take commits of a file older than 45 s
+          sqlite | the last commit; the files may be damaged beyond repair
+          """)
+  void shouldNotLoseAFactThatWasOnceWrong(String name, String fact) {
+    StorageSystem system = Systems.embedded().named(name).orElseThrow();
+    String text = ExplainText.system(system, system, Map.of(), List.of(), TableStyle.plain());
+    assertTrue(text.replaceAll("\\s+", " ").contains(fact), text);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"bookkeeper, GROWING", "pulsar, GROWING", "rabbitmq, GROWING", "etcd, RESERVED"})
+  void shouldNotTakeAHoleForReservedBlocks(String name, StorageSystem.FileUse use) {
+    assertEquals(use, Systems.embedded().named(name).orElseThrow().writes().file());
   }
 
   /** Lines to paste are not wrapped, so they must be short. */
@@ -108,7 +137,7 @@ class SystemsTest {
     for (StorageSystem system : all) {
       texts.add(ExplainText.system(system, system, Map.of(), List.of(), narrow));
       for (DurabilitySetting each : system.settings()) {
-        StorageSystem one = system.about(each.names().findFirst().orElseThrow());
+        StorageSystem one = system.about(SettingName.parse(each.names().findFirst().orElseThrow()));
         texts.add(ExplainText.system(system, one, Map.of(), List.of(), narrow));
       }
     }
@@ -128,7 +157,7 @@ class SystemsTest {
     StorageSystem ledger = systems.named("LEDGERD").orElseThrow();
     assertEquals(
         List.of("flush = interval", "flush_interval = 1s"),
-        ledger.about("flush=interval").settings().getFirst().lines());
+        ledger.about(SettingName.parse("flush=interval")).settings().getFirst().lines());
   }
 
   @Test

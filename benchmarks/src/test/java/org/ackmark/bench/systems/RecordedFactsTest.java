@@ -1,0 +1,121 @@
+package org.ackmark.bench.systems;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.ackmark.results.Guarantee;
+import org.ackmark.results.files.RunDirectory;
+import org.ackmark.results.systems.MeasuredSystems;
+import org.ackmark.results.systems.RunLoss;
+import org.ackmark.results.systems.SettingLoss;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Compares what {@code explain} says with what {@code systems} has recorded. */
+class RecordedFactsTest {
+  private static final String RECORDED = "results/recorded";
+  private static final List<Path> FOLDERS =
+      RunDirectory.entries(Path.of("..", RECORDED), Files::isDirectory);
+  private static final List<SettingLoss> LOSSES = MeasuredSystems.in(FOLDERS).losses();
+
+  @TempDir private Path folder;
+
+  @Test
+  void shouldNeverContradictWhatIsRecorded() {
+    assertTrue(LOSSES.size() > 90, "too few results for this test: " + LOSSES.size());
+    assertEquals(List.of(), contradictions(Systems.embedded()));
+  }
+
+  @Test
+  void shouldFindAPromiseThatWasSeenToBreak() throws IOException {
+    assertEquals(
+        List.of("H2: H2Reuse.java loses commits", "H2: H2Sql.java loses commits"),
+        contradictions(losingNothing("H2", "WRITE_DELAY: '0'")).stream().sorted().toList());
+    assertEquals(
+        List.of("Redis: appendfsync = everysec lost more", "Redis: no trap tells of a finding"),
+        contradictions(losingNothing("Redis", "appendfsync: everysec")).stream().sorted().toList());
+  }
+
+  /**
+   * The table takes what is documented from the recorded files, so a correction must reach them.
+   */
+  @Test
+  void shouldShowTheSameDocumentedLossInBothCommands() {
+    for (ListedSetting listed : SettingList.embedded()) {
+      LOSSES.stream()
+          .filter(loss -> listed.title().equals(loss.system() + " " + loss.setting()))
+          .forEach(loss ->
+              assertEquals(listed.documented().words(), loss.documented().words(), listed.title()));
+    }
+  }
+
+  private static List<String> contradictions(Systems systems) {
+    List<String> found = new ArrayList<>();
+    for (StorageSystem system : systems.all()) {
+      LOSSES.stream()
+          .filter(loss -> loss.system().equals(system.name()))
+          .flatMap(loss -> contradictions(system, loss))
+          .forEach(found::add);
+      if (system.settings().stream().anyMatch(each -> each.guarantee() != Guarantee.NOTHING)) {
+        programsThatLose(system)
+            .forEach(name -> found.add(system.name() + ": " + name + " loses commits"));
+      }
+    }
+    return found.stream().distinct().toList();
+  }
+
+  private static Stream<String> contradictions(StorageSystem system, SettingLoss loss) {
+    Stream<String> exceeded =
+        system.settings().stream()
+            .filter(each -> each.isPartOf(loss.setting()) && !each.damages())
+            .filter(each -> !loss.runs().stream().allMatch(run -> allows(each, run)))
+            .map(each -> each.title() + " lost more");
+    boolean told =
+        system.traps().stream().anyMatch(trap -> String.valueOf(trap.source()).contains(RECORDED));
+    return Stream.concat(
+            exceeded,
+            Stream.of("no trap tells of a finding").filter(_ -> loss.isBeyondDocumented() && !told))
+        .map(text -> system.name() + ": " + text);
+  }
+
+  private static boolean allows(DurabilitySetting setting, RunLoss run) {
+    return LossByCrash.bound(setting.loses().power()).allows(run.lostCommits(), run.lostNs(), 0);
+  }
+
+  /** A loss that the lab's runs are too short for is recorded as a program, named by its system. */
+  private static Stream<String> programsThatLose(StorageSystem system) {
+    return FOLDERS.stream()
+        .flatMap(
+            each -> RunDirectory.entries(each.resolve("failed"), Files::isRegularFile).stream())
+        .map(file -> file.getFileName().toString())
+        .filter(name -> name.endsWith(".java") && system.names().anyMatch(name::startsWith));
+  }
+
+  private Systems losingNothing(String system, String set) throws IOException {
+    String text =
+        """
+        systems:
+        - name: %s
+          version: '1'
+          source: none
+          configure: {in: a file, line: '{name} {value}'}
+          writes: {size: 4KiB, file: growing}
+          settings:
+          - set: {%s}
+            default: true
+            policy: group
+            sync: fsync
+            loses: {process: none, os: none, power: none}
+            nearest: group
+            source: none
+        """
+            .formatted(system, set);
+    return Systems.embedded().with(Files.writeString(folder.resolve("systems.yaml"), text));
+  }
+}
