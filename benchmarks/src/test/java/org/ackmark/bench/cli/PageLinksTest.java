@@ -33,8 +33,7 @@ class PageLinksTest {
 
   @Test
   void shouldNotLinkToAMissingFileOrHeading() throws IOException {
-    List<Path> pages = new ArrayList<>();
-    addPages(ROOT, pages);
+    List<Path> pages = pages();
     assertTrue(pages.contains(ROOT.resolve("README.md")), pages::toString);
     assertTrue(pages.contains(ROOT.resolve("benchmarks/docs/commands.md")), pages::toString);
 
@@ -64,6 +63,13 @@ class PageLinksTest {
     assertEquals(
         List.of("gone.md", "gone.png", "other.md#top", "other.md#twice-2", "#comment"),
         brokenLinks(page));
+  }
+
+  /** Returns all Markdown pages of the project. */
+  static List<Path> pages() throws IOException {
+    List<Path> pages = new ArrayList<>();
+    addPages(ROOT, pages);
+    return pages;
   }
 
   private static void addPages(Path folder, List<Path> pages) throws IOException {
