@@ -45,6 +45,7 @@ class ShellFilesTest {
     String page = Files.readString(share.resolve("man/man1/ackmark-quorum-node.1"));
     assertTrue(page.contains(".B \\-\\-secret\\-file FILE\n"), page);
     assertTrue(page.contains(".BR ackmark\\-quorum (1)"), page);
+    assertTrue(page.contains(".SH EXIT STATUS\n.TP\n.B 0\n"), page);
   }
 
   @Test
