@@ -98,6 +98,7 @@ final class MachinesCommand extends ResultCommand {
     MachinesReader reader = new MachinesReader();
     runs.forEach(run -> add(run, reader));
     reader.leftOut().forEach(terminal::error);
+    reader.notes().forEach(terminal::note);
     Machines machines = Machines.of(reader.disks(), known);
     if (!machines.groups().isEmpty()) {
       warnOfUnknownHosts(known, machines);

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipEntry;
@@ -21,9 +20,9 @@ import java.util.zip.ZipInputStream;
 import org.ackmark.results.ResultsException;
 
 /**
- * The runs in a tar or zip archive, such as one copied from a server. The files that tables need
- * are unpacked into a temporary folder until {@link #close}. They get generated names, so no name
- * from the archive becomes a path. Not thread-safe.
+ * The runs in a tar or zip archive, such as one copied from a server. The files that tables need,
+ * and the archives in it, are unpacked into a temporary folder until {@link #close}. They get
+ * generated names, so no name from the archive becomes a path. Not thread-safe.
  */
 public final class RunArchive implements AutoCloseable {
   private static final Set<String> WANTED =
@@ -37,11 +36,10 @@ public final class RunArchive implements AutoCloseable {
   /** A run takes a few MiB, so an archive that unpacks to this size holds something else. */
   private static final long MAX_BYTES = 1L << 30;
 
-  private static final int MAGIC_BYTES = 6;
-
   private final Path archive;
   private final Path unpacked;
   private final Map<String, Path> folders = new TreeMap<>(); // keyed by name in the archive
+  private final Map<String, Path> archives = new TreeMap<>(); // likewise
   private long bytes;
 
   /** Unpacks an archive; throws a ResultsException if it can't be read. */
@@ -67,23 +65,31 @@ public final class RunArchive implements AutoCloseable {
     }
   }
 
-  /** Returns the benchmark runs, sorted by name; throws a ResultsException if there is none. */
-  public List<FoundRun> runs() {
+  /** Returns the runs and the archives in it. They can be read until {@link #close}. */
+  public Contents contents() {
     List<FoundRun> runs = new ArrayList<>();
-    String outer = null;
-    for (Map.Entry<String, Path> entry : folders.entrySet()) {
-      boolean within = outer != null && entry.getKey().startsWith(outer);
-      if (!within && FoundRun.isRun(entry.getValue())) {
-        outer = entry.getKey();
-        if (!StoredRun.ofCrashesOnly(entry.getValue())) {
-          runs.add(new FoundRun(name(entry.getKey()), entry.getValue()));
+    List<String> crashes = new ArrayList<>();
+    List<String> outer = new ArrayList<>();
+    folders.forEach((folder, files) -> {
+      if (outer.stream().noneMatch(folder::startsWith) && FoundRun.isRun(files)) {
+        outer.add(folder);
+        if (StoredRun.ofCrashesOnly(files)) {
+          crashes.add(within(folder));
+        } else {
+          runs.add(new FoundRun(name(folder), within(folder), files));
         }
       }
-    }
-    if (runs.isEmpty()) {
-      throw new ResultsException(archive, "holds no run that measured costs");
-    }
-    return runs;
+    });
+    List<Contents.Packed> packed =
+        archives.entrySet().stream()
+            .filter(entry -> outer.stream().noneMatch(entry.getKey()::startsWith))
+            .map(entry -> new Contents.Packed(within(entry.getKey()), entry.getValue()))
+            .toList();
+    return new Contents(runs, packed, crashes);
+  }
+
+  private static String within(String name) {
+    return name.replaceAll("^(\\.?/)+|/$", "");
   }
 
   /** Rewrites an error in an unpacked file so that it names the archive. */
@@ -91,6 +97,11 @@ public final class RunArchive implements AutoCloseable {
     Path file = problem.file();
     if (!file.startsWith(unpacked)) {
       return problem;
+    }
+    for (Map.Entry<String, Path> inner : archives.entrySet()) {
+      if (file.equals(inner.getValue())) {
+        return new ResultsException(archive, 0, inner.getKey() + ": " + problem.problem(), problem);
+      }
     }
     String folder =
         folders.entrySet().stream()
@@ -113,23 +124,17 @@ public final class RunArchive implements AutoCloseable {
   }
 
   private void unpack(InputStream in) throws IOException {
-    in.mark(MAGIC_BYTES);
-    byte[] magic = in.readNBytes(MAGIC_BYTES);
+    in.mark(ArchiveForm.MAGIC_BYTES);
+    ArchiveForm form = ArchiveForm.of(in.readNBytes(ArchiveForm.MAGIC_BYTES));
     in.reset();
-    if (begins(magic, 'P', 'K')) {
-      unpackZip(new ZipInputStream(in));
-    } else if (begins(magic, 0x1f, 0x8b)) {
-      unpackTar(new TarStream(new BufferedInputStream(new GZIPInputStream(in))));
-    } else if (begins(magic, 0xfd, '7', 'z', 'X', 'Z')) {
-      throw new ResultsException(archive, "is packed with xz: unpack it first, with tar -xf");
-    } else {
-      unpackTar(new TarStream(in));
+    if (form.refusal().isPresent()) {
+      throw new ResultsException(archive, form.refusal().get());
     }
-  }
-
-  private static boolean begins(byte[] bytes, int... with) {
-    return bytes.length >= with.length
-        && IntStream.range(0, with.length).allMatch(i -> bytes[i] == (byte) with[i]);
+    switch (form) {
+      case ZIP -> unpackZip(new ZipInputStream(in));
+      case GZIP -> unpackTar(new TarStream(new BufferedInputStream(new GZIPInputStream(in))));
+      default -> unpackTar(new TarStream(in));
+    }
   }
 
   private void unpackTar(TarStream tar) throws IOException {
@@ -140,13 +145,19 @@ public final class RunArchive implements AutoCloseable {
 
   private void unpackZip(ZipInputStream zip) throws IOException {
     for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
-      unpack(entry.getName(), zip);
+      unpack(entry.getName().replace('\\', '/'), zip); // as Windows PowerShell writes them
     }
   }
 
   private void unpack(String name, InputStream content) throws IOException {
     int end = name.lastIndexOf('/') + 1;
     String file = name.substring(end);
+    if (ArchiveForm.isNamedSo(file)) {
+      copy(
+          content,
+          archives.computeIfAbsent(name, _ -> unpacked.resolve("archive-" + archives.size())));
+      return;
+    }
     if (!WANTED.contains(file)) {
       return;
     }
@@ -156,7 +167,11 @@ public final class RunArchive implements AutoCloseable {
       place = Files.createDirectory(unpacked.resolve(Integer.toString(folders.size())));
       folders.put(folder, place);
     }
-    try (OutputStream out = Files.newOutputStream(place.resolve(file))) {
+    copy(content, place.resolve(file));
+  }
+
+  private void copy(InputStream content, Path file) throws IOException {
+    try (OutputStream out = Files.newOutputStream(file)) {
       byte[] buffer = new byte[1 << 16];
       for (int count = content.read(buffer); count >= 0; count = content.read(buffer)) {
         bytes += count;

@@ -50,7 +50,7 @@ public record Machines(List<Group> groups) {
     List<MeasuredDisk> newest =
         disks.stream()
             .distinct() // a folder may be named twice
-            .filter(disk -> isNewest(disk, disks))
+            .filter(disk -> disks.stream().noneMatch(other -> other.supersedes(disk)))
             .sorted(order())
             .toList();
     List<Group> groups = new ArrayList<>();
@@ -60,12 +60,6 @@ public record Machines(List<Group> groups) {
         Comparator.comparing((Group group) -> group.method.work() == null)
             .thenComparing(group -> group.disks.size(), Comparator.reverseOrder()));
     return new Machines(groups);
-  }
-
-  private static boolean isNewest(MeasuredDisk disk, List<MeasuredDisk> disks) {
-    return disks.stream()
-        .filter(disk::isSameDisk)
-        .noneMatch(other -> other.run().startedAt().isAfter(disk.run().startedAt()));
   }
 
   private static Group group(Method method, List<MeasuredDisk> alike, Map<String, Price> prices) {

@@ -107,8 +107,27 @@ public record MeasuredDisk(
     return target == null || target.devices().isEmpty() ? null : target.devices().getLast();
   }
 
-  /** Returns whether both have the same host name, method, fingerprint and devices. */
-  boolean isSameDisk(MeasuredDisk other) {
+  MeasuredDisk withHost(String name) {
+    return new MeasuredDisk(
+        name,
+        run,
+        method,
+        fingerprint,
+        target,
+        fdatasync,
+        deviceFlushesPerSync,
+        oneWriter,
+        manyWriters,
+        losesData,
+        remarks);
+  }
+
+  /** Returns whether this is a newer run of the other's disk. */
+  boolean supersedes(MeasuredDisk other) {
+    return isSameDisk(other) && run.startedAt().isAfter(other.run.startedAt());
+  }
+
+  private boolean isSameDisk(MeasuredDisk other) {
     return host.equals(other.host)
         && method.equals(other.method)
         && fingerprint.equals(other.fingerprint)

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The archives are made with the system's tar, as users' archives are. */
@@ -55,7 +57,7 @@ class RunArchiveTest {
   private void requireRun(Path archive) throws IOException {
     Path unpacked;
     try (RunArchive opened = new RunArchive(archive)) {
-      List<FoundRun> runs = opened.runs();
+      List<FoundRun> runs = opened.contents().runs();
       assertEquals(List.of("run"), runs.stream().map(FoundRun::name).toList());
       unpacked = runs.getFirst().folder();
       assertArrayEquals(
@@ -100,7 +102,23 @@ class RunArchiveTest {
     refused("damaged", damaged);
     refused("damaged", "host: text".getBytes(java.nio.charset.StandardCharsets.UTF_8));
     refused("xz", new byte[] {(byte) 0xfd, '7', 'z', 'X', 'Z', 0});
-    refused("holds no run", new byte[1024]);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "zstd, 28b52ffd0458",
+    "bzip2, 425a68393141",
+    "7z, 377abcaf271c",
+    "lz4, 04224d186440",
+    "rar, 526172211a07"
+  })
+  void shouldNameAFormThatItDoesNotRead(String form, String magic) throws IOException {
+    refused(" " + form, HexFormat.of().parseHex(magic));
+  }
+
+  @Test
+  void shouldNotTakeATarArchiveForAZipByTheNameOfItsFirstFile() throws Exception {
+    requireRun(tar("--transform=s,^a-,PK-,"));
   }
 
   private void refused(String why, byte[] bytes) throws IOException {
@@ -110,7 +128,7 @@ class RunArchiveTest {
             ResultsException.class,
             () -> {
               try (RunArchive opened = new RunArchive(archive)) {
-                opened.runs();
+                opened.contents();
               }
             });
     assertTrue(e.getMessage().startsWith(archive + ": "), e.getMessage());

@@ -1,0 +1,48 @@
+package org.ackmark.results.machines;
+
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * A disk, and where its run was found. Immutable.
+ *
+ * @param place the path of the run, as the user would write it
+ * @param home the absolute path of the folder or archive that holds what the disk is named after;
+ *     null if the user or the run has named its host
+ */
+record DiskSource(MeasuredDisk disk, String place, String home) {
+  /**
+   * Returns this with a name that tells it from its namesakes, such as {@code a/my-run} beside
+   * {@code b/my-run}. That two folders in different places have one name says nothing about their
+   * machines.
+   */
+  DiskSource apartFrom(List<DiskSource> all) {
+    List<DiskSource> namesakes =
+        all.stream()
+            .filter(other -> home != null && other.home != null && !other.home.equals(home))
+            .filter(other -> other.disk.host().equals(disk.host()))
+            .toList();
+    if (namesakes.isEmpty()) {
+      return this;
+    }
+    int folders = namesakes.stream().mapToInt(this::foldersToTell).max().orElseThrow();
+    return new DiskSource(disk.withHost(end(folders) + "/" + disk.host()), place, home);
+  }
+
+  private int foldersToTell(DiskSource other) {
+    int folders = 1;
+    while (folders < names().size() && end(folders).equals(other.end(folders))) {
+      folders++;
+    }
+    return folders;
+  }
+
+  private String end(int folders) {
+    List<String> names = names();
+    return String.join("/", names.subList(Math.max(0, names.size() - folders), names.size()));
+  }
+
+  private List<String> names() {
+    return Arrays.asList(home.split("/"));
+  }
+}
