@@ -112,14 +112,20 @@ final class HostList implements AutoCloseable {
     return keys == null
         ? options
         : options.withTls(
-            Tls.of(Path.of(keys.certificate()), Path.of(keys.key()), Path.of(keys.authority())));
+            Tls.of(here(keys.certificate()), here(keys.key()), here(keys.authority())));
+  }
+
+  /** Returns a path of the file of hosts on this machine, where {@code ~} is the home as well. */
+  static Path here(String path) {
+    String home = System.getenv().getOrDefault("HOME", System.getProperty("user.home"));
+    return path.startsWith("~/") ? Path.of(home, path.substring(2)) : Path.of(path);
   }
 
   private static Optional<Secret> secret(String secretFile) throws IOException {
     String text = System.getenv(NodeServer.SECRET_VARIABLE);
     try {
       if (secretFile != null) {
-        return Optional.of(Secret.in(Path.of(secretFile)));
+        return Optional.of(Secret.in(here(secretFile)));
       }
       return text == null || text.isBlank() ? Optional.empty() : Optional.of(Secret.of(text));
     } catch (IllegalArgumentException e) {

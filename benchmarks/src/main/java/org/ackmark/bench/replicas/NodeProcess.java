@@ -9,6 +9,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.ackmark.bench.process.JavaCommand;
 import org.ackmark.quorum.net.NodeId;
 
@@ -19,6 +21,7 @@ import org.ackmark.quorum.net.NodeId;
 final class NodeProcess implements AutoCloseable {
   private static final String PROGRAM = "org.ackmark.bench.cli.Ackmark";
   private static final String LISTENS = " listens on ";
+  private static final Pattern HOME = Pattern.compile("~([A-Za-z_][\\w.-]*)?(/|\\z)");
 
   /** Free, because nothing else listens in a new namespace. */
   private static final int PORT_IN_NAMESPACE = 7400;
@@ -92,9 +95,9 @@ final class NodeProcess implements AutoCloseable {
   static NodeProcess there(List<String> ssh, Hosts.Host host, String secretFile, Path errors)
       throws IOException {
     List<String> before = new ArrayList<>(ssh);
-    before.addAll(List.of("--", host.ssh(), quoted(host.command())));
+    before.addAll(List.of("--", host.ssh(), path(host.command())));
     List<String> after =
-        List.of("--dir", quoted(host.directory()), "--secret-file", quoted(secretFile));
+        List.of("--dir", path(host.directory()), "--secret-file", path(secretFile));
     NodeId node = Names.node(host.id());
     String listen = quoted(written(host.host()) + ":" + host.port());
     return new NodeProcess(
@@ -111,6 +114,14 @@ final class NodeProcess implements AutoCloseable {
     words.addAll(List.of("--listen", listen, "--end-with-input"));
     words.addAll(after);
     return new ProcessBuilder(words).redirectError(errors.toFile());
+  }
+
+  /** Quotes a path, but leaves {@code ~} or {@code ~user} for the shell of the other host. */
+  private static String path(String path) {
+    Matcher home = HOME.matcher(path);
+    return home.lookingAt()
+        ? home.group() + (home.end() == path.length() ? "" : quoted(path.substring(home.end())))
+        : quoted(path);
   }
 
   /** Quotes a word, because ssh joins its words with spaces and passes them to a shell. */

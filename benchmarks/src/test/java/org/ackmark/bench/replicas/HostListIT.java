@@ -55,6 +55,21 @@ class HostListIT {
   }
 
   @Test
+  void shouldTakeATildeForTheHomeOnThatHost() throws IOException {
+    script("node", "printf '%s\\n' \"$@\" >\"$HOME/words\"; echo 'it listens on a port'");
+    Path ssh = script("ssh", "shift 2; HOME='%s' sh -c \"$*\"".formatted(folder));
+    Host host = new Host(1, "127.0.0.1", 7400, "me@there", "~/node", "~/it's $my/~/data");
+    Hosts hosts = new Hosts(List.of(host), "~/secret", null, TIMEOUT_NS);
+    HostList.start(hosts, List.of(ssh.toString())).close();
+    List<String> words = Files.readAllLines(folder.resolve("words"));
+    assertEquals(
+        List.of("--dir", folder + "/it's $my/~/data", "--secret-file", folder + "/secret"),
+        words.subList(words.indexOf("--dir"), words.size()));
+    assertTrue(HostList.here("~/secret").isAbsolute());
+    assertEquals(Path.of("my/~/secret"), HostList.here("my/~/secret"));
+  }
+
+  @Test
   void shouldReportTheErrorOfSsh() throws IOException {
     Path ssh = script("ssh", "echo \"ssh: could not resolve hostname $2\" >&2; exit 255");
     Host host = new Host(1, "127.0.0.1", 7400, "nowhere", "ackmark", "data");
