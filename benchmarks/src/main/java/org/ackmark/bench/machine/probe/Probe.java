@@ -58,7 +58,7 @@ public final class Probe {
   ProbeResult run(Disk disk, Progress progress) throws IOException {
 
     List<PointRun> runs = plan.settings().stream().map(s -> new PointRun(s, directory)).toList();
-    try (ProbeFiles files = new ProbeFiles(disk, directory.path(), plan)) {
+    try (ProbeFiles files = new ProbeFiles(disk, plan)) {
       warmUp(files);
       measure(files, runs, progress);
     }

@@ -1,15 +1,13 @@
 package org.ackmark.bench.machine.probe;
 
 import java.io.IOException;
-import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.ackmark.bench.machine.probe.ProbeMethod.Layout;
-import org.ackmark.bench.process.Tool;
-import org.ackmark.bench.process.ToolException;
 import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.io.FileMethod;
+import org.ackmark.wal.io.ForeignFunctions;
 import org.ackmark.wal.io.LogFile;
 
 /**
@@ -19,17 +17,14 @@ import org.ackmark.wal.io.LogFile;
 final class ProbeFiles implements AutoCloseable {
   private static final String PREFIX = "probe-";
   private static final String ZEROED = PREFIX + "zeroed";
-  private static final Duration FALLOCATE_TIMEOUT = Duration.ofMinutes(2);
 
   private final Disk disk;
-  private final Path directory;
   private final ProbePlan plan;
   private int fresh;
 
   /** Creates the zero-filled file, and deletes the files of an earlier probe. */
-  ProbeFiles(Disk disk, Path directory, ProbePlan plan) throws IOException {
+  ProbeFiles(Disk disk, ProbePlan plan) throws IOException {
     this.disk = disk;
-    this.directory = directory;
     this.plan = plan;
     deleteAll();
     try {
@@ -55,27 +50,25 @@ final class ProbeFiles implements AutoCloseable {
       case GROWING -> disk.create(freshName(), method.fileMethod());
       case UNWRITTEN -> {
         String name = freshName();
-        fallocate(directory.resolve(name));
+        reserve(name);
         yield disk.open(name, method.fileMethod());
       }
     };
   }
 
-  /** Runs fallocate(1), because the JDK has no such call. */
-  private void fallocate(Path file) throws IOException, UnavailableException {
-    List<String> command =
-        List.of("fallocate", "--length", Long.toString(plan.sliceBytes()), file.toString());
-    try {
-      Tool.of(command, FALLOCATE_TIMEOUT).runAsIo();
-    } catch (ToolException e) {
-      throw new UnavailableException(
-          switch (e.reason()) {
-            case NOT_STARTED -> "the command fallocate is not installed";
-            case EXIT_CODE ->
-                "fallocate refused by the file system: "
-                    + e.firstLine().orElse("it printed nothing");
-            case KILLED -> e.getMessage();
-          });
+  /** Reserves the blocks as a log does; where the file system can't, the file is sparse. */
+  private void reserve(String name) throws IOException, UnavailableException {
+    Optional<String> missing = ForeignFunctions.missing();
+    if (missing.isPresent()) {
+      throw new UnavailableException("fallocate can't be called: " + missing.get());
+    }
+    try (LogFile file = disk.create(name, FileMethod.FDATASYNC)) {
+      try {
+        file.reserve(plan.sliceBytes());
+      } catch (IOException e) {
+        throw new UnavailableException("fallocate refused by the file system: " + e.getMessage());
+      }
+      file.sync();
     }
   }
 

@@ -46,7 +46,7 @@ final class SustainedProbe {
     Disk disk = new PosixDisk(directory.path());
     startNs = System.nanoTime();
     while (!isOver()) {
-      try (ProbeFiles files = new ProbeFiles(disk, directory.path(), plan)) {
+      try (ProbeFiles files = new ProbeFiles(disk, plan)) {
         for (long round = 0; round < roundsPerFiles() && !isOver(); round++) {
           round(files, progress);
         }

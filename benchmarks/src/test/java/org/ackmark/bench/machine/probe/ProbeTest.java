@@ -16,6 +16,8 @@ import java.util.OptionalLong;
 import org.ackmark.bench.machine.DirectoryException;
 import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.results.ProbePoint;
+import org.ackmark.wal.io.LogFile;
+import org.ackmark.wal.io.PosixDisk;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
@@ -78,9 +80,18 @@ class ProbeTest {
     ProbeResult result = run(everyMethod(512, 1));
     for (ProbePoint point : result.points()) {
       boolean direct = point.method().startsWith("direct");
-      boolean mayBeMissing = direct || point.method().matches("mmap-msync|fallocated-fdatasync");
+      boolean mayBeMissing = direct || point.method().equals("mmap-msync");
       assertTrue(point.skipped() == null || mayBeMissing, point::toString);
       assertTrue(!direct || point.skipped().contains("multiples of 4096 B"), point::toString);
+    }
+  }
+
+  @Test
+  void shouldReserveTheWholeSliceBeforeItIsWritten() throws Exception {
+    ProbePlan plan = tiny(everyMethod(BLOCK_BYTES, 1));
+    try (ProbeFiles files = new ProbeFiles(new PosixDisk(directory.path()), plan);
+        LogFile reserved = files.open(ProbeMethod.FALLOCATED_FDATASYNC)) {
+      assertEquals(plan.sliceBytes(), reserved.sizeBytes());
     }
   }
 
