@@ -28,6 +28,9 @@ public final class TurnTable implements AutoCloseable {
 
   private static final long POLL_INTERVAL_MS = 2;
 
+  /** The path of a socket may have only about 100 bytes. */
+  private static final List<String> SHORT_FOLDERS = List.of("/tmp", "/var/tmp", "/dev/shm");
+
   private final Path folder;
   private final ServerSocketChannel server;
   private final List<Seat> seats = new ArrayList<>();
@@ -38,12 +41,40 @@ public final class TurnTable implements AutoCloseable {
   }
 
   public static TurnTable open() throws IOException {
-    Path folder = Files.createTempDirectory("ackmark-turns-");
-    ServerSocketChannel server = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
-    TurnTable table = new TurnTable(folder, server);
-    server.bind(UnixDomainSocketAddress.of(table.socket()));
-    server.configureBlocking(false);
-    return table;
+    return open(Path.of(System.getProperty("java.io.tmpdir")));
+  }
+
+  /** Opens the socket below the temporary folder, or else below one with a shorter path. */
+  static TurnTable open(Path temporary) throws IOException {
+    try {
+      return openIn(temporary);
+    } catch (IOException first) {
+      for (String folder : SHORT_FOLDERS) {
+        try {
+          return openIn(Path.of(folder));
+        } catch (IOException next) {
+          first.addSuppressed(next);
+        }
+      }
+      throw new IOException(
+          "no socket can be made in %s (%s): set TMPDIR to a writable folder with a short path"
+              .formatted(temporary, first.getMessage()),
+          first);
+    }
+  }
+
+  private static TurnTable openIn(Path parent) throws IOException {
+    Path folder = Files.createTempDirectory(parent, "ackmark-turns-");
+    TurnTable table = new TurnTable(folder, ServerSocketChannel.open(StandardProtocolFamily.UNIX));
+    try {
+      table.server.bind(UnixDomainSocketAddress.of(table.socket()));
+      table.server.configureBlocking(false);
+      return table;
+    } catch (IOException e) {
+      try (table) {
+        throw e;
+      }
+    }
   }
 
   public Path socket() {

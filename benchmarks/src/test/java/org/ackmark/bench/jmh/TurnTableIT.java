@@ -8,6 +8,8 @@ import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
@@ -20,6 +22,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Logs that are measured at the same time, or not equally often. */
 @Timeout(60)
@@ -106,6 +109,19 @@ class TurnTableIT {
     table.play(ROUNDS_NS);
     IOException failure = assertThrows(IOException.class, () -> taker.get().close());
     assertTrue(failure.getMessage().contains("the log has failed"), failure::getMessage);
+  }
+
+  @Test
+  void shouldAvoidOnlyATemporaryFolderThatIsTooLongForASocket(@TempDir Path folder)
+      throws IOException {
+    Path deep = Files.createDirectory(folder.resolve("x".repeat(110)));
+    try (TurnTable elsewhere = TurnTable.open(deep)) {
+      SocketChannel.open(UnixDomainSocketAddress.of(elsewhere.socket())).close();
+    }
+    Files.delete(deep); // nothing was left in it
+    try (TurnTable near = TurnTable.open(folder)) {
+      assertTrue(near.socket().startsWith(folder), near.socket()::toString);
+    }
   }
 
   @Test

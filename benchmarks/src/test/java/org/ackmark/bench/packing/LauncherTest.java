@@ -1,0 +1,62 @@
+package org.ackmark.bench.packing;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The launcher of an archive whose java only prints its arguments. */
+class LauncherTest {
+  private static final String FLAG = "-Djava.io.tmpdir=";
+
+  @TempDir private Path folder;
+
+  @BeforeEach
+  void unpack() throws IOException {
+    Files.copy(Path.of("..", "ackmark"), folder.resolve("ackmark"));
+    Files.createFile(Files.createDirectory(folder.resolve("app")).resolve("ackmark.jar"));
+    Path java = Files.createDirectories(folder.resolve("runtime/bin")).resolve("java");
+    Files.writeString(java, "#!/bin/sh\nprintf '%s\\n' \"$@\"\n");
+    assertTrue(java.toFile().setExecutable(true));
+  }
+
+  private List<String> launched(Map<String, String> variables) throws Exception {
+    ProcessBuilder launch = new ProcessBuilder("sh", "ackmark").directory(folder.toFile());
+    launch.environment().keySet().retainAll(List.of("PATH"));
+    launch.environment().putAll(variables);
+    Process process = launch.redirectErrorStream(true).start();
+    String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+    assertEquals(0, process.waitFor(), output);
+    return output.lines().toList();
+  }
+
+  @Test
+  void shouldHeedTmpdirEvenIfItIsRelativeAndHasASpace() throws Exception {
+    Path mine = Files.createDirectory(folder.resolve("my tmp")).toRealPath();
+    assertTrue(launched(Map.of("TMPDIR", mine.toString())).contains(FLAG + mine));
+    assertTrue(launched(Map.of("TMPDIR", "my tmp")).contains(FLAG + mine));
+  }
+
+  @Test
+  void shouldSayThatTmpdirIsUnusableAndTakeAnotherFolder() throws Exception {
+    List<String> lines = launched(Map.of("TMPDIR", "missing"));
+    assertTrue(lines.getFirst().startsWith("Note: TMPDIR is missing, "), lines::toString);
+    assertFalse(lines.stream().anyMatch(line -> line.endsWith("/missing")), lines::toString);
+  }
+
+  @Test
+  void shouldNotOverrideTheFolderThatTheUserGaveToJava() throws Exception {
+    List<String> lines =
+        launched(Map.of("TMPDIR", folder.toString(), "JAVA_TOOL_OPTIONS", FLAG + "/mine"));
+    assertFalse(lines.stream().anyMatch(line -> line.startsWith(FLAG)), lines::toString);
+  }
+}
