@@ -9,6 +9,7 @@ import org.ackmark.bench.command.ExitCode;
 import org.ackmark.results.baseline.Baseline;
 import org.ackmark.results.baseline.BaselineStore;
 import org.ackmark.results.files.StoredRun;
+import org.ackmark.results.text.Wrapping;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -83,8 +84,8 @@ final class BaselineCommand extends CommandGroup {
       }
       for (Baseline baseline : all) {
         String machine = baseline.fingerprint();
-        String profile = baseline.runs().getLast().run().profileName();
-        String sentence = baseline.sentence(Instant.now());
+        String profile = Wrapping.oneLine(baseline.runs().getLast().run().profileName());
+        String sentence = Wrapping.oneLine(baseline.sentence(Instant.now()));
         print(
             "%s, profile %s (%s): %s%n"
                 .formatted(machine, profile, baseline.profileHash(), sentence));

@@ -38,7 +38,8 @@ public record Terminal(PrintStream out, PrintStream err, List<String> words) {
   /** Wraps the text for a terminal. For another program it stays one line. */
   private void paragraph(String text) {
     boolean wrapped = System.getenv("ACKMARK_ERR_IS_TERMINAL") != null; // set by the launcher
-    (wrapped ? Wrapping.lines(text, TerminalWidth.columns(), 2) : List.of(text))
+    String line = Wrapping.oneLine(text);
+    (wrapped ? Wrapping.lines(line, TerminalWidth.columns(), 2) : List.of(line))
         .forEach(err::println);
   }
 

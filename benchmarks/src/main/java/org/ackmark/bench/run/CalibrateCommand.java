@@ -28,6 +28,7 @@ import org.ackmark.results.compare.Verdict;
 import org.ackmark.results.files.StoredRun;
 import org.ackmark.results.json.JsonText;
 import org.ackmark.results.text.Columns;
+import org.ackmark.results.text.Wrapping;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -230,7 +231,8 @@ public final class CalibrateCommand extends ResultCommand {
         .forEach(terminal.out()::println);
     int needed = calibration.blocks();
     String command =
-        "ackmark run %s -p blocks=%s --against REF".formatted(calibration.profileName(), needed);
+        "ackmark run %s -p blocks=%s --against REF"
+            .formatted(Wrapping.oneLine(calibration.profileName()), needed);
     print("Comparisons on this machine should have %s blocks: %s%n".formatted(needed, command));
     if (calibration.entries().stream().anyMatch(e -> e.powerOf20Percent() < Calibrator.ENOUGH)) {
       String advice = "stop all other work on it, and on its host, and calibrate again.";

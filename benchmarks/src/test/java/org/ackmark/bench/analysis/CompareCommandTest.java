@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
@@ -58,6 +59,26 @@ class CompareCommandTest {
     assertEquals(0, Invocation.of("gate", run.toString(), "--advisory").code());
     assertEquals(
         ExitCode.NOT_MET.code(), Invocation.of("compare", run.toString(), "--margin", "5%").code());
+  }
+
+  @Test
+  void shouldLetNoNameInARunBeginALine() throws Exception {
+    Path run = paired("odd", 0.8);
+    Path file = run.resolve("run.json");
+    ObjectNode tree = (ObjectNode) new JsonMapper().readTree(file.toFile());
+    tree.put("profileName", "a\n::error::b\r::error::c" + " ::error::d".repeat(12));
+    Files.writeString(file, tree.toString());
+    String none = Files.createDirectory(folder.resolve("none")).toString();
+    for (Invocation call :
+        List.of(
+            Invocation.of("gate", run.toString()),
+            Invocation.of("gate", run.toString(), "--baseline", none),
+            Invocation.of("compare", run.toString()),
+            Invocation.of("machines", run.toString()))) {
+      String all = call.out() + call.err();
+      assertTrue(all.contains("a ::error::b ::error::c"), all);
+      assertTrue(all.lines().noneMatch(line -> line.strip().startsWith("::")), all);
+    }
   }
 
   @Test

@@ -75,7 +75,8 @@ public final class ComparisonTable {
           case TWO_RUNS -> "runs of different times, not interleaved";
           case ENVIRONMENTS -> "across environments";
         };
-    lines.add(style.strong("profile " + comparison.profileName() + style.dot() + what));
+    lines.add(
+        style.strong("profile " + style.printable(comparison.profileName()) + style.dot() + what));
     lines.add(side(comparison.base()));
     lines.add(side(comparison.candidate()));
     if (comparison.design() == Design.ENVIRONMENTS) {

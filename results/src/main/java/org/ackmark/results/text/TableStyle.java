@@ -62,7 +62,7 @@ public record TableStyle(boolean colour, boolean unicode, int width) {
 
   /** Sanitizes text from a file: replaces control characters and those the terminal cannot show. */
   public String printable(String text) {
-    String visible = shown(text.replaceAll("\\p{Cntrl}", " "));
+    String visible = shown(Wrapping.oneLine(text));
     return unicode ? visible : visible.replaceAll("[^\\x20-\\x7e]", "?");
   }
 

@@ -9,12 +9,23 @@ public final class Wrapping {
 
   private Wrapping() {}
 
-  /** Wraps text, indenting all lines but the first. A word longer than a line is split. */
+  /**
+   * Replaces line ends and other control characters with spaces. A build server takes a line of
+   * output that begins with {@code ::} for a command, so text from a file must not begin a line.
+   */
+  public static String oneLine(String text) {
+    return text.replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}]", " ");
+  }
+
+  /**
+   * Wraps text, indenting all lines but the first. A word longer than a line is split. No line is
+   * broken before {@code ::}, for the reason given at {@link #oneLine}.
+   */
   public static List<String> lines(String text, int width, int indent) {
     List<String> lines = new ArrayList<>();
     StringBuilder line = new StringBuilder();
     for (String word : words(text, width - indent)) {
-      if (!line.isEmpty() && line.length() + 1 + word.length() > width) {
+      if (!line.isEmpty() && !word.startsWith("::") && line.length() + 1 + word.length() > width) {
         lines.add(line.toString());
         line = new StringBuilder(" ".repeat(indent)).append(word);
       } else {
