@@ -15,6 +15,7 @@ import org.ackmark.results.compare.Margins;
 import org.ackmark.results.compare.PairedComparison;
 import org.ackmark.results.compare.SessionComparison;
 import org.ackmark.results.files.StoredRun;
+import org.ackmark.results.text.Numeral;
 
 /**
  * Compares the runs that the user names.
@@ -96,7 +97,9 @@ record Comparisons(String margin, Path calibration) {
    * @throws NumberFormatException if it is no number
    */
   static double number(String name, String text) {
-    String number = text.strip().replaceFirst("\\s*%$", "");
+    String typed = text.strip().replaceFirst("\\h*%$", "");
+    List<String> readings = Numeral.readings(typed); // no margin has thousands
+    String number = readings.isEmpty() ? typed : readings.getFirst();
     double percent = Double.parseDouble(number);
     if (!text.contains("%") && percent > 0 && percent < 1) {
       throw new UsageException(

@@ -7,6 +7,7 @@ import java.util.List;
 import org.ackmark.bench.command.ExitCode;
 import org.ackmark.bench.command.ResultCommand;
 import org.ackmark.bench.input.NearestName;
+import org.ackmark.bench.input.TextFile;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.process.Checkout;
 import org.ackmark.results.Metric;
@@ -118,7 +119,8 @@ final class HistoryCommand extends ResultCommand {
     if (annotations == null && !Files.exists(usual)) {
       return List.of();
     }
-    return Annotation.read(annotations == null ? usual : annotations);
+    Path file = annotations == null ? usual : annotations;
+    return Annotation.parse(file, TextFile.read(file, "file of annotations"));
   }
 
   private ExitCode exitCode(History history) {

@@ -12,6 +12,7 @@ import org.ackmark.bench.command.Formerly;
 import org.ackmark.bench.command.OptionValues;
 import org.ackmark.bench.command.ResultCommand;
 import org.ackmark.bench.input.NearestName;
+import org.ackmark.bench.input.TextFile;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.process.Checkout;
 import org.ackmark.results.export.MachinesExport;
@@ -94,7 +95,8 @@ final class MachinesCommand extends ResultCommand {
   @Override
   protected ExitCode run() {
     Format format = format();
-    Map<String, Price> known = prices == null ? Map.of() : Price.read(prices);
+    Map<String, Price> known =
+        prices == null ? Map.of() : Price.parse(prices, TextFile.read(prices, "file of prices"));
     MachinesReader reader = new MachinesReader();
     runs.forEach(run -> add(run, reader));
     reader.leftOut().forEach(terminal::error);

@@ -6,6 +6,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.ackmark.bench.input.NearestForm;
 import org.ackmark.bench.input.Rule;
+import org.ackmark.bench.objective.CrashKind;
+import org.ackmark.bench.objective.Loss;
 import org.ackmark.bench.objective.Requirement;
 import org.ackmark.bench.objective.Slo;
 import org.ackmark.results.Metric;
@@ -30,9 +32,10 @@ final class Converters {
   static void addTo(CommandLine line) {
     line.registerConverter(Path.class, Converters::path);
     line.registerConverter(Slo.class, Slo::parse);
-    line.registerConverter(LossBound.class, Requirement::parseLoss);
+    line.registerConverter(LossBound.class, Loss::parse);
     line.registerConverter(Requirement.class, Requirement::parse);
     addTo(line, line.getCommandSpec());
+    line.registerConverter(CrashKind.class, CrashKind::parse);
     Rule<Metric> metrics = Rule.choice(List.of(Metric.values()), Metric::label);
     line.registerConverter(Metric.class, metrics::read); // its names are those of JSON fields
   }

@@ -44,8 +44,6 @@ public final class TunedOption {
       return setting().isEmpty() ? Optional.empty() : TunedFile.replication(file);
     } catch (IllegalArgumentException e) {
       throw new UsageException("--tuned: the replication in " + file + " " + e.getMessage(), e);
-    } catch (IOException e) {
-      throw new UsageException("--tuned: " + file + " can't be read: " + e, e);
     }
   }
 

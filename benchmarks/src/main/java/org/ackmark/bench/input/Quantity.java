@@ -4,15 +4,18 @@ import java.math.BigDecimal;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.ackmark.results.text.Numeral;
 
 /**
  * Parses and writes sizes, durations and rates: {@code 1KiB}, {@code 64 MiB}, {@code 200us}, {@code
- * 1.5s}, {@code 32MiB/s}. The unit is always required, even for zero. Pure.
+ * 1.5s}, {@code 32MiB/s}. The unit is always required, even for zero. A number such as 20.000 is
+ * refused, because its mark may be one of thousands. Pure.
  *
  * <p>For an invalid text, throws an {@link IllegalArgumentException} whose message continues a
  * sentence that begins with the name of the key or option.
@@ -22,6 +25,23 @@ public final class Quantity {
       Pattern.compile("([+-]?[0-9]+(?:\\.[0-9]+)?)\\s*([^0-9\\s]\\S*)?");
 
   private static final Pattern COMMA = Pattern.compile("[+-]?[0-9.]+,[0-9].*");
+
+  private static final Pattern PER = Pattern.compile("(?i)(?: ?/ ?| per )s(?:ec(?:ond)?)?$");
+
+  /** Nobody marks thousands before k or M, so 1.250k/s has one reading. */
+  private static final Pattern MARKED =
+      Pattern.compile("\\+?([0-9]+[.,][0-9]{3})(?! ?[kKM]/s)( ?[^0-9.,]+)");
+
+  /** Other names of units, in lower case. */
+  private static final Map<String, String> SPELLINGS =
+      Map.of(
+          "ns", "ns|nsecs?|nanoseconds?",
+          "us", "us|usecs?|microseconds?",
+          "ms", "ms|msecs?|millis|milliseconds?",
+          "s", "s|secs?|seconds?",
+          "min", "mins?|minutes?",
+          "h", "h|hrs?|hours?",
+          "k/s", "k/s");
 
   private static final int MAX_DIGITS = 100; // a million would take half a minute to read
 
@@ -60,7 +80,13 @@ public final class Quantity {
           "records per second",
           List.of(new Unit("/s", 1), new Unit("k/s", 1_000), new Unit("M/s", 1_000_000)));
 
-  private record Unit(String name, long factor) {}
+  private record Unit(String name, long factor) {
+    boolean isCalled(String text) {
+      return name.equals(text)
+          || (SPELLINGS.containsKey(name)
+              && text.toLowerCase(Locale.ROOT).matches(SPELLINGS.get(name)));
+    }
+  }
 
   private final String noun;
   private final String smallest;
@@ -114,11 +140,13 @@ public final class Quantity {
   }
 
   private long read(String text) {
-    if (COMMA.matcher(text.strip()).matches()) {
+    String typed = PER.matcher(text.replaceAll("\\h+", " ").strip()).replaceFirst("/s");
+    requireOneReading(typed);
+    if (COMMA.matcher(typed).matches()) {
       throw new IllegalArgumentException(
           "has a comma in '" + text + "'; write decimals as in 1.5, and thousands without a mark");
     }
-    Matcher matcher = NUMBER_AND_UNIT.matcher(text.strip());
+    Matcher matcher = NUMBER_AND_UNIT.matcher(typed);
     if (!matcher.matches()) {
       throw new IllegalArgumentException("must be " + noun + ", not '" + text + "'");
     }
@@ -139,10 +167,22 @@ public final class Quantity {
     return whole(new BigDecimal(matcher.group(1)), factor, text);
   }
 
+  /** Fails with both readings if the mark in a quantity may be one of decimals or thousands. */
+  public static void requireOneReading(String text) {
+    Matcher marked = MARKED.matcher(text);
+    List<String> readings = marked.matches() ? Numeral.readings(marked.group(1)) : List.of();
+    if (readings.size() > 1) {
+      String unit = marked.group(2);
+      throw new IllegalArgumentException(
+          "can be read in two ways: '%s'; did you mean '%s' or '%s'?"
+              .formatted(text, readings.getFirst() + unit, readings.getLast() + unit));
+    }
+  }
+
   private Optional<Unit> find(String unit) {
     String written = unit.replace('\u00b5', 'u').replace('\u03bc', 'u');
     String ascii = written.equals("m") ? "min" : written; // people write 10m for ten minutes
-    return units.stream().filter(u -> u.name.equals(ascii)).findFirst();
+    return units.stream().filter(u -> u.isCalled(ascii)).findFirst();
   }
 
   private IllegalArgumentException unknownUnit(String unit) {

@@ -25,6 +25,11 @@ public interface Rule<T> {
     return text -> text;
   }
 
+  /** Accepts {@code true} and {@code false}, in any case. */
+  static Rule<Boolean> trueOrFalse() {
+    return choice(List.of(true, false), String::valueOf).inAnyCase();
+  }
+
   /** Accepts a whole number without a unit. */
   static Rule<Long> wholeNumber(long min, long max) {
     return within(Rule::parsedWhole, Long.toString(min), Long.toString(max));
@@ -45,7 +50,7 @@ public interface Rule<T> {
 
   /** Also accepts {@code off}, which is 0. */
   static Rule<Long> orOff(Rule<Long> rule) {
-    return text -> text.equals("off") ? Long.valueOf(0) : rule.read(text);
+    return text -> text.equalsIgnoreCase("off") ? Long.valueOf(0) : rule.read(text);
   }
 
   /** Accepts the name of a constant, such as {@code zero-filled}. */

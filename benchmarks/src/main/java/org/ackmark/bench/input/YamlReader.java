@@ -8,6 +8,7 @@ import org.ackmark.bench.input.YamlNode.Entry;
 import org.ackmark.bench.input.YamlNode.Mapping;
 import org.ackmark.bench.input.YamlNode.Scalar;
 import org.ackmark.bench.input.YamlNode.Sequence;
+import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.error.Mark;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
@@ -24,6 +25,8 @@ import org.yaml.snakeyaml.nodes.Tag;
  * Rejects anchors and tags, and therefore also nodes that contain themselves. For one thread, once.
  */
 public record YamlReader(String file, String noun) {
+  private static final int MAX_DEPTH = 50;
+
   /**
    * Reads a file that consists of one mapping. Blocks only while it reads.
    *
@@ -49,7 +52,7 @@ public record YamlReader(String file, String noun) {
 
   private Node composed(String text) {
     try {
-      return new Yaml().compose(new StringReader(text));
+      return new Yaml(limits()).compose(new StringReader(text));
     } catch (MarkedYAMLException e) {
       int line = e.getProblemMark() == null ? 0 : e.getProblemMark().getLine();
       String context = e.getContext() == null ? "" : e.getContext() + ", ";
@@ -62,8 +65,18 @@ public record YamlReader(String file, String noun) {
                   + " replace it by a plain one"
               : "not YAML: " + oneLine(context + e.getProblem()));
     } catch (YAMLException e) {
-      throw new UsageException(Place.of(file), "not YAML: " + oneLine(e.getMessage()));
+      throw new UsageException(
+          Place.of(file),
+          e.getMessage().startsWith("Nesting Depth")
+              ? "lists and mappings are nested more than " + MAX_DEPTH + " deep"
+              : "not YAML: " + oneLine(e.getMessage()));
     }
+  }
+
+  private static LoaderOptions limits() {
+    LoaderOptions limits = new LoaderOptions();
+    limits.setNestingDepthLimit(MAX_DEPTH);
+    return limits;
   }
 
   private YamlNode node(Node node) {

@@ -37,12 +37,15 @@ public enum CrashKind implements Label {
   }
 
   /**
-   * Parses a {@link #label}, in any case.
+   * Parses a {@link #label}, in any case; {@code os} is the kernel.
    *
    * @throws IllegalArgumentException whose message completes a sentence that begins with the
    *     option's name
    */
   public static CrashKind parse(String text) {
-    return Rule.constant(CrashKind.class).inAnyCase().read(text.strip());
+    String name = text.strip();
+    return name.equalsIgnoreCase("os")
+        ? KERNEL
+        : Rule.constant(CrashKind.class).inAnyCase().read(name);
   }
 }

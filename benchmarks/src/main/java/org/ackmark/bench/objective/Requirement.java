@@ -1,8 +1,10 @@
 package org.ackmark.bench.objective;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
@@ -34,10 +36,10 @@ public record Requirement(
     CrashKind crash,
     Optional<ReplicaTerms> replicas,
     OptionalLong recoverWithinNs) {
-  private static final String NOTHING = "nothing";
   private static final Rule<Long> RATE = Rule.between("1/s", "100M/s");
   private static final Pattern CLAUSE = Pattern.compile("(?i)\\s*(lose|survive|rate)\\s+(.*)");
-  private static final Pattern BARE_RATE = Pattern.compile("\\s*-?[0-9.]+\\s*[kM]?/s\\s*");
+  private static final Pattern BARE_RATE =
+      Pattern.compile("(?i)\\s*-?[0-9.,]+\\s*[kM]?\\s*(?:/|per )\\s*s[a-z]*\\s*");
 
   /**
    * Parses parts separated by commas, in any order, such as {@code p99<2ms,max<50ms,20k/s,lose
@@ -48,23 +50,29 @@ public record Requirement(
    */
   public static Requirement parse(String text) {
     List<String> bounds = new ArrayList<>();
+    Map<String, String> clauses = new HashMap<>();
     OptionalLong rate = OptionalLong.empty();
     LossBound lost = LossBound.NOTHING;
     CrashKind crash = CrashKind.POWER;
-    for (String part : text.split(",", -1)) {
+    for (String part : Slo.SEPARATOR.split(text, -1)) {
       Matcher clause = CLAUSE.matcher(BARE_RATE.matcher(part).matches() ? "rate " + part : part);
       if (!clause.matches()) {
         bounds.add(part);
         continue;
       }
-      String value = clause.group(2);
-      switch (clause.group(1).toLowerCase(Locale.ROOT)) {
-        case "lose" -> lost = clause(part, value, Requirement::parseLoss);
+      String name = clause.group(1).toLowerCase(Locale.ROOT);
+      String value = clause.group(2).strip();
+      String earlier = clauses.put(name, value);
+      if (earlier != null && !earlier.equals(value)) {
+        throw new IllegalArgumentException(
+            "has both '%s %s' and '%s %s'; leave one out".formatted(name, earlier, name, value));
+      }
+      switch (name) {
+        case "lose" -> lost = clause(part, value, Loss::parse);
         case "survive" -> crash = clause(part, value, CrashKind::parse);
         default ->
             rate =
-                OptionalLong.of(
-                    clause(part, value.strip(), each -> NearestForm.ofRate(each, RATE::read)));
+                OptionalLong.of(clause(part, value, each -> NearestForm.ofRate(each, RATE::read)));
       }
     }
     Optional<Slo> slo =
@@ -80,34 +88,7 @@ public record Requirement(
     }
   }
 
-  /**
-   * Parses {@code nothing}, a duration such as {@code 10ms}, or a size such as {@code 1MiB}.
-   *
-   * @throws IllegalArgumentException whose message completes a sentence that begins with the
-   *     option's name
-   */
-  public static LossBound parseLoss(String text) {
-    String value = text.strip();
-    if (value.equalsIgnoreCase(NOTHING) || value.matches("0\\s*[A-Za-z]*")) {
-      return LossBound.NOTHING;
-    }
-    try {
-      return LossBound.ofTime(Quantity.ns(value));
-    } catch (IllegalArgumentException notATime) {
-      return LossBound.ofBytes(size(value));
-    }
-  }
-
-  private static long size(String value) {
-    try {
-      return Quantity.bytes(value);
-    } catch (IllegalArgumentException e) {
-      throw new IllegalArgumentException(
-          "must be 'nothing', a time such as 10ms or a size such as 1MiB, not '" + value + "'", e);
-    }
-  }
-
-  /** Returns the tolerated loss as {@link #parseLoss} reads it. */
+  /** Returns the tolerated loss as {@link Loss#parse} reads it. */
   private String lossText() {
     if (maxLoss.isNothing() || !maxLoss.isLimited()) {
       return maxLoss.brief();

@@ -21,6 +21,10 @@ import org.ackmark.results.latency.Quantile;
  * @param terms the bounds, all of which must hold
  */
 public record Slo(List<Term> terms) {
+  /** A comma between digits belongs to a number, except in {@code lose 0,20k/s}. */
+  static final Pattern SEPARATOR = Pattern.compile("(?i)(?<![0-9]),|,(?![0-9])|(?<=lose {1,9}0),");
+
+  private static final Pattern PERCENTILE = Pattern.compile("[pP][0-9]{1,2}(?:\\.[0-9]+)?");
   private static final Pattern TERM = Pattern.compile("\\s*([A-Za-z0-9.]*)\\s*<(=?)\\s*(.*?)\\s*");
 
   /** The statistic of a latency distribution that a term bounds. */
@@ -61,7 +65,7 @@ public record Slo(List<Term> terms) {
     }
 
     private static Optional<Statistic> labelled(String label) {
-      return Arrays.stream(values()).filter(f -> f.label.equals(label)).findFirst();
+      return Arrays.stream(values()).filter(f -> f.label.equalsIgnoreCase(label)).findFirst();
     }
   }
 
@@ -106,25 +110,30 @@ public record Slo(List<Term> terms) {
    */
   public static Slo parse(String text) {
     List<Term> terms = new ArrayList<>();
-    for (String part : text.split(",", -1)) {
+    for (String part : SEPARATOR.split(text, -1)) {
       terms.add(NearestForm.ofBound(part, Slo::term));
     }
     return new Slo(terms);
   }
 
   private static Term term(String text) {
-    Matcher matcher = TERM.matcher(text);
+    Matcher matcher = TERM.matcher(text.replaceAll("\\h", " ").replace("\u2264", "<="));
     if (!matcher.matches()) {
       throw new IllegalArgumentException(
           "must be bounds such as p99<2ms, separated by commas, not '" + text.strip() + "'");
     }
     String name = matcher.group(1);
-    Statistic statistic =
-        Statistic.labelled(name)
-            .orElseThrow(() ->
-                new IllegalArgumentException(
-                    "can't bound '" + name + "'; " + NearestName.hint(name, Statistic.labels())));
+    Statistic statistic = Statistic.labelled(name).orElseThrow(() -> unknown(name));
     return new Term(statistic, limitNs(statistic, matcher.group(3)), !matcher.group(2).isEmpty());
+  }
+
+  /** Another percentile is no typing mistake, so it gets no suggestion. */
+  private static IllegalArgumentException unknown(String name) {
+    String help =
+        PERCENTILE.matcher(name).matches()
+            ? "only " + String.join(", ", Statistic.labels()) + " are judged"
+            : NearestName.hint(name, Statistic.labels());
+    return new IllegalArgumentException("can't bound '" + name + "'; " + help);
   }
 
   private static long limitNs(Statistic statistic, String text) {

@@ -36,7 +36,7 @@ record ProfileSource(String name, Path file) {
    * @param directory directory to which paths are relative
    */
   static ProfileSource named(String name, Path directory) {
-    if (name.contains("/") || name.endsWith(YAML) || name.endsWith(".yml")) {
+    if (name.contains("/") || name.matches("(?is).*\\.ya?ml")) {
       Path file = directory.resolve(name).normalize();
       return new ProfileSource(stem(file), file);
     }
@@ -80,6 +80,6 @@ record ProfileSource(String name, Path file) {
 
   private static String stem(Path file) {
     String name = String.valueOf(file.getFileName());
-    return name.replaceFirst("\\.ya?ml$", "");
+    return name.replaceFirst("(?i)\\.ya?ml$", "");
   }
 }

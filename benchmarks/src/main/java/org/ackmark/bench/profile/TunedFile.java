@@ -1,12 +1,14 @@
 package org.ackmark.bench.profile;
 
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.ackmark.bench.input.TextFile;
 import org.ackmark.bench.replicas.Replication;
 import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.files.DurableFile;
@@ -23,7 +25,16 @@ public final class TunedFile {
   private static final String NAME = "tuned.yaml";
   private static final String UNVERIFIED = "unverified.yaml";
   private static final int WIDTH = 98;
-  private static final String REPLICATION = "# replication: ";
+  private static final String REPLICATION = "replication";
+  private static final Pattern KEY =
+      Pattern.compile("(?m)^\\h*[\"']?" + REPLICATION + "[\"']?\\h*:(.*)");
+
+  /**
+   * Earlier releases wrote a comment. Once edited, it counts only if a label follows, not prose.
+   */
+  private static final Pattern COMMENT =
+      Pattern.compile(
+          "(?m)^(?:# replication: |\\h*#+\\h*(?i:replication)\\h*:(?=\\h*\\S+-[0-9]))(.*)");
 
   private TunedFile() {}
 
@@ -44,21 +55,22 @@ public final class TunedFile {
     }
     lines.add("# ackmark tune, asked for " + result.requirement());
     Wrapping.lines(answer, WIDTH, 0).forEach(line -> lines.add("# " + line));
-    if (result.best().replication()
-        != null) { // a comment, because WalOptions.read knows no such key
-      lines.add(REPLICATION + result.best().replication());
+    if (result.best().replication() != null) {
+      lines.add(REPLICATION + ": " + result.best().replication());
     }
     result.best().options().forEach((key, value) -> lines.add(key + ": " + value));
     return lines;
   }
 
   /** Returns the replication in that file; empty for a single log. Blocks while it reads. */
-  public static Optional<Replication> replication(Path file) throws IOException {
-    return Files.readString(file)
-        .lines()
-        .filter(line -> line.startsWith(REPLICATION))
+  public static Optional<Replication> replication(Path file) {
+    String text = TextFile.read(file, "file of settings");
+    return Stream.of(KEY, COMMENT)
+        .flatMap(form -> form.matcher(text).results())
         .findFirst()
-        .flatMap(line -> Replication.labelled(line.substring(REPLICATION.length()).strip()));
+        .map(line ->
+            line.group(1).replaceFirst("\\h#.*", "").replaceAll("^[\\h\"']+|[\\h\"']+$", ""))
+        .flatMap(Replication::labelled);
   }
 
   /** Returns the file with the setting that a run recommends; empty if it recommends none. */

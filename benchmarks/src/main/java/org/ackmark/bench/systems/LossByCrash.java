@@ -1,17 +1,22 @@
 package org.ackmark.bench.systems;
 
+import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import org.ackmark.bench.input.NearestName;
 import org.ackmark.bench.input.Quantity;
 import org.ackmark.bench.objective.CrashKind;
+import org.ackmark.bench.objective.Loss;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.crash.LossBound;
 import org.ackmark.results.report.Words;
 
 /**
  * The documented loss of acknowledged writes in each kind of crash, as a file of systems words it:
- * {@code none}, a time such as {@code 600ms}, {@code writeback}, {@code all}, or a few words.
- * Immutable.
+ * {@code none}, a time such as {@code 600ms}, a size, {@code writeback}, {@code all}, or a few
+ * words. Immutable.
  */
 record LossByCrash(String process, String os, String power) {
   static final String NONE = "none";
@@ -19,6 +24,42 @@ record LossByCrash(String process, String os, String power) {
 
   /** Everything that the kernel has not written back yet. */
   static final String WRITEBACK = "writeback";
+
+  private static final String ALL = "all";
+
+  /** A number alone, or with what can only be meant as a unit; "2 groups" are words. */
+  private static final Pattern NUMBER =
+      Pattern.compile("(?i)[-+]?[0-9.,]+(?:[a-z\u00b5]*| (?:[kmgt]?i?b|[nu\u00b5m]?s|min|h))");
+
+  /** Reads an amount in any letter case, and returns it in the form that this class compares. */
+  static String amount(String text) {
+    String typed =
+        Normalizer.normalize(text, Normalizer.Form.NFKC).strip().replaceFirst("\\.$", "");
+    String word = typed.toLowerCase(Locale.ROOT);
+    return switch (word) {
+      case WRITEBACK, "write-back" -> WRITEBACK;
+      case ALL, "everything" -> ALL;
+      case LAST_COMMIT -> LAST_COMMIT;
+      default -> {
+        if (isQuantity(typed) || NUMBER.matcher(typed).matches()) {
+          yield Loss.parse(typed).isNothing() ? NONE : typed;
+        }
+        Quantity.requireOneReading(typed);
+        requireNoTypo(word);
+        yield text;
+      }
+    };
+  }
+
+  /** A mistyped keyword would pass for free words, which set no limit. */
+  private static void requireNoTypo(String word) {
+    for (String keyword : List.of(NONE, "nothing", WRITEBACK)) {
+      if (word.equals("no") || NearestName.distance(word, keyword) == 1) {
+        throw new IllegalArgumentException(
+            "can't be '" + word + "'; did you mean '" + keyword + "'?");
+      }
+    }
+  }
 
   Guarantee guarantee() {
     if (!process.equals(NONE)) {
@@ -46,7 +87,7 @@ record LossByCrash(String process, String os, String power) {
     return switch (amount) {
       case NONE -> LossBound.NOTHING;
       case LAST_COMMIT -> LossBound.of(1L, null, null);
-      default -> isTime(amount) ? LossBound.ofTime(Quantity.ns(amount)) : LossBound.ANYTHING;
+      default -> isQuantity(amount) ? Loss.parse(amount) : LossBound.ANYTHING;
     };
   }
 
@@ -75,14 +116,14 @@ record LossByCrash(String process, String os, String power) {
     return switch (amount) {
       case NONE -> LossBound.NOTHING.inWords();
       case WRITEBACK -> "what the kernel has not written back";
-      case "all" -> "everything";
-      default -> isTime(amount) ? bound(amount).inWords() : amount;
+      case ALL -> "everything";
+      default -> isQuantity(amount) ? bound(amount).inWords() : amount;
     };
   }
 
-  private static boolean isTime(String amount) {
+  private static boolean isQuantity(String amount) {
     try {
-      return Quantity.ns(amount) >= 0;
+      return Loss.parse(amount).isLimited();
     } catch (IllegalArgumentException e) {
       return false;
     }

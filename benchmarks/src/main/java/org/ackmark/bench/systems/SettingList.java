@@ -152,11 +152,12 @@ final class SettingList {
   }
 
   private DocumentedLoss documented(Fields fields, Map<String, String> set) {
-    boolean damages =
-        fields.one("damages", Rule.choice(List.of(true, false), String::valueOf), false);
+    boolean damages = fields.one("damages", Rule.trueOrFalse(), false);
     if (fields.node("loses").isPresent()) {
       return documented(
-          fields.required("loses", Rule.text()), damages, fields.required("source", Rule.text()));
+          fields.required("loses", LossByCrash::amount),
+          damages,
+          fields.required("source", Rule.text()));
     }
     String name = fields.required("system", Rule.text());
     StorageSystem system =

@@ -1,12 +1,15 @@
 package org.ackmark.bench.systems;
 
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.ackmark.bench.input.Fields;
 import org.ackmark.bench.input.Rule;
 import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.input.YamlNode.Entry;
 import org.ackmark.bench.input.YamlNode.Mapping;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.bench.systems.DurabilitySetting.Copies;
@@ -73,12 +76,12 @@ final class SettingReader {
     return new DurabilitySetting(
         set,
         fields.many("also", SettingReader::assignment, List.of()),
-        fields.one("default", Rule.choice(List.of(true, false), String::valueOf), false),
+        fields.one("default", Rule.trueOrFalse(), false),
         fields.required("policy", Rule.constant(POLICIES)),
         fields.required("sync", Rule.choice(Arrays.asList(SyncCall.values()), SyncCall::label)),
         fields.one("syncs", Rule.count(1, MAX_SYNCS), 1),
         loss(fields),
-        fields.one("damages", Rule.choice(List.of(true, false), String::valueOf), false),
+        fields.one("damages", Rule.trueOrFalse(), false),
         copies(fields),
         fields.required(
             equal ? "variant" : "nearest", Rule.choice(Variant.labels(), label -> label)),
@@ -90,12 +93,23 @@ final class SettingReader {
   }
 
   private static LossByCrash loss(Fields setting) {
-    setting.requiredNode("loses");
-    Fields fields = setting.section("loses", List.of("process", "os", "power"));
+    Mapping given = setting.requiredNode("loses").mapping("'loses'");
+    Map<String, Entry> byCrash = new LinkedHashMap<>();
+    given
+        .entries()
+        .forEach((key, entry) -> {
+          String crash = key.equalsIgnoreCase("kernel") ? "os" : key.toLowerCase(Locale.ROOT);
+          if (byCrash.put(crash, entry) != null) {
+            throw new UsageException(
+                entry.keyPlace(), "'" + key + "' names a crash that was already given");
+          }
+        });
+    Fields fields =
+        new Fields(new Mapping(given.place(), byCrash), List.of("process", "os", "power"));
     return new LossByCrash(
-        fields.required("process", Rule.text()),
-        fields.required("os", Rule.text()),
-        fields.required("power", Rule.text()));
+        fields.required("process", LossByCrash::amount),
+        fields.required("os", LossByCrash::amount),
+        fields.required("power", LossByCrash::amount));
   }
 
   private static String assignment(String text) {

@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -141,7 +142,7 @@ class HistoryCommandTest {
         "--min-change -3           | --min-change is -3, must be",
         "--min-change NaN          | --min-change is NaN, must be",
         "--min-change 0.05         | --min-change '0.05' needs its sign: 0.05% or 5%?",
-        "--annotations none.json   | none.json: no such file",
+        "--annotations none.json   | none.json: there is no such file",
         "--varant group            | did you mean '--variant'?",
         "another                   | unexpected argument 'another'",
       })
@@ -159,6 +160,18 @@ class HistoryCommandTest {
     nights(1, 0);
     Path run = folder.resolve("2026-01-31T120000Z-nightly");
     assertRefused(Invocation.of("history", run.toString()), "is one run");
+  }
+
+  @Test
+  void shouldReadAnnotationsAsWindowsSavesThem() throws IOException {
+    nights(1, 0);
+    Files.writeString(
+        folder.resolve("annotations.json"),
+        "[{\"date\": \"2026-01-31\", \"text\": \"Lüfter\"}]\r\n",
+        Charset.forName("windows-1252"));
+
+    Invocation history = Invocation.of("history", folder.toString(), "--json");
+    assertTrue(history.out().contains("Lüfter"), history.out() + history.err());
   }
 
   @Test

@@ -85,9 +85,9 @@ class MachinesCommandTest {
     String run = run("a").toString();
     refused("did you mean 'html'?", run, "--format", "htm");
     refused("leave one out", run, "--format", "csv", "--json");
-    refused("prices.txt: no such file", run, "--prices", folder + "/prices.txt");
+    refused("prices.txt: there is no such file", run, "--prices", folder + "/prices.txt");
     Path prices = Files.writeString(folder.resolve("prices.txt"), "a: 1.200 €");
-    refused("prices.txt:1: write a host and its price", run, "--prices", prices.toString());
+    refused("prices.txt:1: '1.200 €' can be read in two ways", run, "--prices", prices.toString());
   }
 
   private static void refused(String why, String... words) {

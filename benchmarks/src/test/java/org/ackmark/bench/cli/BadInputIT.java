@@ -53,14 +53,15 @@ class BadInputIT {
         "probe --variant sync --replication log-3-9-2-synced | --replication must have N from 1",
         "probe --variant sync --replication log-3-2-2-synced | a floor exists only for logs on",
         "load --rate 20k                  | unknown unit 'k'; valid are /s, k/s, M/s",
-        "load --rate 20K/s                | did you mean 'k/s'?",
+        "load --rate 20.000/s             | did you mean '20/s' or '20000/s'?",
         "load --record-bytes 1,5MB        | has a comma in '1,5MB'",
         "load --time 1m30s            | has several units in '1m30s'",
         "load --record-bytes 4k           | did you mean 'KiB'?",
         "load --slo p999<2ms              | did you mean 'p99.9'?",
         "load --rate 0/s                  | --rate must be from 1/s to 100M/s",
         "load --rate many                 | --rate must be a rate such as 20k/s",
-        "load --slo p98<2ms               | --slo can't bound 'p98'; did you mean 'p99'?",
+        "load --slo p98<2ms               | --slo can't bound 'p98'; only p50, p99, p99.9, max are"
+            + " judged",
         "load --slo p99                   | --slo must be bounds such as p99<2ms",
         "load --slo p99<2                 | --slo has a bound of p99 that needs a unit",
         "load --arrival poison            | did you mean 'poisson'?",
@@ -100,7 +101,8 @@ class BadInputIT {
         "explain postgress                | unknown system 'postgress'; did you mean 'postgres'?",
         "explain redis appendfsinc        | Redis has no setting 'appendfsinc'; did you mean"
             + " 'appendfsync'?",
-        "explain postgres --for p98<2ms   | --for can't bound 'p98'; did you mean 'p99'?",
+        "explain postgres --for p98<2ms   | --for can't bound 'p98'; only p50, p99, p99.9, max are"
+            + " judged",
         "check postgres synchronous_commit | add a value: synchronous_commit=on",
         "check etcd --slo fast            | --slo must be bounds such as p99<2ms",
         "check etcd --time 5              | --time needs a unit",

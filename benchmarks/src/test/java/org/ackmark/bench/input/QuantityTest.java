@@ -30,6 +30,13 @@ class QuantityTest {
     "200\u00b5s, 200000",
     "250 ms, 250000000",
     "1.5s, 1500000000",
+    "0.125ms, 125000",
+    "1.1250s, 1125000000",
+    "1234.500us, 1234500",
+    "2sec, 2000000000",
+    "10 MS, 10000000",
+    "10\u00a0ms, 10000000",
+    "2 mins, 120000000000",
     "2min, 120000000000",
     "10m, 600000000000",
     "1h, 3600000000000",
@@ -46,6 +53,28 @@ class QuantityTest {
     assertEquals(7, Quantity.perSecond("7/s"));
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "20k/sec, 20000",
+    "20K/s, 20000",
+    "20 k / s, 20000",
+    "5 per second, 5",
+    "1.250k/s, 1250"
+  })
+  void readsRatesAsPeopleTypeThem(String text, long perSecond) {
+    assertEquals(perSecond, Quantity.perSecond(text));
+  }
+
+  @Test
+  void refusesAMarkThatMayBeOneOfThousands() {
+    assertRefused(
+        "can be read in two ways: '20.000/s'; did you mean '20/s' or '20000/s'?",
+        () -> Quantity.perSecond("20.000/s"));
+    assertRefused(
+        "can be read in two ways: '4.000KiB'; did you mean '4KiB' or '4000KiB'?",
+        () -> Quantity.bytes("4.000KiB"));
+  }
+
   @Test
   void readsRates() {
     assertEquals(32L << 20, Quantity.bytesPerSecond("32MiB/s"));
@@ -57,9 +86,10 @@ class QuantityTest {
       value = {
         "2       | needs a unit (ns, us, ms, s, min, h) and '2' has none",
         "0       | needs a unit (ns, us, ms, s, min, h) and '0' has none",
-        "2sec    | has the unknown unit 'sec'; valid are ns, us, ms, s, min, h",
-        "2S      | has the unknown unit 'S'; did you mean 's'?",
-        "2 mins  | has the unknown unit 'mins'; did you mean 'min'?",
+        "2weeks  | has the unknown unit 'weeks'; valid are ns, us, ms, s, min, h",
+        "2 mni   | has the unknown unit 'mni'; did you mean 'min'?",
+        "1.500ms | can be read in two ways: '1.500ms'; did you mean '1.5ms' or '1500ms'?",
+        "1,125 s | can be read in two ways: '1,125 s'; did you mean '1.1250 s' or '1125 s'?",
         "-2s     | must not be negative, but is -2s",
         "0.1ns   | must be a whole number of nanoseconds, but is 0.1ns",
         "9999999999h | is too large: 9999999999h",

@@ -22,6 +22,9 @@ class RequirementTest {
         "20k/s,Survive Process               | 20000/s,lose nothing,survive process",
         "rate 5/s,lose 1 MiB,survive kernel  | 5/s,lose 1MiB,survive kernel",
         "p50<1ms,lose 0                      | p50<1ms,lose nothing,survive power",
+        "P99 < 10 ms, 20k/sec, Lose None, survive OS | p99<10ms,20000/s,lose nothing,survive"
+            + " kernel",
+        "lose 0,20k/s | 20000/s,lose nothing,survive power",
       })
   void shouldReadItsPartsInAnyOrder(String text, String normal) {
     assertEquals(normal, Requirement.parse(text).toString());
@@ -34,7 +37,10 @@ class RequirementTest {
       value = {
         "p99<2           | needs a unit (ns, us, ms, s, min, h) and '2' has none; did you mean"
             + " 'p99<2ms'?",
-        "p95<2ms         | can't bound 'p95'; did you mean 'p99'?",
+        "p95<2ms         | can't bound 'p95'; only p50, p99, p99.9, max are judged",
+        "p99<2ms,20,000/s | did you mean '20/s' or '20000/s'?",
+        "lose 1.000ms    | did you mean '1ms' or '1000ms'?",
+        "lose 1ms,lose 5ms | has both 'lose 1ms' and 'lose 5ms'; leave one out",
         "p99=2ms         | did you mean 'p99<2ms'?",
         "p99 > -2        | did you mean 'p99<2ms'?",
         "p99 2ms         | did you mean 'p99<2ms'?",

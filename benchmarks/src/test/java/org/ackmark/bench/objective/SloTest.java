@@ -35,7 +35,7 @@ class SloTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "p98<2ms     | can't bound 'p98'; did you mean 'p99'?",
+        "p98<2ms     | can't bound 'p98'; only p50, p99, p99.9, max are judged",
         "mxa<2ms     | did you mean 'max'?",
         "mean<2ms    | valid are p50, p99, p99.9, max",
         "p99         | must be bounds such as p99<2ms",

@@ -1,5 +1,6 @@
 package org.ackmark.results.history;
 
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -31,10 +32,13 @@ public record Annotation(String date, String text, String variant) {
     instant(date);
   }
 
-  /** Reads the annotations, oldest first; a ResultsException names the line of any mistake. */
-  public static List<Annotation> read(Path file) {
+  /**
+   * Parses the annotations in the text of a file, oldest first; a ResultsException names the line
+   * of any mistake.
+   */
+  public static List<Annotation> parse(Path file, String text) {
     return new JsonReader(SchemaVersion.CURRENT)
-        .list(file, Annotation.class).stream()
+        .list(file, text.getBytes(StandardCharsets.UTF_8), Annotation.class).stream()
             .sorted(Comparator.comparing(Annotation::at))
             .toList();
   }

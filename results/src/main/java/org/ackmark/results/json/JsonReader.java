@@ -54,8 +54,12 @@ public final class JsonReader {
   }
 
   public <T> List<T> list(Path file, Class<T> type) {
-    Object[] values =
-        (Object[]) value(file, 0, bytes(file, MAX_BYTES), type.arrayType(), KnownFields.of(type));
+    return list(file, bytes(file, MAX_BYTES), type);
+  }
+
+  /** Parses a list from a text in UTF-8; {@code file} only names it in messages. */
+  public <T> List<T> list(Path file, byte[] text, Class<T> type) {
+    Object[] values = (Object[]) value(file, 0, text, type.arrayType(), KnownFields.of(type));
     if (Arrays.asList(values).contains(null)) {
       throw new ResultsException(file, "an element of the list is null");
     }

@@ -1,9 +1,6 @@
 package org.ackmark.results.machines;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
+import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,6 +8,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.ackmark.results.ResultsException;
+import org.ackmark.results.text.Numeral;
 
 /**
  * The price of a host, as the user wrote it. Immutable.
@@ -20,53 +18,76 @@ import org.ackmark.results.ResultsException;
  * @param unit the rest, such as {@code € a month}
  */
 public record Price(String text, double amount, String unit) {
-  /** At most two decimals are allowed, because 1.200 could also mean 1200. */
+  /** A mark begins the number in $.50, but ends a word in Rs.50. */
   private static final Pattern FORM =
-      Pattern.compile("([^\\d-]*)(\\d{1,12}(?:[.,]\\d{1,2})?)(\\D*)");
+      Pattern.compile(
+          "([^\\d\\p{Pd}\u2212]*?)((?:(?<!\\p{L})[.,])?\\d(?:[\\d.,'\\h]{0,30}\\d)?)(\\D*)");
 
-  private static final int MAX_BYTES = 1 << 20;
+  /** Thousands or millions, or else a part of the unit; kr is a currency. */
+  private static final Pattern MULTIPLE =
+      Pattern.compile(
+          "(?:\\h*([kK]|(?i:tsd|thousand))|\\h*(?:M|(?i:mio|mn|million))|m)"
+              + "(?=[A-Z]{3}|\\P{L}|$)(.*)");
 
   /**
-   * Reads a file of {@code host: price} lines. Empty lines and lines that start with # are ignored.
+   * Parses {@code host: price} lines. Empty lines and comments, which begin with #, are ignored.
    *
-   * @throws ResultsException if the file can't be read, or a line is malformed
+   * @param file where the text is from, for messages
+   * @throws ResultsException if a line is malformed, or its number can be read in two ways
    */
-  public static Map<String, Price> read(Path file) {
+  public static Map<String, Price> parse(Path file, String text) {
     Map<String, Price> prices = new LinkedHashMap<>();
-    List<String> lines = text(file).lines().toList();
+    List<String> lines = text.lines().toList();
     for (int i = 0; i < lines.size(); i++) {
-      String line = lines.get(i).strip();
-      if (line.isEmpty() || line.startsWith("#")) {
+      String line = lines.get(i).replaceAll("\\h", " ").replaceFirst("(^| )#.*", "").strip();
+      if (line.isEmpty() || line.equals("---")) {
         continue;
       }
       int colon = line.lastIndexOf(':');
-      Matcher price = FORM.matcher(line.substring(colon + 1).strip());
-      if (colon < 1 || !price.matches()) {
+      Matcher form = FORM.matcher(unquoted(line.substring(colon + 1)));
+      if (colon < 1 || !form.matches() || Numeral.readings(form.group(2)).isEmpty()) {
         throw new ResultsException(
-            file, i + 1, "write a host and its price, as in db1: 1200.50 €, not '" + line + "'");
+            file,
+            i + 1,
+            "write a host and its price with one number, as in db1: 1200.50 €, not '" + line + "'");
       }
-      double amount = Double.parseDouble(price.group(2).replace(',', '.'));
+      List<String> readings = readings(form.group(1), form.group(2), form.group(3));
+      if (readings.size() > 1) {
+        throw new ResultsException(
+            file,
+            i + 1,
+            "'%s' can be read in two ways; write %s"
+                .formatted(form.group(), String.join(" or ", readings)));
+      }
+      double amount = Double.parseDouble(Numeral.readings(form.group(2)).getFirst());
       if (amount == 0) {
         throw new ResultsException(file, i + 1, "the price must be above 0: '" + line + "'");
       }
-      String unit = (price.group(1).strip() + " " + price.group(3).strip()).strip();
-      String host = line.substring(0, colon).strip();
-      if (prices.putIfAbsent(host, new Price(price.group(), amount, unit)) != null) {
+      String unit = (form.group(1).strip() + " " + form.group(3).strip()).strip();
+      String host = unquoted(line.substring(0, colon));
+      if (prices.putIfAbsent(host, new Price(form.group(), amount, unit)) != null) {
         throw new ResultsException(file, i + 1, host + " has a price already");
       }
     }
     return prices;
   }
 
-  private static String text(Path file) {
-    try (InputStream in = Files.newInputStream(file)) {
-      byte[] bytes = in.readNBytes(MAX_BYTES);
-      if (bytes.length == MAX_BYTES) {
-        throw new ResultsException(file, "is too large for a list of prices");
-      }
-      return new String(bytes, StandardCharsets.UTF_8).replace("\ufeff", "");
-    } catch (IOException e) {
-      throw ResultsException.unreadable(file, e);
+  /** Returns the prices that a number between two texts can mean. */
+  private static List<String> readings(String before, String number, String after) {
+    List<String> numbers = Numeral.readings(number);
+    Matcher multiple = MULTIPLE.matcher(after);
+    if (!multiple.matches()) {
+      return numbers.stream().map(each -> before + each + after).toList();
     }
+    String multiplied =
+        new BigDecimal(numbers.getFirst())
+            .movePointRight(multiple.group(1) == null ? 6 : 3)
+            .toPlainString();
+    return List.of(
+        before + numbers.getFirst() + multiple.group(2), before + multiplied + multiple.group(2));
+  }
+
+  private static String unquoted(String text) {
+    return text.strip().replaceFirst("^([\"'])(.*)\\1$", "$2").strip();
   }
 }

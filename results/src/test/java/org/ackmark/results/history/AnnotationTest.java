@@ -3,8 +3,6 @@ package org.ackmark.results.history;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -18,7 +16,7 @@ class AnnotationTest {
   @TempDir private Path folder;
 
   @Test
-  void shouldReadDaysAndTimesOldestFirst() throws IOException {
+  void shouldReadDaysAndTimesOldestFirst() {
     List<Annotation> read =
         read(
             """
@@ -37,7 +35,7 @@ class AnnotationTest {
   }
 
   @Test
-  void shouldReadAnEmptyList() throws IOException {
+  void shouldReadAnEmptyList() {
     assertEquals(List.of(), read("[]"));
   }
 
@@ -87,15 +85,8 @@ class AnnotationTest {
     assertEquals(true, message.startsWith(file() + ":3: [0]: date=13.12.2026, must"), message);
   }
 
-  @Test
-  void shouldNameAFileThatIsNotThere() {
-    assertEquals(
-        file() + ": no such file",
-        assertThrows(ResultsException.class, () -> Annotation.read(file())).getMessage());
-  }
-
-  private List<Annotation> read(String text) throws IOException {
-    return Annotation.read(Files.writeString(file(), text));
+  private List<Annotation> read(String text) {
+    return Annotation.parse(file(), text);
   }
 
   private Path file() {

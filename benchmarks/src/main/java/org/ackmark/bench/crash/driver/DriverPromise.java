@@ -1,5 +1,6 @@
 package org.ackmark.bench.crash.driver;
 
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import org.ackmark.bench.input.NearestName;
@@ -21,6 +22,7 @@ public record DriverPromise(Guarantee guarantee, long windowNs, boolean ordered)
 
   private static final String ORDER = "order";
   private static final long MAX_NS = 10_000_000_000L; // a run must last several times as long
+  private static final Map<String, String> SYNONYMS = Map.of("none", "nothing", "os", "kernel");
   private static final Map<String, Guarantee> LEVELS =
       Map.of(
           "nothing",
@@ -38,8 +40,9 @@ public record DriverPromise(Guarantee guarantee, long windowNs, boolean ordered)
    * @throws IllegalArgumentException whose message continues a sentence that begins with the option
    */
   public static DriverPromise parse(String text) {
-    String[] words = text.split(",", -1);
-    Guarantee guarantee = LEVELS.get(words[0]);
+    String[] words = text.strip().split("\\s*,\\s*", -1);
+    String level = words[0].toLowerCase(Locale.ROOT);
+    Guarantee guarantee = LEVELS.get(SYNONYMS.getOrDefault(level, level));
     if (guarantee == null) {
       throw new IllegalArgumentException(
           "can't begin with '%s'; %s"
@@ -50,7 +53,7 @@ public record DriverPromise(Guarantee guarantee, long windowNs, boolean ordered)
     long windowNs = 0;
     boolean ordered = false;
     for (int i = 1; i < words.length; i++) {
-      if (words[i].equals(ORDER)) {
+      if (words[i].equalsIgnoreCase(ORDER)) {
         ordered = true;
       } else {
         windowNs = windowNs(words[i]);
