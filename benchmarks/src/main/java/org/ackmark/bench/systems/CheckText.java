@@ -174,6 +174,6 @@ final class CheckText {
     return setting.title()
         + ": survives "
         + setting.worth()
-        + (setting.waits() ? "" : ". No commit waits for a sync, so only a rate was judged.");
+        + (setting.waits() ? "" : ". No commit waits for a sync, so no bound was judged.");
   }
 }

@@ -5,8 +5,9 @@ systems:
 
 - name: PostgreSQL
   aliases: [postgres, pg]
-  version: 15.20 (documentation as packaged by Debian); defaults compared with master of 2026
-  source: Debian postgresql-doc-15 15.20; postgres/postgres src/backend/utils/misc/guc_parameters.dat @1d92e0c2cc47
+  version: documentation of 15.20; defaults and the sync of a commit are the same in 18.6
+  source: Debian postgresql-doc-15 15.20; postgresql.conf.sample and strace of 18.6 from conda-forge; postgres/postgres
+    src/backend/utils/misc/guc_parameters.dat @1d92e0c2cc47
   configure: {in: postgresql.conf, line: '{name} = {value}'}
   writes: {size: 8KiB, file: overwritten, source: 'doc 15.20: runtime-config-wal (wal_init_zero, wal_recycle), runtime-config-preset
       (wal_block_size)'}
@@ -133,8 +134,9 @@ systems:
 
 - name: MySQL
   aliases: [innodb, mysql/innodb]
-  version: master at 312d9ed741ee (newer than 9.0; release not determined)
-  source: mysql/mysql-server storage/innobase/handler/ha_innodb.cc @312d9ed741ee, sql/sys_vars.cc @312d9ed741ee
+  version: source at 312d9ed741ee (newer than 9.0); defaults and syncs for each commit were seen with 9.6.0
+  source: mysql/mysql-server storage/innobase/handler/ha_innodb.cc @312d9ed741ee, sql/sys_vars.cc @312d9ed741ee;
+    mysqld --verbose --help and strace of 9.6.0 from conda-forge
   configure: {in: 'my.cnf, section [mysqld]', line: '{name} = {value}'}
   writes: {size: 4KiB, file: overwritten, evidence: unverified}
   settings:
@@ -174,7 +176,7 @@ systems:
     loses: {process: none, os: 1s, power: 1s}
     nearest: group
     note: 'What you get by only setting 2: the binary log is on and sync_binlog is 1 by default, so each group still waits
-      for one sync. The tables may lose commits that the binary log has.'
+      for one sync (100 commits, 100 syncs in 9.6.0). The tables may lose commits that the binary log has.'
     source: storage/innobase/handler/ha_innodb.cc @312d9ed741ee; sql/sys_vars.cc @312d9ed741ee
     evidence: derived
   - set: {innodb_flush_log_at_trx_commit: '2', sync_binlog: '0'}
@@ -183,7 +185,7 @@ systems:
     loses: {process: none, os: 1s, power: 1s}
     variant: async
     note: Written at each commit, synced each innodb_flush_log_at_timeout. The interval is not guaranteed under load. The
-      binary log may lose more, and recovery then rolls back what was only prepared. With skip-log-bin the tables fare the same.
+      binary log is never synced, so it may lose more than the tables.
     source: storage/innobase/handler/ha_innodb.cc @312d9ed741ee; sql/sys_vars.cc @312d9ed741ee
   - set: {innodb_flush_log_at_trx_commit: '0', sync_binlog: '1'}
     policy: group
@@ -339,8 +341,8 @@ systems:
 
 - name: SQLite
   aliases: [sqlite3]
-  version: 3.40.1 (documentation as packaged by Debian)
-  source: Debian sqlite3-doc 3.40.1; sqlite/sqlite src/pager.c (copies)
+  version: documentation of 3.40.1; defaults and the number of syncs are the same in 3.53.4
+  source: Debian sqlite3-doc 3.40.1; sqlite/sqlite src/pager.c (copies); strace of 3.53.4 from conda-forge
   configure: {in: 'SQL, on each connection', line: 'PRAGMA {name} = {value};'}
   writes: {size: 4KiB, file: growing, evidence: unverified}
   settings:
@@ -439,12 +441,13 @@ systems:
       Ask with PRAGMA synchronous.'
     source: 'doc 3.40.1: compile.html'
   - text: 'Without HAVE_FDATASYNC at build time every sync is an fsync: compare with sync-full. Debian''s library calls
-      fdatasync.'
-    source: 'doc 3.40.1: compile.html'
+      fdatasync, that of conda-forge fsync.'
+    source: 'doc 3.40.1: compile.html; strace'
 
 - name: Redis
-  version: 7.4.1
-  source: redis/redis 7.4.1; redis/redis-doc @10442244
+  version: source of 7.4.1; defaults and the sync of appendfsync always are the same in 8.8.0
+  source: redis/redis 7.4.1; redis/redis-doc @10442244; redis/docs content/operate/oss_and_stack/management/persistence.md
+    @18ed6ceb2598; CONFIG GET and strace of 8.8.0 from conda-forge
   configure: {in: redis.conf, line: '{name} {value}'}
   writes: {size: 4KiB, file: growing, evidence: unverified}
   settings:
@@ -522,8 +525,8 @@ systems:
   traps:
   - text: 'A power loss may leave zeros at the end of the log, in what appendfsync had not synced yet. The server then
       does not start, in spite of aof-load-truncated, until redis-check-aof --fix has run. Since 8.4
-      aof-load-corrupt-tail-max-size lets it cut such a tail off.'
-    source: redis/redis issue 5177, pull request 14349; release notes of 8.4-RC1
+      aof-load-corrupt-tail-max-size (0, so off) lets it cut such a tail off.'
+    source: redis/redis issue 5177, pull request 14349; release notes of 8.4-RC1; zeros appended to a log of 8.8.0
   - text: 'With appendfsync everysec, 7.0.15 did not start after some power cuts on ext4: a rewrite had just begun, and
       the file before the last ended within a command. A second start succeeded.'
     source: results/recorded/2026-12-26-2core-virtio-league/README.md
@@ -843,7 +846,7 @@ systems:
     loses: {process: none, os: none, power: none}
     copies: {n: 3, w: 2, level: synced}
     nearest: group
-    note: Also used in place of datasync where files cannot be preallocated, says a log message.
+    note: Only through the advanced configuration.
     source: rabbitmq/ra 3.1.10 src/ra_log_wal.erl, src/ra_system.erl
     lines: none
   - set: {x-queue-type: quorum, ra.wal_sync_method: none}
@@ -972,7 +975,7 @@ systems:
 
 - name: Apache Cassandra
   aliases: [cassandra]
-  version: 5.0.9
+  version: 5.0.9; modes and defaults compared with conf/cassandra_latest.yaml at 002190748b81
   source: org.apache.cassandra:cassandra-all:5.0.9 (sources jar); apache/cassandra conf/cassandra_latest.yaml @8895a82f8d59
   configure: {in: cassandra.yaml, line: '{name}: {value}'}
   writes: {size: 4KiB, file: growing, evidence: unverified}
@@ -1092,7 +1095,7 @@ systems:
 
 - name: MongoDB
   aliases: [mongo]
-  version: manual of 8.x
+  version: manual of 8.x; write concerns compared with write-concern.txt at 472c3856e28e
   source: mongodb/docs; wiredtiger/wiredtiger mongodb-8.1.1
   configure: {in: the connection string of the client, line: '{name}={value}'}
   writes: {size: 4KiB, file: overwritten, evidence: unverified}
@@ -1119,6 +1122,7 @@ systems:
       (and later copies)
     lines: [w=1]
   - set: {w: '1', j: 'true'}
+    also: [journal=true]
     policy: group
     sync: fdatasync
     loses: {process: none, os: none, power: none}
@@ -1157,6 +1161,8 @@ systems:
   - text: 'storage.journal.commitIntervalMs = 100 (1 to 500): interval for writes that do not wait.'
     source: source/core/journaling.txt @6be6c32fedf6 (and later copies)
   traps:
+  - text: 'A standalone server acknowledges w: majority with j: false from memory, unlike a replica set.'
+    source: content/manual/manual/source/reference/write-concern.txt @472c3856e28e
   - text: 'Since 8.0 a majority acknowledges when the oplog entry is durable, before it is applied: a read on a secondary
       right after may not see it.'
     source: content/manual/manual/source/reference/write-concern.txt @51473cadd36e
@@ -1376,10 +1382,10 @@ systems:
 - name: Elasticsearch
   aliases: [elastic]
   version: documentation of 9.x
-  source: elastic/elasticsearch docs/reference/elasticsearch/index-settings/translog.md @bfc1b5d36fb1; mechanism read
-    in OpenSearch 3.8.0
+  source: elastic/elasticsearch docs/reference/elasticsearch/index-settings/translog.md @bfc1b5d36fb1; server/src/main/java/org/elasticsearch/index/translog/TranslogWriter.java
+    @00622c3f82a6; replay read in OpenSearch 3.8.0
   configure: {in: the settings of the index, line: '"{name}": "{value}"'}
-  writes: {size: 4KiB, file: growing, evidence: unverified}
+  writes: {size: 4KiB, file: growing, source: TranslogWriter.java, evidence: derived}
   settings:
   - set: {index.translog.durability: request}
     default: true
@@ -1391,7 +1397,7 @@ systems:
     variant: group
     note: Synced on the primary and on each copy in sync before the answer; requests that wait share it. A second sync
       records the checkpoint.
-    source: docs translog.md
+    source: docs translog.md; TranslogWriter.java syncUpTo()
   - set: {index.translog.durability: async}
     policy: interval
     sync: fdatasync
