@@ -41,6 +41,7 @@ public final class Redactor {
               .split("\\s+"));
 
   private static final Set<String> SERIAL_FIELDS = Set.of("serial", "serialNumber", "wwn", "uuid");
+  private static final String TEMPORARY = "-Djava.io.tmpdir="; // the launcher passes TMPDIR so
   private static final Pattern JVM_BINARY = Pattern.compile("^.*[/\\\\]bin[/\\\\](java[.\\w]*)$");
 
   private final boolean active;
@@ -176,6 +177,9 @@ public final class Redactor {
     }
     if (field.equals("jvm")) {
       return redact(JVM_BINARY.matcher(text).replaceFirst("<jdk>/bin/$1"));
+    }
+    if (text.startsWith(TEMPORARY)) {
+      return TEMPORARY + "<tmp>";
     }
     if (Rule.secretName(field)) {
       return "<secret>";

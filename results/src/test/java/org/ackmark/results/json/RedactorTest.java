@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -65,6 +66,13 @@ class RedactorTest {
   void shouldHideOnlyIdentifyingText(String text, String redacted) {
     assertEquals(redacted, REDACTOR.redact(text));
     assertEquals(redacted, REDACTOR.redact(redacted), "redacted twice");
+  }
+
+  @Test
+  void shouldHideTheTemporaryFolderAmongTheArgumentsOfAJvm() {
+    JsonNode arguments = JsonNodeFactory.instance.arrayNode().add("-Djava.io.tmpdir=/a customer");
+    assertEquals(
+        "-Djava.io.tmpdir=<tmp>", Redactor.patternsOnly().redact(arguments).get(0).asText());
   }
 
   @Test
