@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.ackmark.bench.replicas.Replication;
 import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.tune.TuneResult;
 import org.ackmark.results.tune.TunedSetting;
@@ -26,6 +27,10 @@ class TunedFileTest {
   }
 
   private boolean isWritten(Map<String, String> options, Outcome outcome) {
+    return isWritten(options, outcome, null);
+  }
+
+  private boolean isWritten(Map<String, String> options, Outcome outcome, String replication) {
     TunedSetting best =
         new TunedSetting(
             "any",
@@ -44,7 +49,7 @@ class TunedFileTest {
             0L,
             "promised",
             false,
-            null);
+            replication);
     TunedFile.write(
         run,
         new TuneResult(
@@ -72,6 +77,16 @@ class TunedFileTest {
     Path file = TunedFile.unverifiedIn(run).orElseThrow();
     assertTrue(Files.readString(file).startsWith("# UNVERIFIED"));
     assertEquals(Variant.SYNC, WalOptions.read(file).variant());
+  }
+
+  @Test
+  void shouldKeepTheReplicationWhenCommentsAreStripped() throws IOException {
+    String label = "log-3-2-2-synced";
+    assertTrue(isWritten(Map.of("variant", "group"), Outcome.MET, label));
+    Path file = TunedFile.in(run).orElseThrow();
+    Files.writeString(file, Files.readString(file).replaceAll("#.*", ""));
+    assertEquals(Replication.labelled(label), TunedFile.replication(file));
+    assertEquals(Variant.GROUP, WalOptions.read(file).variant());
   }
 
   @Test

@@ -52,10 +52,14 @@ public record Annotation(String date, String text, String variant) {
   }
 
   private static Instant instant(String date) {
+    // RFC 3339 allows a space for the T, and date(1) prints an offset without its colon.
+    String time =
+        date.replaceFirst("(?<=\\d) (?=\\d)", "T")
+            .replaceFirst(" ?([+-]\\d\\d):?(\\d\\d)$", "$1:$2");
     try {
-      return date.indexOf('T') < 0
+      return time.indexOf('T') < 0
           ? LocalDate.parse(date).atStartOfDay(ZoneOffset.UTC).toInstant()
-          : Instant.parse(date);
+          : Instant.parse(time);
     } catch (DateTimeParseException e) {
       throw new IllegalArgumentException(
           "date=" + date + ", must be a day or a time such as 2026-01-31 or 2026-01-31T12:00:00Z",

@@ -34,6 +34,12 @@ class AnnotationTest {
     assertEquals(Instant.parse("2026-01-31T00:00:00Z"), read.getFirst().at());
   }
 
+  @ParameterizedTest
+  @CsvSource({"2026-02-01 06:30:00Z", "2026-02-01T12:00:00+05:30", "2026-02-01 01:30:00 -0500"})
+  void shouldReadATimeAsProgramsPrintIt(String time) {
+    assertEquals(Instant.parse("2026-02-01T06:30:00Z"), new Annotation(time, "x", null).at());
+  }
+
   @Test
   void shouldReadAnEmptyList() {
     assertEquals(List.of(), read("[]"));
