@@ -71,7 +71,7 @@ class ObservationTest {
   @Test
   void shouldRejectDecreasingPercentiles() {
     assertRefused(
-        "p50Ns, p99Ns, p999Ns and maxNs must not decrease",
+        "p50Ns, p90Ns, p95Ns, p99Ns, p999Ns and maxNs must not decrease",
         () -> new Latency(5L, 4L, 6L, 7L, null));
   }
 

@@ -76,7 +76,8 @@ public final class LoadCommand extends RecordingCommand {
   @Option(
       names = "--slo",
       paramLabel = "BOUNDS",
-      description = "Find the highest rate that keeps p50, p99, p99.9 or max below these times.")
+      description =
+          "Find the highest rate that keeps p50, p90, p95, p99, p99.9 or max below these times.")
   private Slo slo;
 
   @Option(

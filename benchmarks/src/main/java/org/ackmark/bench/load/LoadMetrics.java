@@ -173,6 +173,8 @@ record LoadMetrics(
 
   private void addResponse(ObservationBuilder builder) {
     add(builder, "responseP50Ns", result.response().p50Ns());
+    add(builder, "responseP90Ns", result.response().p90Ns());
+    add(builder, "responseP95Ns", result.response().p95Ns());
     add(builder, "responseP99Ns", result.response().p99Ns());
     add(builder, "responseP999Ns", result.response().p999Ns());
     add(builder, "responseMaxNs", result.response().maxNs());

@@ -31,6 +31,8 @@ public record RateTrial(Observation observation, boolean disturbed) {
     Long p999Ns = metric("responseP999Ns");
     return new Latency(
         metric("responseP50Ns"),
+        metric("responseP90Ns"),
+        metric("responseP95Ns"),
         metric("responseP99Ns"),
         p999Ns,
         metric("responseMaxNs"),

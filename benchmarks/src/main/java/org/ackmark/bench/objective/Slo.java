@@ -30,6 +30,8 @@ public record Slo(List<Term> terms) {
   /** The statistic of a latency distribution that a term bounds. */
   public enum Statistic {
     P50("p50", Quantile.P50),
+    P90("p90", Quantile.P90),
+    P95("p95", Quantile.P95),
     P99("p99", Quantile.P99),
     P999("p99.9", Quantile.P999),
     MAX("max", null);
@@ -50,10 +52,15 @@ public record Slo(List<Term> terms) {
       return quantile == null ? 1 : quantile.minCount();
     }
 
-    /** Returns the value of this statistic; null if there were too few samples. */
+    /**
+     * Returns the value of this statistic; null if there were too few samples, or an older run did
+     * not store it.
+     */
     public Long of(Latency latency) {
       return switch (this) {
         case P50 -> latency.p50Ns();
+        case P90 -> latency.p90Ns();
+        case P95 -> latency.p95Ns();
         case P99 -> latency.p99Ns();
         case P999 -> latency.p999Ns();
         case MAX -> latency.maxNs();
@@ -72,8 +79,8 @@ public record Slo(List<Term> terms) {
   /** An upper bound, which is itself allowed if {@code inclusive}. */
   public record Term(Statistic statistic, long limitNs, boolean inclusive) {
     /**
-     * Returns whether the bound holds. If there are too few samples for the statistic, a lower one
-     * that already exceeds the bound decides.
+     * Returns whether the bound holds. If the statistic is absent, a lower one that already exceeds
+     * the bound decides.
      */
     public Outcome outcome(Latency response) {
       Long ns = statistic.of(response);
@@ -152,6 +159,11 @@ public record Slo(List<Term> terms) {
 
   public Outcome outcome(Latency response) {
     return Outcome.ofAll(terms.stream().map(term -> term.outcome(response)));
+  }
+
+  /** Returns the statistics that have a bound, the lowest first. */
+  public List<Statistic> statistics() {
+    return terms.stream().map(Term::statistic).distinct().sorted().toList();
   }
 
   public long minCount() {

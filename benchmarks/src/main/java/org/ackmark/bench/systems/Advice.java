@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 import org.ackmark.bench.objective.Requirement;
 import org.ackmark.bench.objective.Slo;
 import org.ackmark.bench.systems.MeasuredVariant.Load;
@@ -14,10 +15,11 @@ import org.ackmark.results.Objective.Outcome;
  * Judges which settings of a system meet a requirement, from the cost of the corresponding variants
  * on this machine. Immutable.
  *
+ * @param bounds the required bounds of time; absent if there are none
  * @param judged the settings that lose no more than allowed, the best first
  * @param left number of settings that lose more, or are not advisable
  */
-record Advice(StorageSystem system, List<Judged> judged, int left) {
+record Advice(StorageSystem system, String bounds, List<Judged> judged, int left) {
 
   Advice {
     judged = List.copyOf(judged);
@@ -41,7 +43,8 @@ record Advice(StorageSystem system, List<Judged> judged, int left) {
                     .thenComparing(each -> !each.setting().usual())
                     .thenComparing(each -> each.setting().guarantee(), Comparator.reverseOrder()))
             .toList();
-    return new Advice(system, judged, system.settings().size() - judged.size());
+    String bounds = asked.slo().map(Slo::toString).orElse(null);
+    return new Advice(system, bounds, judged, system.settings().size() - judged.size());
   }
 
   private static Judged judged(
@@ -74,6 +77,20 @@ record Advice(StorageSystem system, List<Judged> judged, int left) {
     return slo.map(bounds -> bounds.outcome(load.latency()))
         .filter(outcome -> outcome.compareTo(fastEnough) > 0)
         .orElse(fastEnough);
+  }
+
+  /** Returns a load in words, with the times by which it was judged. */
+  String words(Load load) {
+    return bounds == null ? load.words() : load.words(Slo.parse(bounds));
+  }
+
+  /** Returns the settings that a new run on this machine would decide. */
+  Stream<DurabilitySetting> unmeasured() {
+    return judged.stream()
+        .filter(each -> each.outcome() == Outcome.INCONCLUSIVE)
+        .filter(each -> each.load() == null || each.load().predates(Slo.parse(bounds)))
+        .map(Judged::setting)
+        .filter(DurabilitySetting::costsAsVariant);
   }
 
   /** Returns the recommended setting; empty if none is known to meet the requirement. */

@@ -20,6 +20,7 @@ import org.ackmark.results.ProbePoint;
  * @param commitsPerSecond number of commits per second that the disk sustains
  * @param driftPercent difference between the fastest and the slowest round
  * @param needs the requirement; absent if there is none
+ * @param bounds the bounds of time in the requirement; absent if there are none
  * @param source source of the requirement; absent if the user gave it
  * @param outcome whether the requirement is met; absent if there is none
  * @param reason why the outcome is inconclusive; absent if it is not
@@ -44,6 +45,7 @@ record CheckResult(
     Double commitsPerSecond,
     double driftPercent,
     String needs,
+    String bounds,
     String source,
     Outcome outcome,
     String reason,
@@ -73,6 +75,7 @@ record CheckResult(
         commitsPerSecond,
         driftPercent,
         needs,
+        bounds,
         source,
         outcome,
         reason,

@@ -1,5 +1,7 @@
 package org.ackmark.bench.systems;
 
+import java.util.List;
+import org.ackmark.bench.objective.Slo;
 import org.ackmark.results.Finding;
 import org.ackmark.results.Limit;
 import org.ackmark.results.Objective.Outcome;
@@ -134,7 +136,10 @@ final class CheckText {
     String carries =
         result.commitsPerSecond() == null
             ? "nothing was measured"
-            : "it carries " + Quantities.rate(result.commitsPerSecond()) + " commits/s" + p99();
+            : "it carries "
+                + Quantities.rate(result.commitsPerSecond())
+                + " commits/s"
+                + syncTimes();
     if (result.outcome() == null) {
       return result.system() + ": " + carries + ". No verdict without --rate or --slo.";
     }
@@ -154,9 +159,21 @@ final class CheckText {
     };
   }
 
-  private String p99() {
-    Long p99Ns = result.alone().latency().p99Ns();
-    return p99Ns == null ? "" : ", p99 of a sync " + Quantities.time(p99Ns);
+  /** Returns the measured value of each bounded statistic; the p99 if there is no bound. */
+  private String syncTimes() {
+    List<Slo.Statistic> named =
+        result.bounds() == null
+            ? List.of(Slo.Statistic.P99)
+            : Slo.parse(result.bounds()).statistics();
+    StringBuilder text = new StringBuilder();
+    for (Slo.Statistic each : named) {
+      Long ns = each.of(result.alone().latency());
+      if (ns != null) {
+        String of = text.isEmpty() ? " of a sync " : " ";
+        text.append(", ").append(each.label()).append(of).append(Quantities.time(ns));
+      }
+    }
+    return text.toString();
   }
 
   private void instead() {

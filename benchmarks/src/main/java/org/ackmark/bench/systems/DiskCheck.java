@@ -12,6 +12,7 @@ import org.ackmark.bench.machine.doctor.Diagnosis;
 import org.ackmark.bench.machine.probe.Probe;
 import org.ackmark.bench.machine.probe.ProbePlan;
 import org.ackmark.bench.machine.probe.ProbeSeries;
+import org.ackmark.bench.objective.Slo;
 import org.ackmark.results.Finding;
 import org.ackmark.results.Finding.Severity;
 import org.ackmark.results.Guarantee;
@@ -115,6 +116,7 @@ final class DiskCheck {
         measured ? carried.perSecond(setting) : null,
         carried.driftPercent(),
         need.empty() ? null : need.toString(),
+        need.slo().map(Slo::toString).orElse(null),
         need.source().orElse(null),
         outcome,
         outcome == Outcome.INCONCLUSIVE ? reason(carried, syncs) : null,
@@ -164,7 +166,9 @@ final class DiskCheck {
     return doubt(carried, syncs)
         .map(why -> why + ", so its speed proves nothing")
         .orElseGet(() ->
-            alone.latency().p99Ns() == null
+            need.slo().stream()
+                    .flatMap(slo -> slo.statistics().stream())
+                    .anyMatch(each -> each.of(alone.latency()) == null)
                 ? "too few writes (%s); use a longer --time"
                     .formatted(alone.latency().percentilesSkipped())
                 : String.format(

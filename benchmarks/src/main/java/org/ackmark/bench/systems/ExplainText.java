@@ -208,7 +208,7 @@ final class ExplainText {
           each.setting().title() + (each.setting().usual() ? "  (the default)" : ""));
       if (each.load() != null) {
         text.out.beside(
-            " ".repeat(COLUMN), each.setting().variant() + " here: " + each.load().words());
+            " ".repeat(COLUMN), each.setting().variant() + " here: " + advice.words(each.load()));
       }
     }
     text.out.paragraph(
@@ -233,11 +233,7 @@ final class ExplainText {
 
   private void unmeasured(List<Advice> all) {
     TreeSet<String> missing = new TreeSet<>();
-    all.stream()
-        .flatMap(advice -> advice.judged().stream())
-        .filter(each -> each.outcome() == Outcome.INCONCLUSIVE && each.load() == null)
-        .filter(each -> each.setting().costsAsVariant())
-        .forEach(each -> missing.add(each.setting().variant()));
+    all.stream().flatMap(Advice::unmeasured).forEach(each -> missing.add(each.variant()));
     if (!missing.isEmpty()) {
       out.line("");
       out.paragraph("To know more, measure on this machine:");

@@ -1,6 +1,7 @@
 package org.ackmark.bench.systems;
 
 import java.util.List;
+import org.ackmark.bench.objective.Slo;
 import org.ackmark.results.Latency;
 import org.ackmark.results.Quantities;
 
@@ -24,11 +25,29 @@ record MeasuredVariant(String variant, String run, List<Load> loads, String lost
   record Load(int writers, double commitsPerSecond, Latency latency) {
     String words() {
       Long p99Ns = latency.p99Ns();
-      return "%s/s with %s%s"
-          .formatted(
-              Quantities.rate(commitsPerSecond),
-              Quantities.count(writers, "writer"),
-              p99Ns == null ? "" : ", p99 " + Quantities.time(p99Ns));
+      return rate() + (p99Ns == null ? "" : ", p99 " + Quantities.time(p99Ns));
+    }
+
+    /** Returns the rate and the value of each statistic that the objective bounds. */
+    String words(Slo slo) {
+      StringBuilder text = new StringBuilder(rate());
+      for (Slo.Statistic each : slo.statistics()) {
+        Long ns = each.of(latency);
+        text.append(", ").append(each.label()).append(' ');
+        text.append(ns == null ? "not measured" : Quantities.time(ns));
+      }
+      return text.toString();
+    }
+
+    /** Returns whether its run had enough values for a bounded statistic, but did not store it. */
+    boolean predates(Slo slo) {
+      return latency.p99Ns() != null
+          && slo.statistics().stream()
+              .anyMatch(each -> each.compareTo(Slo.Statistic.P99) < 0 && each.of(latency) == null);
+    }
+
+    private String rate() {
+      return Quantities.rate(commitsPerSecond) + "/s with " + Quantities.count(writers, "writer");
     }
   }
 }

@@ -75,7 +75,7 @@ public final class TuneCommand extends RecordingCommand {
   @Option(
       names = "--slo",
       paramLabel = "BOUNDS",
-      description = "Keep p50, p99, p99.9 or max below these times, such as 'p99<2ms'.")
+      description = "Keep p50, p90, p95, p99, p99.9 or max below these times, such as 'p99<2ms'.")
   private Slo slo;
 
   @Option(

@@ -79,7 +79,7 @@ final class TuneRecords {
   }
 
   private List<String> notes(TuningResult tuning) {
-    List<String> notes = new ArrayList<>();
+    List<String> notes = new ArrayList<>(boundedTimes(tuning.best()));
     tuning
         .unverifiedRate()
         .ifPresent(rate ->
@@ -96,6 +96,22 @@ final class TuneRecords {
         .replication()
         .ifPresent(on -> notes.addAll(requirement.replicas().orElseThrow().notes(on)));
     return notes;
+  }
+
+  /** Returns a sentence for each bounded statistic but the p99, which the answer names. */
+  private List<String> boundedTimes(VerifiedSetting best) {
+    List<SettingLoad> blocks = best.blocks();
+    return requirement.slo().stream()
+        .flatMap(slo -> slo.statistics().stream())
+        .filter(each -> each != Slo.Statistic.P99 && !blocks.isEmpty())
+        .filter(each -> blocks.stream().allMatch(block -> each.of(block.response()) != null))
+        .map(each ->
+            "The %s of %s is %s."
+                .formatted(
+                    each.label(),
+                    best.candidate().title(),
+                    Quantities.time(Blocks.centerNs(blocks, each))))
+        .toList();
   }
 
   private Optional<Slo.Term> p99Limit() {

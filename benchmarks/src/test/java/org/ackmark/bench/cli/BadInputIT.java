@@ -60,8 +60,8 @@ class BadInputIT {
         "load --slo p999<2ms              | did you mean 'p99.9'?",
         "load --rate 0/s                  | --rate must be from 1/s to 100M/s",
         "load --rate many                 | --rate must be a rate such as 20k/s",
-        "load --slo p98<2ms               | --slo can't bound 'p98'; only p50, p99, p99.9, max are"
-            + " judged",
+        "load --slo p98<2ms               | --slo can't bound 'p98'; only p50, p90, p95, p99,"
+            + " p99.9, max are judged",
         "load --slo p99                   | --slo must be bounds such as p99<2ms",
         "load --slo p99<2                 | --slo has a bound of p99 that needs a unit",
         "load --arrival poison            | did you mean 'poisson'?",
@@ -101,8 +101,8 @@ class BadInputIT {
         "explain postgress                | unknown system 'postgress'; did you mean 'postgres'?",
         "explain redis appendfsinc        | Redis has no setting 'appendfsinc'; did you mean"
             + " 'appendfsync'?",
-        "explain postgres --for p98<2ms   | --for can't bound 'p98'; only p50, p99, p99.9, max are"
-            + " judged",
+        "explain postgres --for p98<2ms   | --for can't bound 'p98'; only p50, p90, p95, p99,"
+            + " p99.9, max are judged",
         "check postgres synchronous_commit | add a value: synchronous_commit=on",
         "check etcd --slo fast            | --slo must be bounds such as p99<2ms",
         "check etcd --time 5              | --time needs a unit",

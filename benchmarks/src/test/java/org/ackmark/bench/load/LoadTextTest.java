@@ -169,6 +169,16 @@ class LoadTextTest {
   }
 
   @Test
+  void shouldKeepTheP90AndP95InTheObservation() {
+    Latency response =
+        new Latency(100_000L, 200_000L, 300_000L, 400_000L, 500_000L, 600_000L, null);
+    RateTrial trial = trial(20_000, 100_000, response, List.of());
+    assertEquals(response, trial.response());
+    assertEquals("p95 300 µs < 1 ms  PASS", trial.inWords(Slo.parse("p95<1ms")));
+    assertEquals("p90 200 µs >= 150 µs  FAIL", trial.inWords(Slo.parse("p90<150us")));
+  }
+
+  @Test
   void shouldBeInconclusiveWithTooFewValues() {
     Latency few = new Latency(612_000L, null, null, 700_000L, "p99 needs 1,000");
     String text = render(OptionalLong.empty(), trial(20_000, 100_000, few, List.of()));

@@ -37,7 +37,7 @@ class RequirementTest {
       value = {
         "p99<2           | needs a unit (ns, us, ms, s, min, h) and '2' has none; did you mean"
             + " 'p99<2ms'?",
-        "p95<2ms         | can't bound 'p95'; only p50, p99, p99.9, max are judged",
+        "p98<2ms         | can't bound 'p98'; only p50, p90, p95, p99, p99.9, max are judged",
         "p99<2ms,20,000/s | did you mean '20/s' or '20000/s'?",
         "lose 1.000ms    | did you mean '1ms' or '1000ms'?",
         "lose 1ms,lose 5ms | has both 'lose 1ms' and 'lose 5ms'; leave one out",

@@ -12,13 +12,17 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class SloTest {
   private static final Latency RESPONSE =
-      new Latency(500_000L, 2_000_000L, 9_000_000L, 50_000_000L, null);
+      new Latency(500_000L, 1_000_000L, 1_500_000L, 2_000_000L, 9_000_000L, 50_000_000L, null);
 
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
       value = {
         "p99<2ms          | false",
+        "p90<1ms          | false",
+        "p90<=1ms         | true",
+        "p95<1500us       | false",
+        "P95 < 1501 us    | true",
         "p99<=2ms         | true",
         "p99<2001us       | true",
         "p50<1ms,p99<3ms  | true",
@@ -35,9 +39,9 @@ class SloTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "p98<2ms     | can't bound 'p98'; only p50, p99, p99.9, max are judged",
+        "p98<2ms     | can't bound 'p98'; only p50, p90, p95, p99, p99.9, max are judged",
         "mxa<2ms     | did you mean 'max'?",
-        "mean<2ms    | valid are p50, p99, p99.9, max",
+        "mean<2ms    | valid are p50, p90, p95, p99, p99.9, max",
         "p99         | must be bounds such as p99<2ms",
         "p99>2ms     | must be bounds such as p99<2ms",
         "p99<2       | bound of p99 that needs a unit",
@@ -69,7 +73,16 @@ class SloTest {
   }
 
   @Test
+  void shouldNotSayYesToAP95ThatAnOlderRunDidNotStore() {
+    Latency older = new Latency(500_000L, 2_000_000L, 9_000_000L, 50_000_000L, null);
+    assertEquals(Outcome.INCONCLUSIVE, Slo.parse("p95<1h").outcome(older));
+    assertEquals(Outcome.INCONCLUSIVE, Slo.parse("p90<1ms").outcome(older));
+    assertEquals(Outcome.NOT_MET, Slo.parse("p95<400us").outcome(older));
+  }
+
+  @Test
   void shouldReturnTheMinimumSampleSize() {
+    assertEquals(200, Slo.parse("p90<1s,p95<1s").minCount());
     assertEquals(1_000, Slo.parse("p50<1s,p99<1s").minCount());
     assertEquals(10_000, Slo.parse("p99.9<1s,p99<1s").minCount());
   }

@@ -41,6 +41,24 @@ class AdviceTest {
     assertEquals(Outcome.MET, advice("etcd", "p99<3ms,lose nothing").outcome());
   }
 
+  @Test
+  void shouldAskForANewRunIfTheStoredOneHasNoP95() {
+    Advice older = advice("etcd", "p95<1s,lose nothing");
+    assertEquals(Outcome.INCONCLUSIVE, older.outcome());
+    String text = ExplainText.advice(older, TableStyle.plain());
+    assertTrue(text.contains("p95 not measured") && text.contains("variants=group"), text);
+
+    Latency latency = new Latency(1_000L, 2_000L, 3_000L, 4_000L, 5_000L, 6_000L, null);
+    MeasuredVariant group =
+        new MeasuredVariant("group", "run", List.of(new Load(1, 500, latency)), null);
+    Advice newer =
+        Advice.of(
+            older.system(), Requirement.parse("p95<4us,lose nothing"), Map.of("group", group));
+    assertEquals(Outcome.MET, newer.outcome());
+    text = ExplainText.advice(newer, TableStyle.plain());
+    assertTrue(text.contains("p95 3.00 µs") && !text.contains("variants=group"), text);
+  }
+
   /** MySQL waits for two syncs, but the measured variant for one. */
   @Test
   void shouldCountEverySyncThatACommitWaitsFor() {

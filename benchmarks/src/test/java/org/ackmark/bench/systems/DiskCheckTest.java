@@ -40,6 +40,20 @@ class DiskCheckTest {
   }
 
   @Test
+  void shouldJudgeAndNameTheP95WithTooFewWritesForAP99() {
+    Latency latency =
+        new Latency(1_000_000L, 2_000_000L, 3_000_000L, null, null, 50_000_000L, "500 values");
+    ProbePoint point = ProbePoint.measured("fdatasync", 4096, 1, 500.0, latency, null);
+    MeasuredWrites steady = new MeasuredWrites(point, point, 16, 0, false);
+    String line = CheckText.line(check("etcd", "p95<4ms", 0, steady, FLUSHED), TableStyle.plain());
+    assertTrue(line.startsWith("YES") && line.contains("p95 of a sync 3.00 ms"), line);
+    assertEquals(Outcome.NOT_MET, check("etcd", "p95<3ms", 0, steady, FLUSHED).outcome());
+    MeasuredWrites drifting = new MeasuredWrites(point, point, 16, 50, false);
+    String reason = check("etcd", "p95<3ms", 0, drifting, FLUSHED).reason();
+    assertTrue(reason.startsWith("its rounds differ"), reason);
+  }
+
+  @Test
   void shouldGiveNoVerdictWhereNothingIsAsked() {
     CheckResult result = check("postgres", "", 0, carried(2, 0, false), FLUSHED);
     assertNull(result.outcome());

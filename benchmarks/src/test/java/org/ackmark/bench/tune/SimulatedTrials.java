@@ -190,7 +190,8 @@ final class SimulatedTrials implements SettingTrials {
   }
 
   private static Latency response(long p50Ns, long p99Ns) {
-    return new Latency(p50Ns, p99Ns, 2 * p99Ns, 3 * p99Ns, null);
+    long p95Ns = (p50Ns + p99Ns) / 2;
+    return new Latency(p50Ns, p50Ns, p95Ns, p99Ns, 2 * p99Ns, 3 * p99Ns, null);
   }
 
   @Override

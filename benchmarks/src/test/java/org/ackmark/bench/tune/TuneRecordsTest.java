@@ -84,6 +84,17 @@ class TuneRecordsTest {
   }
 
   @Test
+  void shouldNotJudgeAP95ByTheP99() {
+    TuneResult met =
+        tune("p95<990us,20k/s", new SimulatedTrials(1, 0).log(Variant.GROUP, 1_000_000));
+    assertTrue(text(met).startsWith("Take group: p99 1.00 ms"), text(met));
+    assertTrue(text(met).contains("The p95 of group is 750 µs."), text(met));
+    TuneResult missed =
+        tune("p95<600us,20k/s", new SimulatedTrials(1, 0).log(Variant.GROUP, 1_000_000));
+    assertTrue(text(missed).startsWith("No setting meets p95<600us"), text(missed));
+  }
+
+  @Test
   void shouldNotCallALossOfPowerTheLossOfAKilledProcess() {
     SimulatedTrials trials = new SimulatedTrials(7, 0).log(Variant.ASYNC, 1_000_000);
     Losses losses = losses(Variant.ASYNC, new Spread(0, 10, 70));

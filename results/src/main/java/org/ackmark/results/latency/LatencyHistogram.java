@@ -102,7 +102,13 @@ public final class LatencyHistogram {
     return count() == 0
         ? Latency.none()
         : new Latency(
-            boxed(Quantile.P50), boxed(Quantile.P99), boxed(Quantile.P999), maxNs(), missing());
+            boxed(Quantile.P50),
+            boxed(Quantile.P90),
+            boxed(Quantile.P95),
+            boxed(Quantile.P99),
+            boxed(Quantile.P999),
+            maxNs(),
+            missing());
   }
 
   Histogram histogram() {

@@ -3,6 +3,10 @@ package org.ackmark.results.latency;
 /** The reported quantiles, each with the sample size that it needs. */
 public enum Quantile {
   P50("p50", 500),
+  /** The 90th percentile. */
+  P90("p90", 900),
+  /** The 95th percentile. */
+  P95("p95", 950),
   /** The 99th percentile. */
   P99("p99", 990),
   /** The 99.9th percentile. */

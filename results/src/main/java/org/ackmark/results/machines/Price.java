@@ -33,7 +33,8 @@ public record Price(String text, double amount, String unit) {
    * Parses {@code host: price} lines. Empty lines and comments, which begin with #, are ignored.
    *
    * @param file where the text is from, for messages
-   * @throws ResultsException if a line is malformed, or its number can be read in two ways
+   * @throws ResultsException if a line is malformed, its number can be read in two ways, or there
+   *     is no price
    */
   public static Map<String, Price> parse(Path file, String text) {
     Map<String, Price> prices = new LinkedHashMap<>();
@@ -68,6 +69,10 @@ public record Price(String text, double amount, String unit) {
       if (prices.putIfAbsent(host, new Price(form.group(), amount, unit)) != null) {
         throw new ResultsException(file, i + 1, host + " has a price already");
       }
+    }
+    if (prices.isEmpty()) {
+      throw new ResultsException(
+          file, "holds no price; write a line for each host, as in db1: 1200.50 €");
     }
     return prices;
   }

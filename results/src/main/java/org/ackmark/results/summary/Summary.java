@@ -166,6 +166,8 @@ public record Summary(
     List<Latency> parts = used.stream().map(Observation::latency).toList();
     return new Latency(
         medianLong(parts, Latency::p50Ns),
+        medianLong(parts, Latency::p90Ns),
+        medianLong(parts, Latency::p95Ns),
         medianLong(parts, Latency::p99Ns),
         medianLong(parts, Latency::p999Ns),
         parts.stream().map(Latency::maxNs).filter(Objects::nonNull).max(Long::compare).orElse(null),

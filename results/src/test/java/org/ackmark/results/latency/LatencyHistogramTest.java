@@ -15,12 +15,24 @@ class LatencyHistogramTest {
   private final LatencyHistogram histogram = new LatencyHistogram();
 
   @ParameterizedTest
-  @CsvSource({"P50, 20", "P99, 1000", "P999, 10000"})
+  @CsvSource({"P50, 20", "P90, 100", "P95, 200", "P99, 1000", "P999, 10000"})
   void shouldOmitAQuantileThatFewerThanTenValuesExceed(Quantile quantile, long least) {
     histogram.record(1_000, least - 1);
     assertFalse(histogram.quantileNs(quantile).isPresent());
     histogram.record(1_000);
     assertTrue(histogram.quantileNs(quantile).isPresent());
+  }
+
+  @Test
+  void shouldNotMixUpThePercentiles() {
+    for (long ns = 1; ns <= 1_000; ns++) {
+      histogram.record(ns);
+    }
+    String skipped = "1,000 values; p99.9 needs 10,000";
+    assertEquals(new Latency(500L, 900L, 950L, 990L, null, 1_000L, skipped), histogram.latency());
+    assertEquals(
+        new Latency(1_000L, 1_800L, 1_900L, 1_980L, null, 2_000L, skipped),
+        histogram.latency().times(2));
   }
 
   @Test

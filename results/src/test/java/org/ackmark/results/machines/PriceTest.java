@@ -17,6 +17,13 @@ class PriceTest {
   }
 
   @ParameterizedTest
+  @ValueSource(strings = {"", " \n", "---\n# db1: 40 €\n"})
+  void shouldRefuseAFileWithoutAPrice(String text) {
+    String message = assertThrows(ResultsException.class, () -> read(text)).getMessage();
+    assertTrue(message.contains("prices.txt") && message.contains("holds no price"), message);
+  }
+
+  @ParameterizedTest
   @CsvSource(
       delimiter = '|',
       value = {

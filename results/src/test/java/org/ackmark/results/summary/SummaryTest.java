@@ -87,6 +87,15 @@ class SummaryTest {
   }
 
   @Test
+  void shouldHaveNoP95IfABlockIsOlderThanThatField() {
+    Latency latency = new Latency(1L, 2L, 3L, 4L, 5L, 6L, null);
+    Observation newer =
+        Samples.observation(GROUP, 1).cost(Samples.cost(9, 1)).latency(latency).ok();
+    assertEquals(latency, only(newer).latency());
+    assertNull(only(Samples.ok(GROUP, 0, 1_000, 100), newer).latency().p95Ns());
+  }
+
+  @Test
   void shouldNotTakeAPercentileFromSomeOfTheBlocksOnly() {
     Latency partial = new Latency(5L, 6L, null, 7L, "500 values; p99.9 needs 10,000");
     Summary summary =
