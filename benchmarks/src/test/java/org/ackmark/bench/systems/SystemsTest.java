@@ -185,8 +185,8 @@ class SystemsTest {
         "policy: interval | default: true    | 17:5: key 'policy' is missing",
         "os: 1s,        | os: ,              | 'os' has no value",
         "size: 4KiB     | size: 4            | 7:18: 'size' needs a unit",
-        "slo: p99<5ms   | slo: p98<5ms       | 8:19: 'slo' can't bound 'p98'; only p50, p99, p99.9,"
-            + " max are judged",
+        "slo: p99<5ms   | slo: p98<5ms       | 8:19: 'slo' can't bound 'p98'; only p50, p90, p95,"
+            + " p99, p99.9, max are judged",
         "systems:       | system:            | 1:1: unknown key 'system'; did you mean 'systems'?",
       })
   void shouldSayWhatIsWrongAndWhere(String right, String wrong, String sentence)

@@ -29,8 +29,8 @@ class TuneCommandTest {
       delimiter = '|',
       value = {
         "--slo p99<2                   | did you mean 'p99<2ms'?",
-        "--slo p97<2ms                 | --slo can't bound 'p97'; only p50, p99, p99.9, max are"
-            + " judged",
+        "--slo p97<2ms                 | --slo can't bound 'p97'; only p50, p90, p95, p99, p99.9,"
+            + " max are judged",
         "--rate -5k/s                  | --rate must not be negative, but is -5k/s; did you mean"
             + " '5k/s'?",
         "--lose nothing                | there is nothing to be met: name a bound such as --slo"
