@@ -20,6 +20,9 @@ record SharedLinks(Path prefix) {
     List<Path> taken = new ArrayList<>();
     for (Path file : files(version)) {
       Path link = prefix.resolve(version.relativize(file));
+      if (leadsToADeletedVersion(link, version.getParent())) {
+        Files.delete(link);
+      }
       if (Files.exists(link, LinkOption.NOFOLLOW_LINKS)) {
         taken.add(link);
       } else {
@@ -29,6 +32,14 @@ record SharedLinks(Path prefix) {
       }
     }
     return taken;
+  }
+
+  private static boolean leadsToADeletedVersion(Path link, Path versions) throws IOException {
+    if (!Files.isSymbolicLink(link) || Files.exists(link)) {
+      return false;
+    }
+    Path target = link.getParent().toRealPath().resolve(Files.readSymbolicLink(link));
+    return target.normalize().startsWith(versions.toRealPath());
   }
 
   /** Deletes the links that lead to the files of a version. */

@@ -27,8 +27,10 @@ final class OtherRuns {
     List<String> found = new ArrayList<>();
     holder(directory.resolve(WorkDirectory.LOCK_NAME), files)
         .ifPresent(pid -> found.add("another ackmark in this directory, process " + pid));
-    holder(Path.of(System.getProperty("java.io.tmpdir"), "jmh.lock"), files)
-        .ifPresent(pid -> found.add("JMH, process " + pid));
+    Stream.of(System.getProperty("java.io.tmpdir"), "/tmp") // other JVMs ignore TMPDIR
+        .distinct()
+        .flatMap(temporary -> holder(Path.of(temporary, "jmh.lock"), files).stream())
+        .forEach(pid -> found.add("JMH, process " + pid));
     return found;
   }
 
