@@ -21,6 +21,7 @@ import org.ackmark.wal.Variant;
  * @param also other values, as {@code name=value}, with which the same holds
  * @param policy when the log is synced
  * @param syncs number of syncs that a commit or group waits for
+ * @param timer whether a commit waits for a timer that gathers its group
  * @param damages whether a crash may damage the files beyond repair
  * @param copies replication of the data; absent if the setting is not about it
  * @param variant the equal variant of Ackmark, or the most similar one
@@ -35,6 +36,7 @@ record DurabilitySetting(
     Variant.Policy policy,
     SyncCall sync,
     int syncs,
+    boolean timer,
     LossByCrash loses,
     boolean damages,
     Copies copies,
@@ -144,7 +146,7 @@ record DurabilitySetting(
 
   /** Returns whether a commit waits for a timer before its sync begins. */
   boolean waitsForTimer() {
-    return policy == Variant.Policy.INTERVAL && waits();
+    return (timer || policy == Variant.Policy.INTERVAL) && waits();
   }
 
   /** Describes what it survives, and what worse crashes may lose. */

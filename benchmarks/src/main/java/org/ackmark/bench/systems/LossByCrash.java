@@ -31,6 +31,12 @@ record LossByCrash(String process, String os, String power) {
   private static final Pattern NUMBER =
       Pattern.compile("(?i)[-+]?[0-9.,]+(?:[a-z\u00b5]*| (?:[kmgt]?i?b|[nu\u00b5m]?s|min|h))");
 
+  private static final Pattern LETTERS = Pattern.compile("\\p{L}+");
+  private static final Pattern UNIT =
+      Pattern.compile(
+          "[kmgt]?i?b|[kmg]|[nu\u03bcm]?s|[hd]|(?:(?:nano|micro|milli|[num])?sec(?:ond)?"
+              + "|min(?:ute)?|hour|hr|day|(?:kilo|mega|giga)?byte)s?");
+
   /** Reads an amount in any letter case, and returns it in the form that this class compares. */
   static String amount(String text) {
     String typed =
@@ -40,8 +46,10 @@ record LossByCrash(String process, String os, String power) {
       case WRITEBACK, "write-back" -> WRITEBACK;
       case ALL, "everything" -> ALL;
       case LAST_COMMIT -> LAST_COMMIT;
+      case "zero", "nothing at all", "none at all", "no loss" ->
+          throw new IllegalArgumentException("can't be '" + word + "'; did you mean 'none'?");
       default -> {
-        if (isQuantity(typed) || NUMBER.matcher(typed).matches()) {
+        if (isQuantity(typed) || NUMBER.matcher(typed).matches() || hasOnlyUnits(word)) {
           yield Loss.parse(typed).isNothing() ? NONE : typed;
         }
         Quantity.requireOneReading(typed);
@@ -49,6 +57,11 @@ record LossByCrash(String process, String os, String power) {
         yield text;
       }
     };
+  }
+
+  /** Returns whether all words are names of units, as in {@code 1m30s}, which means a limit. */
+  private static boolean hasOnlyUnits(String text) {
+    return LETTERS.matcher(text).results().allMatch(word -> UNIT.matcher(word.group()).matches());
   }
 
   /** A mistyped keyword would pass for free words, which set no limit. */

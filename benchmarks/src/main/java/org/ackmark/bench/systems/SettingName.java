@@ -11,6 +11,8 @@ import org.ackmark.bench.input.UsageException;
  * Immutable.
  */
 record SettingName(List<Part> parts) {
+  /** The value that stands for any whole number above 1. */
+  private static final String ABOVE_ONE = "N (N > 1)";
 
   SettingName {
     parts = List.copyOf(parts);
@@ -26,7 +28,12 @@ record SettingName(List<Part> parts) {
     boolean matches(DurabilitySetting setting) {
       return value == null
           ? setting.names().anyMatch(name::equalsIgnoreCase)
-          : setting.valuesOf(name).anyMatch(value::equalsIgnoreCase);
+          : setting.valuesOf(name).anyMatch(this::fits);
+    }
+
+    private boolean fits(String known) {
+      return value.equalsIgnoreCase(known)
+          || (known.equals(ABOVE_ONE) && value.matches("0*(?:[2-9]|[1-9][0-9]+)"));
     }
   }
 

@@ -21,8 +21,8 @@ final class SettingReader {
 
   static final List<String> KEYS =
       List.of(
-          ("set also default policy sync syncs loses damages copies variant nearest note source"
-                  + " evidence lines")
+          ("set also default policy sync syncs timer loses damages copies variant nearest note"
+                  + " source evidence lines")
               .split(" "));
 
   private static final int MAX_SYNCS = 100;
@@ -52,6 +52,14 @@ final class SettingReader {
           "a setting needs either 'variant', for an equal variant of Ackmark, or 'nearest'");
     }
     DurabilitySetting setting = setting(fields, set, equal, line);
+    if (setting.policy() == Variant.Policy.NEVER
+        && !setting.sync().isMade()
+        && setting.loses().power().equals(LossByCrash.NONE)) {
+      throw new UsageException(
+          fields.placeOf("loses"),
+          "a setting that never syncs can't have 'power: none'; write what a power loss may take,"
+              + " such as 'writeback'");
+    }
     if (equal && !isEqual(setting, Variant.labelled(setting.variant()).orElseThrow())) {
       throw new UsageException(
           fields.placeOf("variant"),
@@ -80,6 +88,7 @@ final class SettingReader {
         fields.required("policy", Rule.constant(POLICIES)),
         fields.required("sync", Rule.choice(Arrays.asList(SyncCall.values()), SyncCall::label)),
         fields.one("syncs", Rule.count(1, MAX_SYNCS), 1),
+        fields.one("timer", Rule.trueOrFalse(), false),
         loss(fields),
         fields.one("damages", Rule.trueOrFalse(), false),
         copies(fields),

@@ -729,6 +729,7 @@ systems:
     default: true
     policy: group
     sync: fdatasync
+    timer: true
     loses: {process: none, os: none, power: none}
     copies: {n: 3, w: 2, level: synced}
     variant: group
@@ -789,6 +790,7 @@ systems:
     default: true
     policy: group
     sync: fdatasync
+    timer: true
     loses: {process: none, os: none, power: none}
     copies: {n: 2, w: 2, level: synced}
     variant: group
@@ -797,6 +799,7 @@ systems:
   - set: {managedLedgerDefaultEnsembleSize: '3', managedLedgerDefaultWriteQuorum: '3', managedLedgerDefaultAckQuorum: '2'}
     policy: group
     sync: fdatasync
+    timer: true
     loses: {process: none, os: none, power: none}
     copies: {n: 3, w: 2, level: synced}
     variant: group
@@ -1464,6 +1467,7 @@ systems:
     default: true
     policy: group
     sync: fdatasync
+    timer: true
     loses: {process: none, os: none, power: none}
     variant: group
     note: Records gather in a timed buffer; the sender waits for its sync.
@@ -1487,6 +1491,7 @@ systems:
   - set: {journal-type: MAPPED}
     policy: group
     sync: msync
+    timer: true
     loses: {process: none, os: none, power: none}
     variant: mmap-group
     note: ASYNCIO is the choice on Linux with libaio, else NIO.
@@ -1494,6 +1499,7 @@ systems:
   - set: {ha-policy: 'replication, one backup'}
     policy: group
     sync: fdatasync
+    timer: true
     loses: {process: none, os: none, power: none}
     copies: {n: 2, w: 2, level: received}
     variant: group

@@ -128,6 +128,16 @@ class DiskCheckTest {
   }
 
   @Test
+  void shouldNotTakeASyncForACommitThatWaitsForItsGroup() {
+    for (String system : List.of("artemis", "bookkeeper", "pulsar")) {
+      CheckResult fast = check(system, "p50<2ms", 0, carried(1, 0, false), FLUSHED);
+      assertEquals(Outcome.INCONCLUSIVE, fast.outcome(), system);
+      assertTrue(fast.reason().contains("timer"), fast.reason());
+    }
+    assertEquals(Outcome.MET, check("etcd", "p50<2ms", 0, carried(1, 0, false), FLUSHED).outcome());
+  }
+
+  @Test
   void shouldNotOfferASettingWhoseBinaryLogStillWaitsForASync() {
     assertEquals(
         List.of(

@@ -26,7 +26,11 @@ class LossVocabularyTest {
     String text =
         "{set: {a: b}, default: True, policy: group, sync: fsync, nearest: group, source: s, loses: {%s}}"
             .formatted(loses);
-    return SettingReader.read(YamlReader.read("a.yaml", "file", text), "").loses();
+    return read(text).loses();
+  }
+
+  private static DurabilitySetting read(String text) {
+    return SettingReader.read(YamlReader.read("a.yaml", "file", text), "");
   }
 
   private List<ListedSetting> listed(String loses) throws IOException {
@@ -50,10 +54,33 @@ class LossVocabularyTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"nothign", "no", "500", "1.000ms", "'1,5s'", "1 MB"})
+  @ValueSource(
+      strings = {
+        "nothign",
+        "no",
+        "500",
+        "1.000ms",
+        "'1,5s'",
+        "1 MB",
+        "1m30s",
+        "'1,5 seconds'",
+        "1 000 ms",
+        "zero",
+        "Nothing at all"
+      })
   void shouldNotTakeAMistakeForFreeWords(String amount) {
     UsageException e = assertThrows(UsageException.class, () -> listed(amount));
     assertTrue(e.getMessage().contains("'loses' "), e.getMessage());
+  }
+
+  @Test
+  void shouldNotLetASettingWithoutSyncsSurviveAPowerLoss() {
+    String text =
+        "{set: {a: b}, policy: never, sync: none, nearest: buffered, source: s,"
+            + " loses: {process: none, os: none, power: none}}";
+    UsageException e = assertThrows(UsageException.class, () -> read(text));
+    assertTrue(e.getMessage().contains("never syncs"), e.getMessage());
+    assertEquals("all", read(text.replace("power: none", "power: all")).loses().power());
   }
 
   @Test

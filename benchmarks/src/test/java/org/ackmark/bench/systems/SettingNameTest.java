@@ -25,6 +25,8 @@ class SettingNameTest {
           sqlite | journal_mode=delete,synchronous=1 | journal_mode = DELETE, synchronous = NORMAL
           sqlite | journal_mode=persist | journal_mode = TRUNCATE or PERSIST, synchronous = FULL
           mysql | innodb_flush_log_at_trx_commit=2 | innodb_flush_log_at_trx_commit = 2, sync_binlog = 1
+          mysql | sync_binlog=100 | innodb_flush_log_at_trx_commit = 1, sync_binlog = N (N > 1)
+          mysql | sync_binlog=2 | innodb_flush_log_at_trx_commit = 1, sync_binlog = N (N > 1)
           rocksdb | DBOptions.use_fsync=true | WriteOptions.sync = true, DBOptions.use_fsync = true
           """)
   void shouldFindTheSettingThatPeopleMean(String system, String typed, String title) {
@@ -38,6 +40,7 @@ class SettingNameTest {
       textBlock =
           """
           redis | appendfsync=alway | known are everysec, always, no; did you mean 'always'?
+          mysql | sync_binlog=2.5 | has no known value
           redis | apendfsync=always | no setting 'apendfsync'; did you mean 'appendfsync'?
           redis | appendfsync | add a value: appendfsync=everysec, appendfsync=always
           redis | appendonly=no,appendfsync=always | are not described together
