@@ -138,6 +138,13 @@ class DiskCheckTest {
   }
 
   @Test
+  void shouldNameTheMedianWhenItsBoundFails() {
+    CheckResult slow = check("postgres", "p50<10us", 0, carried(2, 0, false), FLUSHED);
+    String line = CheckText.line(slow, TableStyle.plain());
+    assertTrue(line.startsWith("NO") && line.contains("p50 of a sync 2"), line);
+  }
+
+  @Test
   void shouldNotOfferASettingWhoseBinaryLogStillWaitsForASync() {
     assertEquals(
         List.of(
