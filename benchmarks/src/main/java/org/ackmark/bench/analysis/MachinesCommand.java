@@ -21,6 +21,7 @@ import org.ackmark.results.machines.Machines;
 import org.ackmark.results.machines.MachinesReader;
 import org.ackmark.results.machines.Price;
 import org.ackmark.results.report.MachinesPage;
+import org.ackmark.results.table.DiskWords;
 import org.ackmark.results.table.MachinesTable;
 import org.ackmark.results.text.TableStyle;
 import picocli.CommandLine.Command;
@@ -101,9 +102,14 @@ final class MachinesCommand extends ResultCommand {
     runs.forEach(run -> add(run, reader));
     reader.leftOut().forEach(terminal::error);
     reader.notes().forEach(terminal::note);
-    Machines machines = Machines.of(reader.disks(), known);
+    Machines machines = Machines.of(reader.disks(), reader.pricesOfHosts(known));
     if (!machines.groups().isEmpty()) {
-      warnOfUnknownHosts(known, machines);
+      warnOfUnknownHosts(known, machines, reader);
+      if (json || format == Format.CSV || format == Format.JSON) { // the others say it themselves
+        DiskWords.differentUnits(machines)
+            .ifPresent(
+                units -> terminal.note("do not compare prices in different units: " + units));
+      }
       write(machines, format);
     }
     return reader.leftOut().isEmpty() ? ExitCode.OK : ExitCode.USAGE;
@@ -133,11 +139,12 @@ final class MachinesCommand extends ResultCommand {
     }
   }
 
-  private void warnOfUnknownHosts(Map<String, Price> known, Machines machines) {
+  private void warnOfUnknownHosts(
+      Map<String, Price> known, Machines machines, MachinesReader reader) {
     List<String> hosts =
         machines.disks().stream().map(disk -> disk.disk().host()).distinct().toList();
     known.keySet().stream()
-        .filter(host -> !hosts.contains(host))
+        .filter(host -> !hosts.contains(host) && !reader.foundHost(host))
         .forEach(host ->
             terminal.note(
                 "%s has a price for '%s', but no run is of that host; %s"

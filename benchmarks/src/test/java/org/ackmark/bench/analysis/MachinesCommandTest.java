@@ -101,6 +101,41 @@ class MachinesCommandTest {
   }
 
   @Test
+  void shouldGiveNamesakesThePriceOfTheirNameUnlessTheyHaveTheirOwn() throws IOException {
+    Path prices = Files.writeString(folder.resolve("p.txt"), "db1: 40 €\nfeb/db1: 20 €\n");
+    Files.createDirectory(folder.resolve("jan"));
+    Files.createDirectory(folder.resolve("feb"));
+    Path february = folder.resolve("feb/db1");
+    RecordedRun.at(february)
+        .with(RecordedRun.measured(null, 0).ok(), RecordedRun.measured(null, 1).ok());
+    Invocation call =
+        Invocation.of(
+            "machines",
+            run("jan/db1").toString(),
+            february.toString(),
+            "--prices",
+            prices.toString());
+    assertEquals("", call.err());
+    assertTrue(call.out().lines().anyMatch(line -> line.matches(".*jan/db1 .*40 €.*")), call::out);
+    assertTrue(call.out().lines().anyMatch(line -> line.matches(".*feb/db1 .*20 €.*")), call::out);
+  }
+
+  @Test
+  void shouldWarnOfDifferentUnitsInFormatsThatHaveNoPlaceForIt() throws IOException {
+    String mixed = Files.writeString(folder.resolve("mixed.txt"), "a: 40 €\nb: 20 $\n").toString();
+    String alike = Files.writeString(folder.resolve("alike.txt"), "a: 40 €\nb: 20 €\n").toString();
+    String a = "a=" + run("a");
+    String b = "b=" + run("b");
+    for (String format : List.of("--format=csv", "--format=json", "--json")) {
+      Invocation call = Invocation.of("machines", a, b, "--prices", mixed, format);
+      assertEquals(ExitCode.OK.code(), call.code(), call::err);
+      assertTrue(call.err().contains("prices in different units: €, $"), call::err);
+      assertEquals("", Invocation.of("machines", a, b, "--prices", alike, format).err());
+    }
+    assertEquals("", Invocation.of("machines", a, b, "--prices", mixed).err());
+  }
+
+  @Test
   void shouldNoticeAPriceOfAHostThatIsNotShown() throws IOException {
     Path prices = Files.writeString(folder.resolve("prices.txt"), "db11: 40 €\ndb2: 20 €\n");
     Invocation call =

@@ -29,6 +29,11 @@ record DiskSource(MeasuredDisk disk, String place, String home) {
     return new DiskSource(disk.withHost(end(folders) + "/" + disk.host()), place, home);
   }
 
+  /** Returns whether both hold one run, under whatever names. */
+  boolean isSameRun(DiskSource other) {
+    return disk.equals(other.disk.withHost(disk.host()));
+  }
+
   private int foldersToTell(DiskSource other) {
     int folders = 1;
     while (folders < names().size() && end(folders).equals(other.end(folders))) {

@@ -4,7 +4,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.ackmark.results.ResultsException;
@@ -69,46 +72,51 @@ public final class MachinesReader {
    */
   public void add(String label, Path path) {
     String absolute = path.toAbsolutePath().normalize().toString();
-    if (!read(path, new Place(label, path.toString(), absolute, UnaryOperator.identity(), 0))) {
-      leftOut.add(path + ": holds no run that measured costs");
-    }
-  }
-
-  /** Returns whether it has found a run, or has reported an error. */
-  private boolean read(Path path, Place place) {
+    Place place = new Place(label, path.toString(), absolute, UnaryOperator.identity(), 0);
+    int errors = leftOut.size();
     try {
-      if (!Files.isRegularFile(path)) {
-        return addAll(Contents.of(path), place);
-      }
-      if (place.depth == MAX_ARCHIVES_DEEP) {
-        throw new ResultsException(path, "lies in too many archives: unpack the outer ones first");
-      }
-      try (RunArchive archive = new RunArchive(path)) {
-        return addAll(archive.contents(), place.opened(archive));
+      List<DiskSource> found = read(path, place);
+      found.forEach(this::addUnlessCopy);
+      if (found.isEmpty() && leftOut.size() == errors) {
+        leftOut.add(path + ": holds no run that measured costs");
       }
     } catch (ResultsException e) {
-      leftOut.add(place.naming.apply(e).getMessage());
-      return true;
+      leftOut.add(e.getMessage());
     }
   }
 
-  private boolean addAll(Contents contents, Place place) {
-    boolean found = false;
+  /** Returns the runs that could be read, with their copies; throws if the path itself can't be. */
+  private List<DiskSource> read(Path path, Place place) {
+    if (!Files.isRegularFile(path)) {
+      return readAll(Contents.of(path), place);
+    }
+    if (place.depth == MAX_ARCHIVES_DEEP) {
+      throw new ResultsException(path, "lies in too many archives: unpack the outer ones first");
+    }
+    try (RunArchive archive = new RunArchive(path)) {
+      return readAll(archive.contents(), place.opened(archive));
+    }
+  }
+
+  private List<DiskSource> readAll(Contents contents, Place place) {
+    int errors = leftOut.size();
     List<String> others = new ArrayList<>(contents.others());
+    List<DiskSource> packed = new ArrayList<>();
     for (Contents.Packed archive : contents.archives()) {
-      if (read(archive.file(), place.at(archive.within()))) {
-        found = true;
-      } else {
-        others.add(archive.within());
+      int errorsBefore = leftOut.size();
+      try {
+        List<DiskSource> inner = read(archive.file(), place.at(archive.within()));
+        packed.addAll(inner);
+        if (inner.isEmpty() && leftOut.size() == errorsBefore) {
+          others.add(archive.within());
+        }
+      } catch (ResultsException e) {
+        // The user has not named this archive, and it may hold anything, such as logs.
+        notes.add("left out " + place.naming.apply(e).getMessage());
       }
     }
-    boolean alone = !found && contents.runs().size() == 1;
-    for (FoundRun run : contents.runs()) {
-      boolean ofPlace = alone && !DATE.matcher(run.name()).find();
-      found = true;
-      addRun(run, place.at(run.within()), ofPlace ? place : place.at(run.within()));
-    }
-    if (found && !others.isEmpty()) {
+    List<DiskSource> found = withRuns(packed, contents.runs(), place);
+    if ((!found.isEmpty() || leftOut.size() > errors) && !others.isEmpty()) {
       notes.add(
           "left out of %s, since no run that measured costs was found there: %s"
               .formatted(place.shown, String.join(", ", others)));
@@ -116,24 +124,54 @@ public final class MachinesReader {
     return found;
   }
 
-  private void addRun(FoundRun run, Place place, Place namedAfter) {
+  /**
+   * Returns the packed runs of a place and its unpacked ones. A run that is alone there, but for
+   * packed copies of itself, is named after the place.
+   */
+  private List<DiskSource> withRuns(List<DiskSource> packed, List<FoundRun> runs, Place place) {
+    List<DiskSource> found = new ArrayList<>(packed);
+    for (FoundRun run : runs) {
+      Place own = place.at(run.within());
+      Optional<DiskSource> source = readRun(run, own, own);
+      boolean alone =
+          runs.size() == 1
+              && source.filter(one -> packed.stream().allMatch(one::isSameRun)).isPresent();
+      if (alone && !DATE.matcher(run.name()).find()) {
+        return readRun(run, own, place).map(one -> withCopies(one, packed)).orElse(packed);
+      }
+      source.ifPresent(found::add);
+    }
+    return found;
+  }
+
+  private static List<DiskSource> withCopies(DiskSource original, List<DiskSource> copies) {
+    List<DiskSource> all = new ArrayList<>(List.of(original));
+    copies.forEach(copy -> all.add(new DiskSource(original.disk(), copy.place(), original.home())));
+    return all;
+  }
+
+  private Optional<DiskSource> readRun(FoundRun run, Place place, Place namedAfter) {
     String name = DATE.matcher(ArchiveForm.withoutEnding(namedAfter.name())).replaceFirst("");
-    MeasuredDisk disk;
     try {
-      disk = MeasuredDisk.read(run, place.label, name);
+      MeasuredDisk disk = MeasuredDisk.read(run, place.label, name);
+      String home = place.label == null && disk.host().equals(name) ? namedAfter.home() : null;
+      return Optional.of(new DiskSource(disk, place.shown, home));
     } catch (ResultsException e) {
       leftOut.add(place.naming.apply(e).getMessage());
-      return;
+      return Optional.empty();
     }
-    String home = place.label == null && disk.host().equals(name) ? namedAfter.home() : null;
+  }
+
+  private void addUnlessCopy(DiskSource source) {
     sources.stream()
-        .filter(earlier -> earlier.disk().equals(disk))
+        .filter(earlier -> earlier.disk().equals(source.disk()))
         .findFirst()
         .ifPresentOrElse(
             same ->
                 notes.add(
-                    "left out %s: it is the same run as %s".formatted(place.shown, same.place())),
-            () -> sources.add(new DiskSource(disk, place.shown, home)));
+                    "left out %s: it is the same run as %s"
+                        .formatted(source.place(), same.place())),
+            () -> sources.add(source));
   }
 
   private List<DiskSource> named() {
@@ -145,12 +183,30 @@ public final class MachinesReader {
     return named().stream().map(DiskSource::disk).toList();
   }
 
-  /** Returns one sentence for each file that could not be read. */
+  /**
+   * Returns the prices by the hosts of {@link #disks}. A host such as {@code jan/db1}, whose folder
+   * only tells it from a namesake, has the price of {@code db1} unless it has its own.
+   */
+  public Map<String, Price> pricesOfHosts(Map<String, Price> given) {
+    Map<String, Price> prices = new HashMap<>(given);
+    for (DiskSource source : sources) {
+      prices.computeIfAbsent(
+          source.apartFrom(sources).disk().host(), _ -> given.get(source.disk().host()));
+    }
+    return prices;
+  }
+
+  /** Returns whether a host had this name before it was told from its namesakes. */
+  public boolean foundHost(String name) {
+    return sources.stream().anyMatch(source -> source.disk().host().equals(name));
+  }
+
+  /** Returns one sentence for each run, and each path that was added, that could not be read. */
   public List<String> leftOut() {
     return List.copyOf(leftOut);
   }
 
-  /** Returns sentences about what is not in the table although nothing is wrong with it. */
+  /** Returns sentences about what is not in the table, but is no error. */
   public List<String> notes() {
     List<DiskSource> named = named();
     List<String> all = new ArrayList<>(notes);

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.ackmark.results.machines.Machines;
 import org.ackmark.results.machines.MeasuredDisk;
 import org.ackmark.results.machines.Price;
@@ -40,21 +41,29 @@ public final class DiskWords {
     if (machines.groups().size() > 1) {
       sentences.add("Disks that were measured in different ways are not ranked together.");
     }
-    List<String> units =
-        machines.disks().stream()
-            .map(RankedDisk::price)
-            .filter(Objects::nonNull)
-            .map(Price::unit)
-            .distinct()
-            .toList();
-    if (!units.isEmpty()) {
+    if (!units(machines).isEmpty()) {
       sentences.add(
           "Per price: commits/s at %s writers per unit of price.".formatted(MeasuredDisk.MANY));
     }
-    if (units.size() > 1) {
-      sentences.add("Do not compare them in different units: " + String.join(", ", units) + ".");
-    }
+    differentUnits(machines)
+        .ifPresent(
+            units -> sentences.add("Do not compare them in different units: " + units + "."));
     return sentences;
+  }
+
+  /** Returns the units of the prices, with commas between them; empty unless they differ. */
+  public static Optional<String> differentUnits(Machines machines) {
+    List<String> units = units(machines);
+    return units.size() > 1 ? Optional.of(String.join(", ", units)) : Optional.empty();
+  }
+
+  private static List<String> units(Machines machines) {
+    return machines.disks().stream()
+        .map(RankedDisk::price)
+        .filter(Objects::nonNull)
+        .map(Price::unit)
+        .distinct()
+        .toList();
   }
 
   private static boolean lacksPercentile(RankedDisk disk) {

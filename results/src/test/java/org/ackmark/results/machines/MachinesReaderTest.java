@@ -86,15 +86,16 @@ class MachinesReaderTest {
     reader.add(null, given);
 
     assertEquals(List.of("db1", "db2"), rows());
-    assertEquals(
-        List.of(given + "/db5.tar.zst: is packed with zstd: unpack it first, with tar -xf"),
-        reader.leftOut());
+    assertEquals(List.of(), reader.leftOut());
     assertEquals(
         List.of(
-            "left out " + unpacked + ": it is the same run as " + given + "/db1.zip/db1",
+            "left out "
+                + given
+                + "/db5.tar.zst: is packed with zstd: unpack it first, with tar -xf",
             "left out of "
                 + given
-                + ", since no run that measured costs was found there: db3, db4.zip"),
+                + ", since no run that measured costs was found there: db3, db4.zip",
+            "left out " + unpacked + ": it is the same run as " + given + "/db1.zip/db1"),
         reader.notes());
   }
 
@@ -105,9 +106,40 @@ class MachinesReaderTest {
     Path outer = zip("artifact.zip", "", inner);
     reader.add(null, outer);
     assertEquals(List.of("db1"), rows());
-    assertEquals(1, reader.leftOut().size());
-    String error = reader.leftOut().getFirst();
-    assertTrue(error.startsWith(outer + ": db2.tar.gz: "), error);
+    assertEquals(List.of(), reader.leftOut());
+    assertEquals(1, reader.notes().size());
+    String note = reader.notes().getFirst();
+    assertTrue(note.startsWith("left out " + outer + ": db2.tar.gz: "), note);
+  }
+
+  @Test
+  void shouldNameARunAfterItsFolderBesideItsOwnArchive() throws IOException {
+    Path run = run("db1/my-run", 0);
+    Path copy = zip("db1/my-run.zip", "my-run/", run);
+    reader.add(null, run.getParent());
+    assertEquals(List.of("db1"), rows());
+    assertEquals(
+        List.of("left out " + copy + "/my-run: it is the same run as " + run), reader.notes());
+  }
+
+  @Test
+  void shouldNotNameARunAfterItsFolderBesideTheArchiveOfAnother() throws IOException {
+    zip("all/db2.zip", "db2/", run("db2", 1));
+    reader.add(null, run("all/db1", 0).getParent());
+    assertEquals(List.of("db1", "db2"), rows());
+  }
+
+  @Test
+  void shouldTakeAnUnreadableArchiveForAnErrorOnlyIfItWasNamed() throws IOException {
+    Path db1 = run("db1/my-run", 0).getParent();
+    Path logs = Files.write(db1.resolve("logs.tar.zst"), new byte[] {0x28, -0x4b, 0x2f, -3});
+    String why = logs + ": is packed with zstd: unpack it first, with tar -xf";
+    reader.add(null, db1);
+    assertEquals(List.of("db1"), rows());
+    assertEquals(List.of("left out " + why), reader.notes());
+    assertEquals(List.of(), reader.leftOut());
+    reader.add(null, logs);
+    assertEquals(List.of(why), reader.leftOut());
   }
 
   @Test
@@ -117,8 +149,8 @@ class MachinesReaderTest {
       archive = zip(level + "/db.zip", "", archive.getParent());
     }
     reader.add(null, archive);
-    assertTrue(
-        reader.leftOut().getFirst().contains("too many archives"), reader.leftOut()::toString);
+    assertTrue(reader.notes().getFirst().contains("too many archives"), reader.notes()::toString);
+    assertEquals(List.of(archive + ": holds no run that measured costs"), reader.leftOut());
     reader.add(null, folder.resolve("2/db.zip"));
     assertEquals(List.of("db"), rows());
   }
