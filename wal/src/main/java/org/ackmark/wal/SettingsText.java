@@ -69,7 +69,8 @@ final class SettingsText {
       throw new IllegalArgumentException(
           "variant is missing; the variants are " + String.join(", ", Variant.labels()));
     }
-    return Variant.labelled(label).orElseThrow(() -> unknown(VARIANT, label, Variant.labels()));
+    return Variant.labelled(label.toLowerCase(Locale.ROOT))
+        .orElseThrow(() -> unknown(VARIANT, label, Variant.labels()));
   }
 
   private Preallocation preallocation(Preallocation otherwise) {
@@ -79,7 +80,7 @@ final class SettingsText {
     }
     List<Preallocation> all = List.of(Preallocation.values());
     return all.stream()
-        .filter(each -> label(each).equals(text))
+        .filter(each -> label(each).equalsIgnoreCase(text))
         .findFirst()
         .orElseThrow(
             () -> unknown("preallocation", text, all.stream().map(SettingsText::label).toList()));

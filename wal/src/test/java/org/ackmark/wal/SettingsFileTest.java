@@ -45,6 +45,13 @@ class SettingsFileTest {
   }
 
   @Test
+  void shouldNotRefuseANameForItsCapitalLetters() throws IOException {
+    WalOptions read = WalOptions.read(file("variant: ASYNC\npreallocation: Append\n"));
+    assertEquals(Variant.ASYNC, read.variant());
+    assertEquals(Preallocation.APPEND, read.preallocation());
+  }
+
+  @Test
   void shouldReadEverySettingThatItWrites() throws IOException {
     assertEquals(OTHER, WalOptions.of(OTHER.settings()));
     String text =

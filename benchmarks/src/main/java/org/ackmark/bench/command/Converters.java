@@ -72,7 +72,7 @@ final class Converters {
 
   @SuppressWarnings({"rawtypes", "unchecked"}) // the type is an enum
   private static void addConstants(CommandLine line, Class type) {
-    Rule<?> rule = Rule.constant(type).inAnyCase();
+    Rule<?> rule = Rule.constant(type);
     line.registerConverter(type, rule::read);
   }
 

@@ -27,7 +27,7 @@ public interface Rule<T> {
 
   /** Accepts {@code true} and {@code false}, in any case. */
   static Rule<Boolean> trueOrFalse() {
-    return choice(List.of(true, false), String::valueOf).inAnyCase();
+    return choice(List.of(true, false), String::valueOf);
   }
 
   /** Accepts a whole number without a unit. */
@@ -63,16 +63,17 @@ public interface Rule<T> {
     return choice(constants, Label::of);
   }
 
-  /** Accepts the label of one of the given things. */
+  /** Accepts the label of one of the given things; one without capital letters in any case. */
   static <T> Rule<T> choice(Collection<T> things, Function<T, String> label) {
     Map<String, T> byLabel = new LinkedHashMap<>();
     things.forEach(thing -> byLabel.put(label.apply(thing), thing));
     return text -> {
-      if (!byLabel.containsKey(text)) {
+      String name = byLabel.containsKey(text) ? text : text.toLowerCase(Locale.ROOT);
+      if (!byLabel.containsKey(name)) {
         throw new IllegalArgumentException(
             "can't be '" + text + "'; " + NearestName.hint(text, List.copyOf(byLabel.keySet())));
       }
-      return byLabel.get(text);
+      return byLabel.get(name);
     };
   }
 
@@ -84,17 +85,6 @@ public interface Rule<T> {
         throw new IllegalArgumentException(sentence + ", but is '" + text + "'");
       }
       return value;
-    };
-  }
-
-  /** Returns a rule that also accepts capital letters, for names that have none. */
-  default Rule<T> inAnyCase() {
-    return text -> {
-      try {
-        return read(text.toLowerCase(Locale.ROOT));
-      } catch (IllegalArgumentException e) {
-        return read(text); // its message quotes the text as it was typed
-      }
     };
   }
 

@@ -44,8 +44,6 @@ public enum CrashKind implements Label {
    */
   public static CrashKind parse(String text) {
     String name = text.strip();
-    return name.equalsIgnoreCase("os")
-        ? KERNEL
-        : Rule.constant(CrashKind.class).inAnyCase().read(name);
+    return name.equalsIgnoreCase("os") ? KERNEL : Rule.constant(CrashKind.class).read(name);
   }
 }
