@@ -1,0 +1,24 @@
+package org.ackmark.results.watch;
+
+import org.ackmark.results.Labelled;
+
+/**
+ * A sign that the program did more than was seen. Immutable.
+ *
+ * @param count how often the sign occurred
+ */
+public record BlindSpot(Cause cause, long count) {
+  /** What can't be seen. */
+  public enum Cause implements Labelled {
+    /** Stores into the files whose family is {@link FileFamily#mapped}; counts the mappings. */
+    MAPPING,
+    /** Writes and syncs through io_uring or Linux AIO; counts their queues. */
+    ASYNC_IO,
+    /** The names in renames and deletions, which Linux shows from 6.19 on; counts those calls. */
+    NAMES,
+    /** Whether a file that {@code openat2} opened has {@code O_DSYNC}; counts its writes. */
+    OPEN_FLAGS,
+    /** The unsynced data of files beyond the limit on memory; counts those files. */
+    TOO_MANY_FILES
+  }
+}

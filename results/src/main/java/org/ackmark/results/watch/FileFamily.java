@@ -1,0 +1,102 @@
+package org.ackmark.results.watch;
+
+import java.util.List;
+import org.ackmark.results.Labelled;
+import org.ackmark.results.Latency;
+
+/**
+ * One file, or files on one disk whose names differ only in numbers. Immutable.
+ *
+ * @param name the end of its path that tells it from the other families, such as {@code pg_wal/*}
+ * @param path its path, with {@code *} where its files differ; absent if they have no name
+ * @param disk the {@link WatchedDisk#name} of its file system; absent if that is not known
+ * @param direct whether most writes bypassed the page cache with {@code O_DIRECT}
+ * @param mapped whether it was mapped for writing, so that there may be more writes than were seen
+ * @param blocks what most writes found; absent if that is not known
+ * @param writes its writes, including those that are syncs too
+ * @param syncs its syncs, including the writes that sync themselves
+ * @param methods how often each method made it durable, the most frequent first; none if never
+ * @param writtenBytes the sum of all writes
+ * @param peakSyncsPerSecond the most syncs within one whole second of the watch
+ * @param concurrentSyncs the mean number of syncs in progress while there was any; 0 without syncs
+ * @param unsynced how long written data waited for a sync; absent if nothing was written
+ * @param steps its course over time, in steps of {@link WatchResult#stepNs}
+ */
+public record FileFamily(
+    String name,
+    String path,
+    Kind kind,
+    String disk,
+    boolean direct,
+    boolean mapped,
+    Blocks blocks,
+    Calls writes,
+    Calls syncs,
+    List<MethodCount> methods,
+    long writtenBytes,
+    long peakSyncsPerSecond,
+    double concurrentSyncs,
+    Unsynced unsynced,
+    List<Step> steps) {
+
+  /** What the members of a family are. */
+  public enum Kind implements Labelled {
+    FILES,
+    /** Folders, whose syncs make names durable. */
+    FOLDERS,
+    /** Whole file systems, synced by {@code sync} or {@code syncfs}. */
+    FILE_SYSTEMS,
+    /** Files or folders whose names could not be found out, of any kind and on any disk. */
+    UNNAMED
+  }
+
+  /** The state of the blocks that a write goes to. It decides what a sync must do besides. */
+  public enum Blocks implements Labelled {
+    OVERWRITTEN,
+    /** They lie within the file's size, but were never written. */
+    RESERVED,
+    /** The write makes the file longer. */
+    GROWING
+  }
+
+  /**
+   * The calls of one kind. Immutable.
+   *
+   * @param count all calls, including the failed and the unfinished ones
+   * @param failed the calls that returned an error
+   * @param totalNs the sum of their times
+   * @param p50Bytes the median of what a write wrote, or of what was written since the last sync of
+   *     the same file; absent without calls
+   * @param p99Bytes its 99th percentile; absent without calls
+   */
+  public record Calls(
+      long count, long failed, long totalNs, Latency latency, Long p50Bytes, Long p99Bytes) {}
+
+  /** How often a method was used. Immutable. */
+  public record MethodCount(SyncMethod method, long count) {}
+
+  /**
+   * The data that a loss of power could have taken. The kernel may have written it earlier by
+   * itself, which promises nothing. Immutable.
+   *
+   * @param longestNs the longest time from the end of a write to the end of the sync that covered
+   *     it, to the deletion of its file, or to the end of the watch
+   * @param stillWaiting whether that longest wait had not ended when the watch did
+   * @param leftBytes what was written and still unsynced when the watch ended
+   * @param deletedBytes what was deleted or cut off before it was synced
+   */
+  public record Unsynced(long longestNs, boolean stillWaiting, long leftBytes, long deletedBytes) {}
+
+  /**
+   * The calls that ended within one step of time. Immutable.
+   *
+   * @param slowestWriteNs 0 without writes
+   * @param slowestSyncNs 0 without syncs
+   */
+  public record Step(long syncs, long writtenBytes, long slowestWriteNs, long slowestSyncNs) {}
+
+  public FileFamily {
+    methods = List.copyOf(methods);
+    steps = List.copyOf(steps);
+  }
+}

@@ -1,0 +1,35 @@
+package org.ackmark.results.watch;
+
+import org.ackmark.results.Labelled;
+
+/**
+ * The slowest call of a moment. Immutable.
+ *
+ * @param atNs when it began, since the start of the watch
+ * @param tookNs its time, which includes any wait for a processor
+ * @param family the {@link FileFamily#name} of its file, or the file's name if it is in no family
+ * @param call the name of the system call, such as {@code fdatasync}
+ * @param bytes what it wrote, or what was written since the last sync; 0 for other calls
+ * @param duringSync whether it is a write that overlapped another thread's sync of the same file
+ * @param unfinished whether it had not returned when the watch ended
+ */
+public record SlowCall(
+    long atNs,
+    long tookNs,
+    String family,
+    Waited waited,
+    String call,
+    long bytes,
+    boolean duringSync,
+    boolean unfinished) {
+
+  /** What waited. */
+  public enum Waited implements Labelled {
+    WRITE,
+    SYNC,
+    /** A write that syncs itself; the two can't be told apart. */
+    SYNCED_WRITE,
+    /** A call such as {@code rename}, {@code unlink}, {@code ftruncate} or {@code fallocate}. */
+    OTHER
+  }
+}
