@@ -20,6 +20,7 @@
  *   crash         the losses in crash tests
  *   systems       the costs and losses of storage systems
  *   tune          the result of a tuning run
+ *   watch         how a running program wrote and synced its files
  *   answer        which log to use for each promise
  * Results of several runs or builds
  *   baseline      sets of reference runs

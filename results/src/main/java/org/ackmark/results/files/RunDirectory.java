@@ -144,7 +144,7 @@ public final class RunDirectory {
       throw new ResultsException(
           path, "no run: there is no " + RUN + " in it; name the folder in which ackmark kept one");
     }
-    return new RunDirectory(path, Redactor.none(), version(path.resolve(RUN)));
+    return new RunDirectory(path, Redactor.none(), JsonReader.version(path.resolve(RUN)));
   }
 
   /** Opens the directory of a run to resume it; rejects any schema version but the current one. */
@@ -284,23 +284,5 @@ public final class RunDirectory {
 
   private void replace(String name, String text) {
     DurableFile.replace(file(name), text.getBytes(StandardCharsets.UTF_8));
-  }
-
-  private static SchemaVersion version(Path runFile) {
-    String text = JsonReader.tree(runFile).path("schemaVersion").textValue();
-    if (text == null) {
-      throw new ResultsException(runFile, "schemaVersion is missing");
-    }
-    try {
-      SchemaVersion version = SchemaVersion.parse(text);
-      if (version.readable()) {
-        return version;
-      }
-    } catch (IllegalArgumentException e) {
-      throw new ResultsException(runFile, 0, e.getMessage(), e);
-    }
-    throw new ResultsException(
-        runFile,
-        "schemaVersion " + text + " cannot be read, only " + SchemaVersion.CURRENT.major() + ".x");
   }
 }

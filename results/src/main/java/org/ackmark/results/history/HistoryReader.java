@@ -17,10 +17,11 @@ import org.ackmark.results.RunStatus;
 import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.files.StoredRun;
 import org.ackmark.results.summary.Summary;
+import org.ackmark.results.watch.WatchResult;
 
 /**
  * Reads a folder of runs into series. Each subdirectory is either used as a run or left out with a
- * reason. Files, crash test runs and hidden directories are ignored. Not thread-safe.
+ * reason. Files, crash test runs, watches and hidden directories are ignored. Not thread-safe.
  */
 final class HistoryReader {
   private final Metric asked;
@@ -87,7 +88,8 @@ final class HistoryReader {
             entry ->
                 Files.isDirectory(entry)
                     && !entry.getFileName().toString().startsWith(".")
-                    && !StoredRun.ofCrashesOnly(entry));
+                    && !StoredRun.ofCrashesOnly(entry)
+                    && !WatchResult.isIn(entry));
     if (directories.isEmpty()) {
       throw new ResultsException(folder, "holds no run");
     }

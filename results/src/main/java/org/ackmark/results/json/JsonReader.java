@@ -49,6 +49,29 @@ public final class JsonReader {
     return new JsonReader(SchemaVersion.CURRENT).value(file, 0, text, JsonNode.class, any);
   }
 
+  /**
+   * Returns the {@code schemaVersion} that a file declares.
+   *
+   * @throws ResultsException if it has none, or one that this build can't read
+   */
+  public static SchemaVersion version(Path file) {
+    String text = tree(file).path("schemaVersion").textValue();
+    if (text == null) {
+      throw new ResultsException(file, "schemaVersion is missing");
+    }
+    try {
+      SchemaVersion version = SchemaVersion.parse(text);
+      if (version.readable()) {
+        return version;
+      }
+    } catch (IllegalArgumentException e) {
+      throw new ResultsException(file, 0, e.getMessage(), e);
+    }
+    throw new ResultsException(
+        file,
+        "schemaVersion " + text + " cannot be read, only " + SchemaVersion.CURRENT.major() + ".x");
+  }
+
   public <T> T object(Path file, Class<T> type) {
     return value(file, 0, bytes(file, MAX_BYTES), type, KnownFields.of(type));
   }

@@ -4,11 +4,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.ackmark.results.ResultsException;
 import org.ackmark.results.crash.BrokenPromise;
 import org.ackmark.results.crash.CrashResult;
 import org.ackmark.results.files.DurableFile;
 import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.files.StoredRun;
+import org.ackmark.results.watch.WatchResult;
 
 /**
  * Writes reports. The same files of a run give the same report, byte for byte, as long as its path
@@ -25,21 +27,32 @@ public final class Report {
   private Report() {}
 
   /**
-   * Writes the report of one run, or of two side by side. An existing file is replaced.
+   * Writes the report of one run, of two side by side, or of one watch. An existing file is
+   * replaced.
    *
    * @throws IllegalArgumentException if there is no run or more than two
-   * @throws org.ackmark.results.ResultsException if a directory holds no run that can be read, or
-   *     the file can't be written
+   * @throws ResultsException if a directory holds no run that can be read, a watch is one of two,
+   *     or the file can't be written
    */
   public static void write(List<Path> runs, Path file) {
     if (runs.isEmpty() || runs.size() > MAX_RUNS) {
       throw new IllegalArgumentException("runs=" + runs.size() + ", must be 1 or 2");
     }
-    String page =
-        failuresOnly(runs)
-            .map(result -> new CrashPage(result).render())
-            .orElseGet(() -> new Page(runs.stream().map(RunReader::read).toList(), file).render());
-    DurableFile.replace(file, page.getBytes(StandardCharsets.UTF_8));
+    DurableFile.replace(file, page(runs, file).getBytes(StandardCharsets.UTF_8));
+  }
+
+  private static String page(List<Path> runs, Path file) {
+    Optional<Path> watch = runs.stream().filter(WatchResult::isIn).findFirst();
+    if (watch.isEmpty()) {
+      return failuresOnly(runs)
+          .map(result -> new CrashPage(result).render())
+          .orElseGet(() -> new Page(runs.stream().map(RunReader::read).toList(), file).render());
+    }
+    if (runs.size() > 1) {
+      throw new ResultsException(
+          watch.get(), "is a watch, which can't be shown side by side; report it alone");
+    }
+    return new WatchPage(WatchResult.read(watch.get())).render();
   }
 
   /** Returns the result of a single crash run that broke a promise, and timed no commits. */

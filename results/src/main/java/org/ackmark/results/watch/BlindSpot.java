@@ -1,5 +1,6 @@
 package org.ackmark.results.watch;
 
+import org.ackmark.results.Checks;
 import org.ackmark.results.Labelled;
 
 /**
@@ -20,5 +21,9 @@ public record BlindSpot(Cause cause, long count) {
     OPEN_FLAGS,
     /** The unsynced data of files beyond the limit on memory; counts those files. */
     TOO_MANY_FILES
+  }
+
+  public BlindSpot {
+    Checks.present("cause", cause);
   }
 }

@@ -1,6 +1,7 @@
 package org.ackmark.results.watch;
 
 import java.util.List;
+import org.ackmark.results.Checks;
 import org.ackmark.results.Labelled;
 import org.ackmark.results.Latency;
 
@@ -70,10 +71,18 @@ public record FileFamily(
    * @param p99Bytes its 99th percentile; absent without calls
    */
   public record Calls(
-      long count, long failed, long totalNs, Latency latency, Long p50Bytes, Long p99Bytes) {}
+      long count, long failed, long totalNs, Latency latency, Long p50Bytes, Long p99Bytes) {
+    public Calls {
+      Checks.present("latency", latency);
+    }
+  }
 
   /** How often a method was used. Immutable. */
-  public record MethodCount(SyncMethod method, long count) {}
+  public record MethodCount(SyncMethod method, long count) {
+    public MethodCount {
+      Checks.present("method", method);
+    }
+  }
 
   /**
    * The data that a loss of power could have taken. The kernel may have written it earlier by
@@ -96,7 +105,21 @@ public record FileFamily(
   public record Step(long syncs, long writtenBytes, long slowestWriteNs, long slowestSyncNs) {}
 
   public FileFamily {
-    methods = List.copyOf(methods);
-    steps = List.copyOf(steps);
+    Checks.present("name", name);
+    Checks.present("kind", kind);
+    Checks.present("writes", writes);
+    Checks.present("syncs", syncs);
+    methods = List.copyOf(Checks.present("methods", methods));
+    steps = List.copyOf(Checks.present("steps", steps));
+  }
+
+  /** Returns whether {@link #unsynced} is present, and rests on all writes and their files. */
+  boolean unsyncedKnown() {
+    return unsynced != null && !mapped && kind != Kind.UNNAMED;
+  }
+
+  /** Returns the median of the bytes that a sync covered; null if that is not known. */
+  Long syncBytes() {
+    return mapped || kind == Kind.FOLDERS ? null : syncs.p50Bytes();
   }
 }

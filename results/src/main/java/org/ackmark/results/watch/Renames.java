@@ -1,5 +1,7 @@
 package org.ackmark.results.watch;
 
+import org.ackmark.results.Checks;
+
 /**
  * The renames from one family of names to another. Immutable.
  *
@@ -10,4 +12,9 @@ package org.ackmark.results.watch;
  * @param folderUnsynced renames whose folder was not synced until the watch ended: a loss of power
  *     may bring the old file back. Those of the last second of a running program are not counted
  */
-public record Renames(String from, String to, long count, long fileUnsynced, long folderUnsynced) {}
+public record Renames(String from, String to, long count, long fileUnsynced, long folderUnsynced) {
+  public Renames {
+    Checks.present("from", from);
+    Checks.present("to", to);
+  }
+}

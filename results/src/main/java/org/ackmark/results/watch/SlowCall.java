@@ -1,5 +1,6 @@
 package org.ackmark.results.watch;
 
+import org.ackmark.results.Checks;
 import org.ackmark.results.Labelled;
 
 /**
@@ -31,5 +32,11 @@ public record SlowCall(
     SYNCED_WRITE,
     /** A call such as {@code rename}, {@code unlink}, {@code ftruncate} or {@code fallocate}. */
     OTHER
+  }
+
+  public SlowCall {
+    Checks.present("family", family);
+    Checks.present("waited", waited);
+    Checks.present("call", call);
   }
 }

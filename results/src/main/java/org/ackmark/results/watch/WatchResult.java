@@ -1,8 +1,13 @@
 package org.ackmark.results.watch;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
+import org.ackmark.results.Checks;
 import org.ackmark.results.Labelled;
+import org.ackmark.results.json.JsonReader;
 
 /**
  * How a program wrote and synced its files while it was watched. Immutable.
@@ -48,11 +53,57 @@ public record WatchResult(
   }
 
   public WatchResult {
-    families = List.copyOf(families);
-    disks = List.copyOf(disks);
-    renames = List.copyOf(renames);
-    slowest = List.copyOf(slowest);
-    unseen = List.copyOf(unseen);
+    Checks.present("toolVersion", toolVersion);
+    Checks.present("kernel", kernel);
+    Checks.present("startedAt", startedAt);
+    Checks.present("program", program);
+    Checks.present("ending", ending);
+    Checks.atLeast(0, "watchedNs", watchedNs);
+    Checks.atLeast(1, "stepNs", stepNs);
+    families = List.copyOf(Checks.present("families", families));
+    disks = List.copyOf(Checks.present("disks", disks));
+    renames = List.copyOf(Checks.present("renames", renames));
+    slowest = List.copyOf(Checks.present("slowest", slowest));
+    unseen = List.copyOf(Checks.present("unseen", unseen));
+  }
+
+  /** Returns whether a folder holds a watch rather than a run. */
+  public static boolean isIn(Path folder) {
+    return Files.exists(folder.resolve(FILE));
+  }
+
+  /**
+   * Reads the {@link #FILE} of a folder.
+   *
+   * @throws org.ackmark.results.ResultsException if it is missing, damaged or of another major
+   *     version
+   */
+  public static WatchResult read(Path folder) {
+    Path file = folder.resolve(FILE);
+    return new JsonReader(JsonReader.version(file)).object(file, WatchResult.class);
+  }
+
+  /** Returns the disk of a family; empty if that is not known. */
+  public Optional<WatchedDisk> disk(FileFamily family) {
+    return disks.stream().filter(disk -> disk.name().equals(family.disk())).findFirst();
+  }
+
+  /** Returns whether a family is on a file system where nothing is durable. */
+  public boolean inMemory(FileFamily family) {
+    return disk(family).filter(WatchedDisk::memory).isPresent();
+  }
+
+  /** Returns the share of the watch in which the program waited for a sync on a disk. */
+  public double syncingPercent(WatchedDisk disk) {
+    return Math.min(100, 100.0 * disk.syncingNs() / Math.max(1, watchedNs));
+  }
+
+  /** Returns whether data may have been synced in a way that was not seen. */
+  boolean mayHaveMissedSyncs() {
+    return lostEvents > 0
+        || unseen.stream()
+            .map(BlindSpot::cause)
+            .anyMatch(c -> c == BlindSpot.Cause.ASYNC_IO || c == BlindSpot.Cause.OPEN_FLAGS);
   }
 
   /** Returns a count as a rate over the whole watch. */

@@ -1,5 +1,7 @@
 package org.ackmark.results.watch;
 
+import org.ackmark.results.Checks;
+
 /**
  * A file system, or a block device, that a watched program wrote to. Immutable.
  *
@@ -8,4 +10,8 @@ package org.ackmark.results.watch;
  * @param memory whether it keeps its files only in memory, so that no sync makes them durable
  * @param syncingNs the time in which the program waited for at least one sync on it
  */
-public record WatchedDisk(String name, String fileSystem, boolean memory, long syncingNs) {}
+public record WatchedDisk(String name, String fileSystem, boolean memory, long syncingNs) {
+  public WatchedDisk {
+    Checks.present("name", name);
+  }
+}

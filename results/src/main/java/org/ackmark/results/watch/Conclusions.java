@@ -1,0 +1,240 @@
+package org.ackmark.results.watch;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.ackmark.results.Quantities;
+import org.ackmark.results.watch.FileFamily.Kind;
+
+/**
+ * Says in a few sentences how a program makes its data durable. A watch sees neither what a program
+ * acknowledges nor what its files are for, so they say what a loss of power can take, and never
+ * that a promise is broken.
+ */
+public final class Conclusions {
+  /** A timer of one second fires a little less often, and the watch may miss one of its ticks. */
+  static final double NEARLY_ONE = 0.8;
+
+  private static final int MAX_SYNCED = 3;
+  private static final int MAX_NAMES = 3;
+
+  /** A family whose syncs take less than this share of the leader's does not matter for speed. */
+  private static final double MINOR = 0.05;
+
+  /** Data that waits this much longer than two syncs take has waited for a timer, not the disk. */
+  private static final long LAG_NS = 100_000_000;
+
+  /** From this rate on, a family is described by its rate even if some of its data waits. */
+  private static final double FREQUENT = 10;
+
+  private final WatchResult result;
+  private final String during;
+  private final List<String> sentences = new ArrayList<>();
+  private final Set<String> describedDisks = new HashSet<>();
+  private boolean warnedOfLoss;
+
+  private Conclusions(WatchResult result) {
+    this.result = result;
+    this.during = "in these " + WatchWords.span(result.watchedNs());
+  }
+
+  /** Returns at least one sentence, the most important first. */
+  public static List<String> of(WatchResult result) {
+    return new Conclusions(result).all();
+  }
+
+  private List<String> all() {
+    List<FileFamily> synced = onDisk(family -> !family.methods().isEmpty());
+    long leaderNs = synced.stream().mapToLong(f -> f.syncs().totalNs()).max().orElse(0);
+    synced.stream()
+        .filter(family -> family.syncs().totalNs() >= MINOR * leaderNs || lags(family))
+        .sorted(Comparator.comparing(family -> family.kind() == Kind.FOLDERS))
+        .limit(MAX_SYNCED)
+        .forEach(family -> sentences.add(synced(family, synced) + failures(family) + "."));
+    neverSynced();
+    if (warnedOfLoss && result.mayHaveMissedSyncs()) {
+      sentences.add("Some syncs may have gone unseen, so less may be at risk.");
+    }
+    inMemory();
+    if (sentences.isEmpty()) {
+      sentences.add(nothingKept());
+    }
+    return List.copyOf(sentences);
+  }
+
+  private List<FileFamily> onDisk(Predicate<FileFamily> wanted) {
+    return result.families().stream().filter(f -> !result.inMemory(f)).filter(wanted).toList();
+  }
+
+  private String synced(FileFamily family, List<FileFamily> all) {
+    double rate = result.perSecond(family.syncs().count());
+    String name = (family.kind() == Kind.FOLDERS ? "The folder " : "") + Names.shown(family.name());
+    if (lags(family) && !(rate >= FREQUENT && steady(family))) {
+      warnedOfLoss = true;
+      boolean mayBeCovered = all.stream().anyMatch(other -> mayBeLogOf(other, family));
+      return "%s %s: a loss of power can take %s of its writes%s"
+          .formatted(
+              name,
+              howOften(family),
+              longest(family),
+              mayBeCovered ? ", unless a synced log covers them" : "");
+    }
+    Long bytes = family.syncBytes();
+    String size = bytes == null || bytes == 0 ? null : Quantities.size(bytes);
+    String pace =
+        rate >= FREQUENT && family.syncs().count() > 2
+            ? name + ": " + Quantities.rate(rate) + " syncs/s" + (size == null ? "" : " of " + size)
+            : name + " " + howOften(family) + (size == null ? "" : ", " + size + " at a time");
+    String waited = lags(family) ? "; some of its data stayed unsynced for " + longest(family) : "";
+    return pace + busy(family) + waited;
+  }
+
+  private static boolean mayBeLogOf(FileFamily log, FileFamily data) {
+    return log.kind() != Kind.FOLDERS
+        && (log.syncs().count() > data.syncs().count() || !lags(log))
+        && log.syncs().count() > 2;
+  }
+
+  /** Returns whether written data was left to wait, beyond a sync in progress and its own. */
+  private static boolean lags(FileFamily family) {
+    if (!family.unsyncedKnown()) {
+      return false;
+    }
+    long slowestNs = Objects.requireNonNullElse(family.syncs().latency().maxNs(), 0L);
+    long usualNs = Objects.requireNonNullElse(family.syncs().latency().p50Ns(), slowestNs);
+    // Where writes far outnumber syncs, one slow sync must not hide that they wait for a timer.
+    boolean batched = family.writes().count() > 100 * family.syncs().count();
+    return family.unsynced().longestNs() - 2 * (batched ? usualNs : slowestNs) >= LAG_NS;
+  }
+
+  /** Returns whether its syncs are spread over the watch, unlike those of one checkpoint. */
+  private boolean steady(FileFamily family) {
+    long count = family.syncs().count();
+    return count > 2 && family.peakSyncsPerSecond() <= 3 * result.perSecond(count) + 1;
+  }
+
+  private String howOften(FileFamily family) {
+    long count = family.syncs().count();
+    double rate = result.perSecond(count);
+    if (count == 0) {
+      return "is synced only by " + family.methods().getFirst().method().call();
+    } else if (!steady(family)) {
+      return "was synced %s %s".formatted(times(count), during);
+    } else if (rate < NEARLY_ONE) {
+      return "is synced " + every(rate);
+    }
+    return "is synced " + times(Math.round(rate)) + " a second";
+  }
+
+  static String every(double perSecond) {
+    double seconds = 1 / perSecond;
+    return "every "
+        + (seconds < 3
+            ? Quantities.times(seconds) + " s"
+            : Quantities.duration(Math.round(1e9 * seconds)));
+  }
+
+  static String times(long count) {
+    return count == 1 ? "once" : count == 2 ? "twice" : Quantities.number(count) + " times";
+  }
+
+  private static String longest(FileFamily family) {
+    return (family.unsynced().stillWaiting() ? "over " : "")
+        + Quantities.time(family.unsynced().longestNs());
+  }
+
+  /** Returns how busy the family's disk is, unless an earlier sentence has said it. */
+  private String busy(FileFamily family) {
+    return result
+        .disk(family)
+        .filter(disk -> result.syncingPercent(disk) >= 1 && describedDisks.add(disk.name()))
+        .map(disk ->
+            "; %s disk is busy syncing %s of the time"
+                .formatted(
+                    describedDisks.size() == 1 ? "this" : "its",
+                    Quantities.percent(result.syncingPercent(disk))))
+        .orElse("");
+  }
+
+  private static String failures(FileFamily family) {
+    long failed = family.syncs().failed();
+    return failed == 0 ? "" : "; " + Quantities.count(failed, "sync") + " failed";
+  }
+
+  private void neverSynced() {
+    List<FileFamily> left =
+        onDisk(f -> f.methods().isEmpty() && f.unsyncedKnown() && f.unsynced().leftBytes() > 0)
+            .stream()
+            .sorted(Comparator.comparingLong(family -> -family.unsynced().leftBytes()))
+            .toList();
+    if (!left.isEmpty()) {
+      warnedOfLoss = true;
+      long bytes = left.stream().mapToLong(family -> family.unsynced().leftBytes()).sum();
+      sentences.add(
+          "%s: a loss of power can take the %s written. %s"
+              .formatted(
+                  notSynced(left),
+                  Quantities.size(bytes),
+                  left.stream().anyMatch(FileFamily::direct)
+                      ? "O_DIRECT does not help: data may stay in the device's cache."
+                      : "That is fine for a text log, and for data that a synced log covers."));
+    }
+    // Beside a durable file, an unsynced mapping is mostly shared memory, such as SQLite's -shm.
+    List<FileFamily> mapped = onDisk(family -> family.methods().isEmpty() && family.mapped());
+    if (sentences.isEmpty() && !mapped.isEmpty()) {
+      sentences.add(notSynced(mapped) + "; what was stored through a mapping can't be seen.");
+    }
+  }
+
+  private String notSynced(List<FileFamily> families) {
+    return result.mayHaveMissedSyncs()
+        ? "No sync of %s was seen %s".formatted(names(families), during)
+        : "%s %s not synced %s"
+            .formatted(names(families), families.size() == 1 ? "was" : "were", during);
+  }
+
+  private void inMemory() {
+    List<FileFamily> files =
+        result.families().stream()
+            .filter(family -> result.inMemory(family) && family.kind() == Kind.FILES)
+            .filter(family -> sentences.isEmpty() || !family.methods().isEmpty())
+            .toList();
+    if (!files.isEmpty()) {
+      sentences.add(
+          "%s %s on a file system in memory, where no sync makes data durable."
+              .formatted(names(files), files.size() == 1 ? "is" : "are"));
+    }
+  }
+
+  private String nothingKept() {
+    String program = Names.shown(result.program());
+    if (result.families().stream().anyMatch(f -> f.kind() == Kind.UNNAMED)) {
+      return "No sync was seen %s, and %s wrote to files whose names are not known."
+          .formatted(during, program);
+    } else if (result.families().stream().anyMatch(family -> family.writtenBytes() > 0)) {
+      return "No sync was seen %s; what %s wrote was deleted again.".formatted(during, program);
+    } else if (result.mayHaveMissedSyncs()) {
+      return "No write or sync of %s was seen %s, but some may have gone unseen."
+          .formatted(program, during);
+    } else if (result.families().stream().anyMatch(family -> family.writes().failed() > 0)) {
+      return "All writes of %s failed %s.".formatted(program, during);
+    }
+    return "%s wrote no file %s: watch it under load, or watch the process that does the writing."
+        .formatted(program, during);
+  }
+
+  private static String names(List<FileFamily> families) {
+    List<String> names = new ArrayList<>();
+    int named = families.size() > MAX_NAMES ? MAX_NAMES - 1 : families.size();
+    families.subList(0, named).forEach(family -> names.add(Names.shown(family.name())));
+    if (named < families.size()) {
+      names.add(Quantities.number(families.size() - named) + " more");
+    }
+    String last = names.removeLast();
+    return names.isEmpty() ? last : String.join(", ", names) + " and " + last;
+  }
+}

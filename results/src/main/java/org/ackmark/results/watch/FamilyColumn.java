@@ -1,0 +1,121 @@
+package org.ackmark.results.watch;
+
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.ackmark.results.Latency;
+import org.ackmark.results.Quantities;
+import org.ackmark.results.text.Columns;
+import org.ackmark.results.watch.FileFamily.Calls;
+
+/** A column in the table of families, for the terminal and the report. */
+public enum FamilyColumn {
+  METHOD("", "synced by"),
+  SYNCS("", "syncs/s"),
+  SYNC_BYTES("bytes", "per sync"),
+  UNSYNCED("longest", "unsynced"),
+  WRITTEN("", "written"),
+  WRITE_P50("write", "p50"),
+  WRITE_P99("write", "p99"),
+  WRITE_MAX("write", "max"),
+  SYNC_P50("sync", "p50"),
+  SYNC_P99("sync", "p99"),
+  SYNC_MAX("sync", "max");
+
+  private static final String NOTHING = "-";
+  private static final String UNKNOWN = "?";
+  private static final int MAX_METHODS = 2;
+
+  final String above;
+  final String head;
+
+  FamilyColumn(String above, String head) {
+    this.above = above;
+    this.head = head;
+  }
+
+  public String title() {
+    return Columns.name(above, head);
+  }
+
+  /** Returns the number that a family is sorted by; null if it has none. */
+  public Number value(WatchResult result, FileFamily family) {
+    return switch (this) {
+      case METHOD -> null;
+      case SYNCS -> result.perSecond(family.syncs().count());
+      case SYNC_BYTES -> family.syncBytes();
+      case UNSYNCED -> family.unsyncedKnown() ? family.unsynced().longestNs() : null;
+      case WRITTEN -> family.writtenBytes();
+      case WRITE_P50 -> time(family.writes(), Latency::p50Ns);
+      case WRITE_P99 -> time(family.writes(), Latency::p99Ns);
+      case WRITE_MAX -> time(family.writes(), Latency::maxNs);
+      case SYNC_P50 -> time(family.syncs(), Latency::p50Ns);
+      case SYNC_P99 -> time(family.syncs(), Latency::p99Ns);
+      case SYNC_MAX -> time(family.syncs(), Latency::maxNs);
+    };
+  }
+
+  /** Returns the cell of a family; {@link WatchWords#legend} explains its signs. */
+  public String text(WatchResult result, FileFamily family) {
+    Number value = value(result, family);
+    return switch (this) {
+      case METHOD -> methods(result, family);
+      case SYNCS -> syncs(result, family.syncs().count());
+      case SYNC_BYTES -> family.mapped() && family.syncs().count() > 0 ? UNKNOWN : size(value);
+      case UNSYNCED -> unsynced(result, family);
+      case WRITTEN -> written(family);
+      case WRITE_P50, WRITE_P99, WRITE_MAX -> time(value, family.writes());
+      case SYNC_P50, SYNC_P99, SYNC_MAX -> time(value, family.syncs());
+    };
+  }
+
+  private static Long time(Calls calls, Function<Latency, Long> percentile) {
+    return percentile.apply(calls.latency());
+  }
+
+  private static String time(Number ns, Calls calls) {
+    return calls.count() == 0 ? NOTHING : Quantities.time(ns);
+  }
+
+  private static String size(Number bytes) {
+    return bytes == null ? NOTHING : Quantities.size(bytes);
+  }
+
+  private static String written(FileFamily family) {
+    if (family.writtenBytes() == 0) {
+      return family.mapped() ? UNKNOWN : NOTHING;
+    }
+    return (family.mapped() ? ">" : "") + Quantities.size(family.writtenBytes());
+  }
+
+  private static String methods(WatchResult result, FileFamily family) {
+    if (family.methods().isEmpty()) {
+      return result.mayHaveMissedSyncs() ? "none seen" : "never";
+    }
+    return family.methods().stream()
+        .limit(MAX_METHODS)
+        .map(used -> used.method().call())
+        .collect(Collectors.joining(", "));
+  }
+
+  private static String syncs(WatchResult result, long count) {
+    double rate = result.perSecond(count);
+    if (count == 0) {
+      return NOTHING;
+    } else if (count == 1) {
+      return "once";
+    }
+    return rate >= Conclusions.NEARLY_ONE ? Quantities.rate(rate) : Conclusions.every(rate);
+  }
+
+  private static String unsynced(WatchResult result, FileFamily family) {
+    if (family.unsynced() == null && !family.mapped()) {
+      return NOTHING;
+    } else if (result.inMemory(family)) {
+      return "in memory";
+    } else if (!family.unsyncedKnown()) {
+      return UNKNOWN;
+    }
+    long ns = family.unsynced().longestNs();
+    return ns == 0 ? "0" : (family.unsynced().stillWaiting() ? ">" : "") + Quantities.time(ns);
+  }
+}

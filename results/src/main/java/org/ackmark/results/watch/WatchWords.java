@@ -1,0 +1,180 @@
+package org.ackmark.results.watch;
+
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.ackmark.results.Quantities;
+import org.ackmark.results.text.Phrases;
+import org.ackmark.results.watch.FileFamily.Calls;
+
+/** Words the facts of a watch, alike for the terminal and the report. Immutable. */
+public record WatchWords(WatchResult result) {
+  private static final DateTimeFormatter TIME_OF_DAY =
+      DateTimeFormatter.ofPattern("HH:mm:ss.SSS", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+  /** Returns what was watched, for how long, and why no longer. */
+  public String head() {
+    return "Watched %s (%s %s) for %s%s"
+        .formatted(
+            Names.shown(result.program()),
+            Quantities.number(result.processes()),
+            result.processes() == 1 ? "process" : "processes",
+            span(result.watchedNs()),
+            switch (result.ending()) {
+              case TIME_UP -> "";
+              case PROGRAM_ENDED -> ", until it ended";
+              case INTERRUPTED -> ", until Ctrl-C";
+            });
+  }
+
+  static String span(long ns) {
+    boolean round = ns >= 1e9 && ns % 1_000_000_000 < 50_000_000;
+    return round || ns >= 1e10 ? Quantities.duration(ns) : Quantities.time(ns);
+  }
+
+  /** Returns a warning if the kernel dropped events. */
+  public Optional<String> lostEvents() {
+    return result.lostEvents() == 0
+        ? Optional.empty()
+        : Optional.of(
+            "The kernel dropped %s: counts are too low, and data may seem unsynced for too long."
+                .formatted(Quantities.count(result.lostEvents(), "event")));
+  }
+
+  /** Returns a sentence for each family with failed calls, those with failed syncs first. */
+  public List<String> failures() {
+    return Stream.concat(
+            result.families().stream().filter(family -> family.syncs().failed() > 0),
+            result.families().stream().filter(family -> family.writes().failed() > 0))
+        .distinct()
+        .map(family ->
+            "%s: %s failed."
+                .formatted(
+                    Names.shown(family.name()),
+                    Phrases.joined(
+                        " and ", failed(family.syncs(), "sync"), failed(family.writes(), "write"))))
+        .toList();
+  }
+
+  private static String failed(Calls calls, String call) {
+    return calls.failed() == 0
+        ? null
+        : Quantities.number(calls.failed()) + " of " + Quantities.count(calls.count(), call);
+  }
+
+  /** Returns a sentence for each kind of rename that lacked a sync. */
+  public List<String> unsyncedRenames() {
+    return result.renames().stream()
+        .filter(renames -> renames.fileUnsynced() > 0 || renames.folderUnsynced() > 0)
+        .map(WatchWords::unsynced)
+        .toList();
+  }
+
+  private static String unsynced(Renames renames) {
+    String file =
+        "the file was not synced first%s, so a loss of power may leave it empty or torn"
+            .formatted(share(renames.fileUnsynced(), renames));
+    String folder =
+        "the folder was not synced afterwards%s, so a loss of power may undo the rename"
+            .formatted(share(renames.folderUnsynced(), renames));
+    return "%s to %s, %s: %s."
+        .formatted(
+            Names.shown(renames.from()),
+            Names.shown(renames.to()),
+            Conclusions.times(renames.count()),
+            Phrases.joined(
+                "; ",
+                renames.fileUnsynced() > 0 ? file : null,
+                renames.folderUnsynced() > 0 ? folder : null));
+  }
+
+  private static String share(long count, Renames renames) {
+    return count == renames.count() ? "" : " (" + Conclusions.times(count) + ")";
+  }
+
+  /** Returns when a call began, since the start of the watch. */
+  public String since(SlowCall call) {
+    return String.format(Locale.ROOT, "%.2f s", call.atNs() / 1e9);
+  }
+
+  /** Returns when a call began, in UTC. */
+  public String timeOfDay(SlowCall call) {
+    return TIME_OF_DAY.format(result.startedAt().plusNanos(call.atNs()));
+  }
+
+  public String took(SlowCall call) {
+    return (call.unfinished() ? ">" : "") + Quantities.time(call.tookNs());
+  }
+
+  /** Returns what waited in a slow call: {@code sync of pg_wal/* (fdatasync, 8 KiB)}. */
+  public String waited(SlowCall call) {
+    String name = Names.shown(call.family());
+    String system = Names.shown(call.call());
+    String what =
+        switch (call.waited()) {
+          case WRITE -> "write to " + name;
+          case SYNC -> "sync of " + name;
+          case SYNCED_WRITE -> "O_DSYNC write to " + name;
+          case OTHER -> system + " of " + name;
+        };
+    String details =
+        Phrases.joined(
+            ", ",
+            call.waited() == SlowCall.Waited.SYNC ? system : null,
+            call.bytes() > 0 ? Quantities.size(call.bytes()) : null,
+            call.duringSync() ? "during a sync" : null,
+            call.unfinished() ? "not finished" : null);
+    return details.isEmpty() ? what : what + " (" + details + ")";
+  }
+
+  /** Returns a sentence for each sign that the program did more than was seen. */
+  public List<String> unseen() {
+    return result.unseen().stream().map(this::unseen).toList();
+  }
+
+  private String unseen(BlindSpot spot) {
+    return switch (spot.cause()) {
+      case MAPPING ->
+          "Stores into %s: bytes and unsynced time are unknown%s."
+              .formatted(Quantities.count(spot.count(), "mapping"), forMapped());
+      case ASYNC_IO ->
+          "Writes and syncs through io_uring or AIO (%s): a file may be synced although none is seen."
+              .formatted(Quantities.count(spot.count(), "queue"));
+      case NAMES ->
+          "The names in %s to rename or delete: Linux shows them from 6.19 on."
+              .formatted(Quantities.count(spot.count(), "call"));
+      case OPEN_FLAGS ->
+          "Whether %s had O_DSYNC: openat2 hides its flags, so they count as unsynced."
+              .formatted(Quantities.count(spot.count(), "write"));
+      case TOO_MANY_FILES ->
+          "The unsynced data of %s, beyond the number that a watch keeps in memory."
+              .formatted(Quantities.count(spot.count(), "file"));
+    };
+  }
+
+  private String forMapped() {
+    List<String> names =
+        result.families().stream()
+            .filter(FileFamily::mapped)
+            .map(family -> Names.shown(family.name()))
+            .toList();
+    return names.isEmpty() ? "" : " for " + Phrases.first(3, ", ", names);
+  }
+
+  /** Explains the signs in the cells of these families; empty if they have none. */
+  public String legend(List<FileFamily> families) {
+    List<String> cells = new ArrayList<>();
+    for (FamilyColumn column : FamilyColumn.values()) {
+      families.forEach(family -> cells.add(column.text(result, family)));
+    }
+    return Phrases.joined(
+        "; ",
+        cells.contains("never") ? "never: not while watched" : null,
+        cells.contains("?") ? "?: can't be seen" : null,
+        cells.contains(Quantities.NONE) ? Quantities.NONE + ": too few calls" : null);
+  }
+}
