@@ -1,0 +1,204 @@
+package org.ackmark.bench.profile;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
+import org.ackmark.results.Quantities;
+import org.ackmark.results.text.Phrases;
+import org.ackmark.results.watch.BlindSpot;
+import org.ackmark.results.watch.FileFamily;
+import org.ackmark.results.watch.FileFamily.Blocks;
+import org.ackmark.results.watch.FileFamily.Kind;
+import org.ackmark.results.watch.SyncMethod;
+import org.ackmark.results.watch.WatchResult;
+
+/**
+ * Reduces a watch to a workload: the family with the most syncs, which is taken for the log, and
+ * the families that matter on its disk. Pure.
+ */
+final class WatchSummary {
+  private static final int MAX_ENTRIES = 6;
+  private static final int MAX_NAMES = 3;
+
+  /** A family matters from this share of the time in syncs, or of the written bytes. */
+  private static final double MIN_SHARE = 0.01;
+
+  /** Syncs that overlap for a smaller share of their time count as one after another. */
+  private static final double OVERLAP = 0.05;
+
+  private static final long PAGE_BYTES = 4096;
+
+  private static final Comparator<FileFamily> BUSIEST_FIRST =
+      Comparator.comparingLong((FileFamily family) -> family.syncs().count())
+          .thenComparingLong(FileFamily::writtenBytes)
+          .reversed();
+
+  private final WatchResult watched;
+  private final List<FileFamily> active; // written or synced, and not in memory
+
+  WatchSummary(WatchResult watched) {
+    this.watched = watched;
+    this.active =
+        watched.families().stream()
+            .filter(family -> family.syncs().count() > 0 || family.writtenBytes() > 0)
+            .filter(family -> !inMemory(family))
+            .sorted(BUSIEST_FIRST)
+            .toList();
+  }
+
+  private boolean inMemory(FileFamily family) {
+    return watched.disks().stream().anyMatch(d -> d.memory() && d.name().equals(family.disk()));
+  }
+
+  Optional<WatchedWorkload> workload() {
+    return active.stream().filter(WatchSummary::hasContent).findFirst().map(this::around);
+  }
+
+  private static boolean hasContent(FileFamily family) {
+    return family.kind() == Kind.FILES && (family.writtenBytes() > 0 || isMapping(family));
+  }
+
+  /** Stores into a mapping are not seen, so such a family seems to sync nothing. */
+  private static boolean isMapping(FileFamily family) {
+    return family.writtenBytes() == 0 && (family.mapped() || method(family) == SyncMethod.MSYNC);
+  }
+
+  private WatchedWorkload around(FileFamily log) {
+    List<FileFamily> kept =
+        active.stream()
+            .filter(family -> hasContent(family) && Objects.equals(family.disk(), log.disk()))
+            .filter(family -> family.equals(log) || matters(List.of(family)))
+            .limit(MAX_ENTRIES)
+            .toList();
+    return new WatchedWorkload(
+        named(watched.program()),
+        syncsOneAtATime(log.disk(), kept),
+        kept.stream().map(this::entry).toList(),
+        leftOut(log, kept));
+  }
+
+  private boolean matters(List<FileFamily> families) {
+    return Math.max(syncShare(families), share(families, FileFamily::writtenBytes)) >= MIN_SHARE;
+  }
+
+  private double syncShare(List<FileFamily> families) {
+    return share(families, family -> family.syncs().totalNs());
+  }
+
+  private double share(List<FileFamily> families, ToLongFunction<FileFamily> amount) {
+    return (double) families.stream().mapToLong(amount).sum()
+        / Math.max(1, active.stream().mapToLong(amount).sum());
+  }
+
+  private boolean syncsOneAtATime(String disk, List<FileFamily> kept) {
+    long sumNs =
+        active.stream()
+            .filter(family -> Objects.equals(family.disk(), disk))
+            .mapToLong(family -> family.syncs().totalNs())
+            .sum();
+    return kept.stream().filter(family -> family.syncs().count() > 0).count() > 1
+        && kept.stream().allMatch(family -> threads(family) == 1)
+        && watched.disks().stream()
+            .anyMatch(d -> d.name().equals(disk) && d.syncingNs() >= (1 - OVERLAP) * sumNs);
+  }
+
+  /** Rounds up: with fewer threads than the program, its own disk would seem too slow for it. */
+  private static int threads(FileFamily family) {
+    return Math.clamp(
+        (long) Math.ceil(family.concurrentSyncs() - OVERLAP), 1, WatchedFiles.MAX_CONCURRENT);
+  }
+
+  private WatchedFiles entry(FileFamily family) {
+    SyncMethod sync = method(family);
+    boolean mapping = isMapping(family);
+    long writes = mapping ? family.syncs().count() : family.writes().count();
+    long bytesPerWrite =
+        mapping ? PAGE_BYTES : Math.round((double) family.writtenBytes() / Math.max(1, writes));
+    long bytesPerSync =
+        mapping ? PAGE_BYTES : Objects.requireNonNullElse(family.syncs().p50Bytes(), 0L);
+    boolean stores = mapping || sync == SyncMethod.MSYNC;
+    return new WatchedFiles(
+        named(family.name()),
+        sync,
+        family.direct() && !stores,
+        stores ? Blocks.OVERWRITTEN : Objects.requireNonNullElse(family.blocks(), Blocks.GROWING),
+        rate(writes),
+        Math.clamp(bytesPerWrite, 1, WatchedFiles.MAX_BYTES),
+        sync == null ? 0 : rate(family.syncs().count()),
+        sync == null ? 0 : Math.min(family.peakSyncsPerSecond(), WatchedFiles.MAX_PER_SECOND),
+        sync == null ? 0 : Math.min(bytesPerSync, WatchedFiles.MAX_BYTES),
+        threads(family),
+        sync == null ? null : rounded(family.syncs().latency().p50Ns()),
+        sync == null ? null : rounded(family.syncs().latency().p99Ns()));
+  }
+
+  /** Returns null without syncs. A check must not sync the files of others, as syncfs does. */
+  private static SyncMethod method(FileFamily family) {
+    if (family.syncs().count() == 0 || family.methods().isEmpty()) {
+      return null;
+    }
+    SyncMethod usual = family.methods().getFirst().method();
+    return WorkloadFileReader.METHODS.contains(usual) ? usual : SyncMethod.FSYNC;
+  }
+
+  private double rate(long count) {
+    double exact = watched.perSecond(count);
+    double shown = exact < 100 ? Math.rint(100 * exact) / 100 : Math.rint(exact);
+    return Math.clamp(shown, WatchedFiles.MIN_PER_SECOND, WatchedFiles.MAX_PER_SECOND);
+  }
+
+  private static Long rounded(Long ns) {
+    return ns == null || ns < 10_000 ? ns : Long.valueOf(Math.round(ns / 1e3) * 1_000);
+  }
+
+  private static String named(String name) {
+    return name == null || name.isBlank() ? "unnamed" : name;
+  }
+
+  private List<String> leftOut(FileFamily log, List<FileFamily> kept) {
+    List<FileFamily> rest = active.stream().filter(family -> !kept.contains(family)).toList();
+    Predicate<FileFamily> files = family -> family.kind() == Kind.FILES;
+    Predicate<FileFamily> beside = family -> Objects.equals(family.disk(), log.disk());
+    List<String> phrases = new ArrayList<>();
+    part("syncs of folders", rest, f -> f.kind() == Kind.FOLDERS).ifPresent(phrases::add);
+    part("syncs of file systems", rest, f -> f.kind() == Kind.FILE_SYSTEMS).ifPresent(phrases::add);
+    part("files of unknown name", rest, f -> f.kind() == Kind.UNNAMED).ifPresent(phrases::add);
+    List<FileFamily> elsewhere = rest.stream().filter(files.and(beside.negate())).toList();
+    part(names(elsewhere) + " on another disk", elsewhere, files).ifPresent(phrases::add);
+    part("other files", rest, files.and(beside)).ifPresent(phrases::add);
+    List<FileFamily> mapped = kept.stream().filter(f -> f.mapped() || isMapping(f)).toList();
+    if (!mapped.isEmpty()) {
+      phrases.add("stores into the mapping of " + names(mapped) + ", whose size can't be seen");
+    }
+    if (watched.unseen().stream().anyMatch(spot -> spot.cause() == BlindSpot.Cause.ASYNC_IO)) {
+      phrases.add("writes and syncs through io_uring or AIO");
+    }
+    if (watched.lostEvents() > 0) {
+      phrases.add(Quantities.count(watched.lostEvents(), "lost event") + ", so rates are too low");
+    }
+    return phrases;
+  }
+
+  private static String names(List<FileFamily> families) {
+    return Phrases.first(MAX_NAMES, ", ", families.stream().map(FileFamily::name).toList());
+  }
+
+  private Optional<String> part(String what, List<FileFamily> rest, Predicate<FileFamily> member) {
+    List<FileFamily> part = rest.stream().filter(member).toList();
+    if (!matters(part)) {
+      return Optional.empty();
+    }
+    double ofSyncs = syncShare(part);
+    double ofBytes = share(part, FileFamily::writtenBytes);
+    return Optional.of(
+        "%s (%s of the %s)"
+            .formatted(
+                what,
+                Quantities.percent(100 * Math.max(ofSyncs, ofBytes)),
+                ofSyncs >= ofBytes ? "time in syncs" : "bytes"));
+  }
+}

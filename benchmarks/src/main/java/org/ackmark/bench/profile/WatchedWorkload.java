@@ -1,0 +1,53 @@
+package org.ackmark.bench.profile;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.ackmark.results.watch.WatchResult;
+
+/**
+ * The file {@code workload.yaml}: what a program does to one disk. {@code watch} writes it, and
+ * {@code check}, {@code load} and {@code tune} read it. Immutable.
+ *
+ * @param oneSyncAtATime whether the syncs of all entries wait for each other, as in one thread
+ * @param files at least one entry; the first is the program's log
+ * @param leftOut what the program also did, in phrases
+ */
+public record WatchedWorkload(
+    String program, boolean oneSyncAtATime, List<WatchedFiles> files, List<String> leftOut) {
+  public static final String FILE = "workload.yaml";
+
+  static final int VERSION = 1;
+
+  public WatchedWorkload {
+    files = List.copyOf(files);
+    leftOut = List.copyOf(leftOut);
+    if (files.isEmpty()) {
+      throw new IllegalArgumentException("files=" + files);
+    }
+  }
+
+  /** Returns what a watch saw; empty if no named file on a real disk was written or synced. */
+  public static Optional<WatchedWorkload> of(WatchResult watched) {
+    return new WatchSummary(watched).workload();
+  }
+
+  /**
+   * Reads a file. Blocks while it reads.
+   *
+   * @throws org.ackmark.bench.input.UsageException if it is missing or wrong; names the place
+   */
+  public static WatchedWorkload read(Path file) {
+    return WorkloadFileReader.read(file);
+  }
+
+  /** Returns the content of the file, which {@link #read} takes. */
+  public String text() {
+    return WorkloadFileText.of(this);
+  }
+
+  /** Returns the first entry. */
+  public WatchedFiles log() {
+    return files.getFirst();
+  }
+}

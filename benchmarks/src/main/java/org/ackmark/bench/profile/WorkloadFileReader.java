@@ -1,0 +1,150 @@
+package org.ackmark.bench.profile;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.ackmark.bench.input.Fields;
+import org.ackmark.bench.input.Quantity;
+import org.ackmark.bench.input.Rule;
+import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.input.YamlNode;
+import org.ackmark.bench.input.YamlNode.Mapping;
+import org.ackmark.bench.input.YamlReader;
+import org.ackmark.results.watch.FileFamily.Blocks;
+import org.ackmark.results.watch.SyncMethod;
+
+/** Reads a {@link WatchedWorkload} strictly; each error names its place. */
+final class WorkloadFileReader {
+  static final String NEVER = "never";
+
+  static final List<SyncMethod> METHODS =
+      List.of(SyncMethod.FSYNC, SyncMethod.FDATASYNC, SyncMethod.DSYNC, SyncMethod.MSYNC);
+
+  static final List<String> KEYS =
+      List.of("version", "program", "oneSyncAtATime", "files", "leftOut");
+
+  private static final List<String> SYNC_KEYS =
+      List.of(
+          "syncRate",
+          "peakSyncRate",
+          "bytesPerSync",
+          "concurrentSyncs",
+          "watchedP50",
+          "watchedP99");
+
+  static final List<String> ENTRY_KEYS =
+      Stream.concat(
+              Stream.of("name", "sync", "direct", "blocks", "writeRate", "bytesPerWrite"),
+              SYNC_KEYS.stream())
+          .toList();
+
+  private static final int MAX_ENTRIES = 16;
+
+  private static final Rule<Optional<SyncMethod>> SYNC =
+      Rule.choice(
+          Stream.concat(METHODS.stream().map(Optional::of), Stream.of(Optional.<SyncMethod>empty()))
+              .toList(),
+          method -> method.map(SyncMethod::label).orElse(NEVER));
+
+  private static final Rule<Double> RATE =
+      ((Rule<Double>) WorkloadFileReader::perSecond)
+          .demanding(
+              rate -> rate >= WatchedFiles.MIN_PER_SECOND && rate <= WatchedFiles.MAX_PER_SECOND,
+              "must be from 0.01/s to 10M/s");
+
+  private static final String MAX_BYTES = Quantity.ofBytes(WatchedFiles.MAX_BYTES);
+  private static final Rule<Long> TIME = Rule.between("0ns", "24h");
+
+  private WorkloadFileReader() {}
+
+  static WatchedWorkload read(Path file) {
+    Mapping root = YamlReader.read(file, "workload file");
+    // The version comes first: a later one may have keys that this one doesn't know.
+    new Fields(root)
+        .required(
+            "version",
+            Rule.text()
+                .demanding(
+                    Integer.toString(WatchedWorkload.VERSION)::equals,
+                    "must be " + WatchedWorkload.VERSION + " for this release of Ackmark"));
+    Fields fields = new Fields(root, KEYS);
+    List<YamlNode> items = Fields.items("files", fields.requiredNode("files"));
+    if (items.size() > MAX_ENTRIES) {
+      throw new UsageException(
+          items.get(MAX_ENTRIES).place(), "'files' has more than " + MAX_ENTRIES + " entries");
+    }
+    boolean oneAtATime = fields.one("oneSyncAtATime", Rule.trueOrFalse(), false);
+    return new WatchedWorkload(
+        fields.one("program", Rule.text(), "the workload"),
+        oneAtATime,
+        items.stream()
+            .map(item -> new Fields(item.mapping("an entry of 'files'"), ENTRY_KEYS))
+            .map(entry -> entry(entry, oneAtATime))
+            .toList(),
+        fields.many("leftOut", Rule.text(), List.of()));
+  }
+
+  private static WatchedFiles entry(Fields fields, boolean oneAtATime) {
+    String name = fields.required("name", Rule.text());
+    SyncMethod sync = fields.required("sync", SYNC).orElse(null);
+    boolean mapped = sync == SyncMethod.MSYNC;
+    boolean direct =
+        fields.one(
+            "direct",
+            Rule.trueOrFalse().demanding(is -> !(is && mapped), "must be false with msync"),
+            false);
+    Blocks blocks =
+        fields.one(
+            "blocks",
+            Rule.constant(Blocks.class)
+                .demanding(
+                    are -> !mapped || are == Blocks.OVERWRITTEN, "must be overwritten with msync"),
+            Blocks.OVERWRITTEN);
+    Rule<Long> writeBytes = Rule.between("1B", MAX_BYTES);
+    if (sync == null) {
+      requireNoSyncKeys(fields);
+      double writes = fields.required("writeRate", RATE);
+      long bytes = fields.required("bytesPerWrite", writeBytes);
+      return new WatchedFiles(name, null, direct, blocks, writes, bytes, 0, 0, 0, 1, null, null);
+    }
+    double syncs = fields.required("syncRate", RATE);
+    long bytesPerSync = fields.required("bytesPerSync", Rule.between("0B", MAX_BYTES));
+    double writes = fields.one("writeRate", RATE, syncs);
+    long evenBytes =
+        Math.clamp(Math.round(bytesPerSync * syncs / writes), 1, WatchedFiles.MAX_BYTES);
+    Rule<Integer> threads =
+        Rule.count(1, WatchedFiles.MAX_CONCURRENT)
+            .demanding(count -> count == 1 || !oneAtATime, "must be 1 with 'oneSyncAtATime'");
+    return new WatchedFiles(
+        name,
+        sync,
+        direct,
+        blocks,
+        writes,
+        fields.one("bytesPerWrite", writeBytes, evenBytes),
+        syncs,
+        fields.one("peakSyncRate", RATE, 0.0),
+        bytesPerSync,
+        fields.one("concurrentSyncs", threads, 1),
+        fields.one("watchedP50", TIME, null),
+        fields.one("watchedP99", TIME, null));
+  }
+
+  private static void requireNoSyncKeys(Fields fields) {
+    for (String key : SYNC_KEYS) {
+      if (fields.given().contains(key)) {
+        throw new UsageException(
+            fields.placeOf(key), "'" + key + "' has no meaning with 'sync: " + NEVER + "'");
+      }
+    }
+  }
+
+  /** Unlike the rate of a load, this one may have a fraction: a sync every two seconds is 0.5/s. */
+  private static double perSecond(String text) {
+    Quantity.requireOneReading(text);
+    return text.matches("[0-9]{1,9}\\.[0-9]{1,9} ?/s")
+        ? Double.parseDouble(text.substring(0, text.indexOf('/')))
+        : Quantity.perSecond(text);
+  }
+}

@@ -1,0 +1,90 @@
+package org.ackmark.bench.profile;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import org.ackmark.bench.input.Quantity;
+import org.ackmark.results.Quantities;
+
+/** Writes a {@link WatchedWorkload} as YAML. Pure. */
+final class WorkloadFileText {
+  private final List<String> lines = new ArrayList<>();
+
+  private WorkloadFileText() {}
+
+  static String of(WatchedWorkload workload) {
+    return new WorkloadFileText().all(workload);
+  }
+
+  private String all(WatchedWorkload workload) {
+    lines.add("# What a program does to one disk. Can another disk carry it?");
+    lines.add("#   ackmark check --workload " + WatchedWorkload.FILE);
+    lines.add("version: " + WatchedWorkload.VERSION);
+    lines.add("program: " + quoted(workload.program()));
+    if (workload.oneSyncAtATime()) {
+      commented("oneSyncAtATime: true", "the syncs of these files wait for each other");
+    }
+    commented("files:", "the first is the log, which load and tune take");
+    workload.files().forEach(this::entry);
+    if (!workload.leftOut().isEmpty()) {
+      commented("leftOut:", "what the program did besides");
+      workload.leftOut().forEach(phrase -> lines.add("  - " + quoted(phrase)));
+    }
+    return String.join("\n", lines) + "\n";
+  }
+
+  private void entry(WatchedFiles files) {
+    lines.add("  - name: " + quoted(files.name()));
+    key("sync", files.sync() == null ? WorkloadFileReader.NEVER : files.sync().label());
+    commented("    direct: " + files.direct(), "O_DIRECT");
+    commented("    blocks: " + files.blocks().label(), "overwritten, reserved or growing");
+    key("writeRate", rate(files.writesPerSecond()));
+    commented(
+        "    bytesPerWrite: " + Quantity.ofBytes(files.bytesPerWrite()),
+        "the mean; together " + Quantities.size(Math.round(files.bytesPerSecond())) + "/s");
+    if (files.sync() == null) {
+      return;
+    }
+    key("syncRate", rate(files.syncsPerSecond()));
+    if (files.peakSyncsPerSecond() > 0) {
+      commented("    peakSyncRate: " + rate(files.peakSyncsPerSecond()), "in the busiest second");
+    }
+    commented("    bytesPerSync: " + Quantity.ofBytes(files.bytesPerSync()), "the median");
+    key("concurrentSyncs", Integer.toString(files.concurrentSyncs()));
+    if (files.watchedP50Ns() != null) {
+      commented(
+          "    watchedP50: " + Quantity.ofNs(files.watchedP50Ns()), "of a sync, for comparison");
+    }
+    if (files.watchedP99Ns() != null) {
+      key("watchedP99", Quantity.ofNs(files.watchedP99Ns()));
+    }
+  }
+
+  private void key(String key, String value) {
+    lines.add("    " + key + ": " + value);
+  }
+
+  private void commented(String line, String comment) {
+    lines.add(String.format("%-29s # %s", line, comment));
+  }
+
+  /** Two decimals at most: a third would make the point look like a mark of thousands. */
+  private static String rate(double perSecond) {
+    return Quantities.plain(Math.rint(100 * perSecond) / 100) + "/s";
+  }
+
+  /** Escapes all but printable ASCII, letters and digits, so no name can end its line or value. */
+  private static String quoted(String text) {
+    StringBuilder quoted = new StringBuilder("\"");
+    for (int point : text.codePoints().toArray()) {
+      if (point == '"' || point == '\\') {
+        quoted.append('\\').appendCodePoint(point);
+      } else if ((point >= ' ' && point <= '~') || Character.isLetterOrDigit(point)) {
+        quoted.appendCodePoint(point);
+      } else {
+        quoted.append(String.format(Locale.ROOT, point > 0xffff ? "\\U%08x" : "\\u%04x", point));
+      }
+    }
+    return quoted.append('"').toString();
+  }
+}
