@@ -114,9 +114,9 @@ final class WatchPage {
             .add(List.copyOf(byDisk.values()));
     String reading =
         "A * stands for the part in which names differ. Bytes per sync are a median. Data is"
-            + " unsynced from the end of its write to the end of the sync that covers it; > means"
-            + " at least.";
-    return Html.section("files", "All files", "How each is made durable, and how long that takes")
+            + " unsynced from the end of its write to the end of the sync that covers it. The"
+            + " sign >\u00a0means at least.";
+    return Html.section("files", "All files", "How each is made durable")
         .add(Html.scrolling("Table of files", table))
         .add(
             Element.of("div", "asides")

@@ -24,7 +24,7 @@ final class WatchTimeline {
   private static final double LEFT = 62;
   private static final double RIGHT = 14;
   private static final double TITLE = 22;
-  private static final double LABEL = 26;
+  private static final double LABEL = 32;
   private static final double RATE_HEIGHT = 44;
   private static final double STROKE_HEIGHT = 14;
   private static final double TIME_HEIGHT = 110;
@@ -191,7 +191,7 @@ final class WatchTimeline {
     Frame lane = place.between(moments.isEmpty() ? 0 : 3 * BADGE, 0);
     canvas.strip(AXIS);
     canvas.axisLeft(lane, scale, Quantities::exactTime);
-    canvas.axisBelow(lane, seconds, tick -> Quantities.exactTime(tick * 1e9), "");
+    canvas.axisBelow(lane, seconds, tick -> tick == 0 ? "0" : Quantities.exactTime(tick * 1e9), "");
     double left = lane.left();
     List<Series> all =
         List.of(
@@ -240,6 +240,7 @@ final class WatchTimeline {
       double end = ends.get(i);
       canvas.path("leader c5", Outline.from(places.get(i), top).to(end, lane.top()).to(end, y));
       canvas.line("line c5", lane.x(seconds, call.atNs() / 1e9), y, end, y);
+      canvas.circle("ringed", end, y, 5);
       canvas
           .circle("moment", places.get(i), top, BADGE)
           .tooltip(

@@ -57,7 +57,12 @@ public final class Conclusions {
         .forEach(family -> sentences.add(synced(family, synced) + failures(family) + "."));
     neverSynced();
     if (warnedOfLoss && result.mayHaveMissedSyncs()) {
-      sentences.add("Some syncs may have gone unseen, so less may be at risk.");
+      long unnamed = result.unnamedSyncs();
+      String doubt =
+          unnamed == 0
+              ? "some syncs may have gone unseen"
+              : "the file of " + Quantities.count(unnamed, "sync") + " is not known";
+      sentences.add("Less may be at risk: " + doubt + ".");
     }
     inMemory();
     if (sentences.isEmpty()) {

@@ -101,9 +101,18 @@ public record WatchResult(
   /** Returns whether data may have been synced in a way that was not seen. */
   boolean mayHaveMissedSyncs() {
     return lostEvents > 0
+        || unnamedSyncs() > 0
         || unseen.stream()
             .map(BlindSpot::cause)
             .anyMatch(c -> c == BlindSpot.Cause.ASYNC_IO || c == BlindSpot.Cause.OPEN_FLAGS);
+  }
+
+  /** Returns the number of syncs that may have been those of any family. */
+  long unnamedSyncs() {
+    return families.stream()
+        .filter(family -> family.kind() == FileFamily.Kind.UNNAMED)
+        .mapToLong(family -> family.syncs().count())
+        .sum();
   }
 
   /** Returns a count as a rate over the whole watch. */

@@ -18,6 +18,7 @@ public final class WatchText {
   private static final int MAX_ITEMS = 5;
   private static final int INDENT = 2;
   private static final int MIN_NAME_WIDTH = 8;
+  private static final char GLUE = '\u00a0';
 
   private static final Set<FamilyColumn> HABITS =
       EnumSet.range(FamilyColumn.METHOD, FamilyColumn.UNSYNCED);
@@ -54,7 +55,15 @@ public final class WatchText {
   }
 
   private void paragraph(String text, UnaryOperator<String> look) {
-    style.wrapped(text, INDENT).forEach(line -> lines.add(look.apply(line)));
+    Wrapping.lines(unbroken(text), style.width(), INDENT)
+        .forEach(line -> lines.add(look.apply(line.replace(GLUE, ' '))));
+  }
+
+  /** Keeps each number on one line with its unit. */
+  private String unbroken(String text) {
+    return style
+        .printable(text)
+        .replaceAll("(?<=\\d) (?=([nµum]?s|min|B|[KMG]iB|%)(?!\\w))", "" + GLUE);
   }
 
   private void families() {

@@ -96,6 +96,16 @@ class HistoryTest {
   }
 
   @Test
+  void shouldNotListAWatchAsADamagedRun() throws IOException {
+    runs.night(0, 40_000);
+    Path watch = Files.createDirectory(folder.resolve("watch"));
+    assertEquals(1, History.read(folder, null).leftOut().size());
+
+    Files.writeString(watch.resolve("watch.json"), "{}");
+    assertEquals(List.of(), History.read(folder, null).leftOut());
+  }
+
+  @Test
   void shouldTakeTheMedianOfTheBlocks() {
     runs.night(0, 40_000);
 

@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 import org.ackmark.results.ResultsException;
 import org.ackmark.results.SchemaVersion;
 import org.ackmark.results.json.JsonText;
+import org.ackmark.results.json.Redactor;
 import org.ackmark.results.watch.SampleWatch;
 import org.ackmark.results.watch.WatchResult;
 import org.junit.jupiter.api.Test;
@@ -41,6 +42,14 @@ class WatchReportTest {
   @Test
   void shouldReadWhatWasWritten() throws IOException {
     assertEquals(SampleWatch.postgres().result(), WatchResult.read(stored(JSON)));
+  }
+
+  @Test
+  void shouldStayReadableOnAMachineThatIsNamedLikeALabel() throws IOException {
+    Redactor redactor = Redactor.standard().hidingName("sync", "host").hidingName("names", "user");
+    WatchResult result = SampleWatch.postgres().result();
+    assertEquals(
+        result.slowest(), WatchResult.read(stored(JsonText.pretty(result, redactor))).slowest());
   }
 
   @Test

@@ -116,6 +116,14 @@ class ConclusionsTest {
   }
 
   @Test
+  void shouldNotSayNeverSyncedIfTheFileOfASyncIsNotKnown() {
+    SampleWatch postgres = SampleWatch.postgres();
+    postgres.add("(unnamed)", 0, 12, 0).kind = Kind.UNNAMED;
+    assertFalse(said(postgres).contains("were not synced"), said(postgres));
+    assertTrue(said(postgres).endsWith("the file of 12 syncs is not known."), said(postgres));
+  }
+
+  @Test
   void shouldNotPassOverFailedSyncs() {
     watch.add("wal", 600, 600, MS).failedSyncs = 2;
     assertEquals("wal: 20.0 syncs/s of 8 KiB; 2 syncs failed.", said(watch));
