@@ -27,6 +27,7 @@ import org.ackmark.bench.run.JmhCommand;
 import org.ackmark.bench.run.RunCommand;
 import org.ackmark.bench.systems.SystemsCommands;
 import org.ackmark.bench.tune.TuneCommand;
+import org.ackmark.bench.watch.WatchCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.Mixin;
@@ -44,6 +45,7 @@ import picocli.CommandLine.Option;
       ProbeCommand.class,
       CalibrateCommand.class,
       QuorumCommand.class,
+      WatchCommand.class,
       DumpCommand.class,
       PackageCommand.class,
       JmhCommand.class

@@ -20,7 +20,7 @@ final class CommandList implements IModelTransformer, IHelpSectionRenderer {
       List.of(
           new Task("Start here", List.of("run", "tune", "crash")),
           new Task("Measure more", List.of("load", "probe", "quorum", "doctor")),
-          new Task("Judge other systems", List.of("explain", "check", "systems")),
+          new Task("Judge other systems", List.of("explain", "watch", "check", "systems")),
           new Task(
               "Find regressions", List.of("compare", "gate", "calibrate", "baseline", "history")),
           new Task("Share results", List.of("report", "export", "machines")));

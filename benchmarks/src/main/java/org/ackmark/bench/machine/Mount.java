@@ -32,6 +32,11 @@ public record Mount(
     return MountTable.read(files).mounts();
   }
 
+  /** Returns the mounts in the {@code mountinfo} of any process; none if it has ended. */
+  public static List<Mount> in(Path mountinfo) {
+    return MountTable.read(mountinfo).mounts();
+  }
+
   /** Returns whether its files are only in memory. */
   public boolean memory() {
     return MEMORY.contains(type);

@@ -14,10 +14,12 @@ record MountTable(List<Mount> mounts) {
   private static final Pattern OCTAL = Pattern.compile("\\\\([0-7]{3})");
 
   static MountTable read(KernelFiles files) {
+    return read(files.proc().resolve("self/mountinfo"));
+  }
+
+  static MountTable read(Path mountinfo) {
     return new MountTable(
-        KernelFiles.lines(files.proc().resolve("self/mountinfo")).stream()
-            .flatMap(line -> parse(line).stream())
-            .toList());
+        KernelFiles.lines(mountinfo).stream().flatMap(line -> parse(line).stream()).toList());
   }
 
   /**

@@ -18,9 +18,20 @@ public final class Interruption implements AutoCloseable {
   private final Thread runner = Thread.currentThread();
   private final CountDownLatch written = new CountDownLatch(1);
   private final Thread hook = new Thread(this::stop, "ackmark-interruption");
+  private final boolean forceful;
   private boolean requested; // guarded by this
 
   public Interruption() {
+    this(true);
+  }
+
+  /** Returns one that only notes the request: it neither interrupts nor ends any process. */
+  public static Interruption polled() {
+    return new Interruption(false);
+  }
+
+  private Interruption(boolean forceful) {
+    this.forceful = forceful;
     try {
       Class.forName(REGISTERS_LATE);
     } catch (ClassNotFoundException | LinkageError e) {
@@ -32,9 +43,13 @@ public final class Interruption implements AutoCloseable {
   private void stop() {
     synchronized (this) {
       requested = true;
-      runner.interrupt();
+      if (forceful) {
+        runner.interrupt();
+      }
     }
-    ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly);
+    if (forceful) {
+      ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly);
+    }
     try {
       written.await(TIMEOUT_S, TimeUnit.SECONDS);
     } catch (InterruptedException e) {

@@ -50,7 +50,8 @@ public class ArchitectureTest {
           entry("quorum", Set.of("run")),
           entry("run", Set.of("jmh", "load", "crash", "systems", "analysis")),
           entry("systems", Set.of("crash")),
-          entry("tune", Set.of("load", "crash")));
+          entry("tune", Set.of("load", "crash")),
+          entry("watch", Set.of()));
 
   private static final String ENTRY = "cli";
 
@@ -64,7 +65,8 @@ public class ArchitectureTest {
           "load.ChildJvm",
           "replicas.EtcdMember",
           "replicas.NodeProcess",
-          "run.ArmHost");
+          "run.ArmHost",
+          "watch.HeldCommand");
 
   private static final ArchRule NO_CYCLE =
       slices().matching("org.ackmark.(**)").should().beFreeOfCycles();

@@ -3,7 +3,6 @@ package org.ackmark.bench.machine.trace;
 import java.util.EnumSet;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -28,17 +27,20 @@ final class Call {
   final NameTree names;
   final Architecture architecture;
   private final TraceEvent.Enter enter;
-  private final Consumer<FileCall> listener;
+  private final CallListener listener;
   private final Set<Flag> flags = EnumSet.noneOf(Flag.class);
   private LongConsumer action = result -> {};
   private TraceEvent.Exit exit;
+
+  /** The file that it has opened, if its event has no whole path and {@code /proc} had one. */
+  Name opened;
 
   Call(
       TraceEvent.Enter enter,
       Task task,
       NameTree names,
       Architecture architecture,
-      Consumer<FileCall> listener) {
+      CallListener listener) {
     this.enter = enter;
     this.task = task;
     this.names = names;
@@ -60,17 +62,25 @@ final class Call {
     return task.descriptors.get(intArgument(index));
   }
 
+  /** Returns whether its event has the paths that were passed, as from Linux 6.19 on. */
+  boolean showsPaths() {
+    return !enter.paths().isEmpty();
+  }
+
   String path(int index) {
     return enter.paths().get(index);
   }
 
   /**
-   * Looks a path up. Returns null if it begins at a folder that is not known.
+   * Looks a path up. Returns null if it is not shown, or begins at a folder that is not known.
    *
    * @param folder the argument with the descriptor of that folder, or {@link #NO_FOLDER}
    * @param follow whether to follow a symbolic link at its end
    */
   Name name(int folder, int pathIndex, boolean follow) {
+    if (!showsPaths()) {
+      return null;
+    }
     String path = path(pathIndex);
     Matcher own = OWN_DESCRIPTOR.matcher(STANDARD_STREAMS.getOrDefault(path, path));
     Name start;
@@ -113,6 +123,16 @@ final class Call {
     }
   }
 
+  /** Ends a call that has not returned when the trace ends. */
+  void abandon(long ns) {
+    end(new TraceEvent.Exit(ns, enter.thread(), enter.call(), FileCall.UNFINISHED));
+  }
+
+  /** Tells that it begins to sync a file, or all files if the name is null. */
+  void announceSync(Name name) {
+    listener.syncBegan(name == null ? 0 : name.inode.number, enter.ns());
+  }
+
   /** Gives its reports a flag if the condition holds. */
   void flag(Flag flag, boolean condition) {
     if (condition) {
@@ -122,7 +142,7 @@ final class Call {
 
   /** Reports a call that concerns no single file. */
   void report(Kind kind, long lengthBytes) {
-    send(kind, "", "", 0, FileCall.UNKNOWN, lengthBytes, flags);
+    send(kind, "", "", null, FileCall.UNKNOWN, lengthBytes, flags);
   }
 
   void report(Kind kind, Name name) {
@@ -151,25 +171,26 @@ final class Call {
       all.add(Flag.CUT_NAME);
     }
     name.inode.reported = true;
-    send(kind, name.path(), newPath, name.inode.number, offset, lengthBytes, all);
+    send(kind, name.path(), newPath, name.inode, offset, lengthBytes, all);
   }
 
   private void send(
-      Kind kind, String path, String newPath, long file, long offset, long length, Set<Flag> all) {
+      Kind kind, String path, String newPath, Inode file, long offset, long length, Set<Flag> all) {
     String name = enter.call().equals("sendfile64") ? "sendfile" : enter.call(); // as in its manual
-    listener.accept(
+    listener.returned(
         new FileCall(
             kind,
             name,
             path,
             newPath,
-            file,
+            file == null ? 0 : file.number,
             offset,
             length,
             all,
             enter.ns(),
             exit.ns(),
             enter.thread(),
-            exit.result()));
+            exit.result()),
+        file);
   }
 }

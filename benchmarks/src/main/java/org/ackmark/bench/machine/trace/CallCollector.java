@@ -5,13 +5,12 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
 import org.ackmark.bench.machine.Mount;
 import org.ackmark.bench.machine.trace.FileCall.Flag;
 import org.ackmark.bench.machine.trace.FileCall.Kind;
 
 /** Keeps the calls that concern one folder, and notes what it lacks. For one thread at a time. */
-final class CallCollector implements Consumer<FileCall> {
+final class CallCollector implements CallListener {
   /** The number of calls that take about 25 MiB. */
   static final int MAX_CALLS = 250_000;
 
@@ -37,7 +36,7 @@ final class CallCollector implements Consumer<FileCall> {
   }
 
   @Override
-  public void accept(FileCall call) {
+  public void returned(FileCall call, Inode file) {
     if (call.has(Flag.CUT_NAME)) {
       cutNames |= mayBeInFolder(call.path()) || mayBeInFolder(call.newPath());
     }

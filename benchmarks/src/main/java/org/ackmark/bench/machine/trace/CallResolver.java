@@ -6,37 +6,63 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Turns events into calls on files. It follows the processes that one thread starts, with all their
- * threads and children, and ignores other events. For one thread at a time.
+ * Turns events into calls on files. It follows some processes with all their threads and children,
+ * and ignores other events. For one thread at a time.
  */
 final class CallResolver {
   private static final Map<String, Consumer<Call>> RULES = rules();
 
-  private final int starter;
-  private final Name directory;
   private final NameTree names;
   private final Architecture architecture;
-  private final Consumer<FileCall> listener;
+  private final CallListener listener;
   private final Map<Integer, Task> tasks = new HashMap<>();
+  private int starter = -1;
+  private Name directory;
+  private long forkedProcesses;
 
-  /**
-   * Creates a resolver.
-   *
-   * @param starter the thread that starts the processes; its own calls are ignored
-   * @param directory its current directory
-   * @param listener receives each call when it has returned
-   */
-  CallResolver(
-      int starter,
-      Name directory,
-      NameTree names,
-      Architecture architecture,
-      Consumer<FileCall> listener) {
-    this.starter = starter;
-    this.directory = directory;
+  /** Creates a resolver that follows nothing yet. */
+  CallResolver(NameTree names, Architecture architecture, CallListener listener) {
     this.names = names;
     this.architecture = architecture;
     this.listener = listener;
+  }
+
+  /**
+   * Follows the processes that a thread starts, but not its own calls.
+   *
+   * @param directory its current directory
+   */
+  void followChildren(int starter, Name directory) {
+    this.starter = starter;
+    this.directory = directory;
+  }
+
+  /** Follows a thread that is running already. */
+  void follow(int thread, Task task) {
+    tasks.put(thread, task);
+  }
+
+  boolean follows(int thread) {
+    return tasks.containsKey(thread);
+  }
+
+  boolean followsAny() {
+    return !tasks.isEmpty();
+  }
+
+  /** Returns how many processes the followed ones have started. */
+  long forkedProcesses() {
+    return forkedProcesses;
+  }
+
+  /** Reports the writes and syncs in progress as {@link FileCall#UNFINISHED}. */
+  void abandonCalls(long ns) {
+    for (Task task : tasks.values()) {
+      if (task.call != null) {
+        task.call.abandon(ns);
+        task.call = null;
+      }
+    }
   }
 
   private static Map<String, Consumer<Call>> rules() {
@@ -58,6 +84,7 @@ final class CallResolver {
     switch (event) {
       case TraceEvent.Enter enter -> enter(enter);
       case TraceEvent.Exit exit -> exit(exit);
+      case TraceEvent.Opened opened -> opened(opened);
       case TraceEvent.Fork fork -> fork(fork);
       case TraceEvent.Exec exec -> exec(exec);
       case TraceEvent.End end -> tasks.remove(end.thread());
@@ -81,10 +108,18 @@ final class CallResolver {
     }
   }
 
+  private void opened(TraceEvent.Opened opened) {
+    Task task = tasks.get(opened.thread());
+    if (task != null && task.call != null) {
+      task.call.opened = FolderListing.add(names, names.root(), opened.path());
+    }
+  }
+
   private void fork(TraceEvent.Fork fork) {
     Task parent = tasks.get(fork.thread());
     if (parent != null) {
-      tasks.put(fork.child(), parent.fork(fork.flags()));
+      boolean fresh = tasks.put(fork.child(), parent.fork(fork.flags())) == null;
+      forkedProcesses += fresh && (fork.flags() & Task.CLONE_THREAD) == 0 ? 1 : 0;
     } else if (fork.thread() == starter && (fork.flags() & Task.CLONE_THREAD) == 0) {
       Task first = new Task(directory);
       first.awaitsOutput = true;

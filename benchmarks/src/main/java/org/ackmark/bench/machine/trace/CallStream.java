@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 
 /**
  * Passes the calls of traced processes to a listener while they run. It owns an instance of
@@ -33,7 +32,7 @@ final class CallStream implements AutoCloseable {
    * @param listener receives each call soon after it returned, on one thread at a time
    * @throws NoTraceException if this machine can't trace them
    */
-  synchronized void start(NameTree names, Consumer<FileCall> listener) throws IOException {
+  synchronized void start(NameTree names, CallListener listener) throws IOException {
     requireOpen();
     if (instance == null) {
       open();
@@ -41,18 +40,20 @@ final class CallStream implements AutoCloseable {
     Name directory = FolderListing.add(names, names.root(), Path.of("").toRealPath());
     lostBefore = instance.buffers().lostEvents();
     failure = null;
-    resolver =
-        new CallResolver(instance.start(), directory, names, instance.architecture(), listener);
+    int starter = instance.start();
+    resolver = new CallResolver(names, instance.architecture(), listener);
+    resolver.followChildren(starter, directory);
   }
 
   private void open() throws IOException {
     Tracefs tracefs = Tracefs.find();
+    tracefs.requirePaths();
     try {
       Runtime.getRuntime().addShutdownHook(atExit);
     } catch (IllegalStateException e) {
       throw new IOException("this process is ending", e);
     }
-    instance = new TraceInstance(tracefs);
+    instance = new TraceInstance(tracefs, CallResolver.calls());
     // Its thread starts now, because one that a traced thread starts is traced too.
     var _ =
         reader.scheduleWithFixedDelay(

@@ -52,10 +52,10 @@ final class DataRules {
     rules.put("ftruncate", onFile(DataRules::truncateFile));
     rules.put("fallocate", onFile(DataRules::allocate));
     for (String name : List.of("fsync", "fdatasync")) {
-      rules.put(name, onFile((c, file, _) -> c.report(Kind.SYNC, file.name)));
+      rules.put(name, DataRules::sync);
     }
-    rules.put("syncfs", onFile((c, file, _) -> c.report(Kind.SYNC_ALL, file.name)));
-    rules.put("sync", c -> c.onReturn(_ -> c.report(Kind.SYNC_ALL, UNKNOWN)));
+    rules.put("syncfs", DataRules::syncFileSystem);
+    rules.put("sync", DataRules::syncAll);
     rules.put("sync_file_range", onFile(DataRules::writeBack));
     for (String name : List.of("io_uring_setup", "io_setup")) {
       rules.put(name, c -> c.onSuccess(_ -> c.report(Kind.ASYNC_SETUP, UNKNOWN)));
@@ -74,6 +74,33 @@ final class DataRules {
         call.onReturn(result -> rule.returned(call, file, result));
       }
     };
+  }
+
+  private static void sync(Call call) {
+    Name name = synced(call);
+    if (name != null) {
+      call.announceSync(name);
+      call.onReturn(_ -> call.report(Kind.SYNC, name));
+    }
+  }
+
+  private static void syncFileSystem(Call call) {
+    Name name = synced(call);
+    if (name != null) {
+      call.announceSync(null);
+      call.onReturn(_ -> call.report(Kind.SYNC_ALL, name));
+    }
+  }
+
+  private static void syncAll(Call call) {
+    call.announceSync(null);
+    call.onReturn(_ -> call.report(Kind.SYNC_ALL, UNKNOWN));
+  }
+
+  /** A descriptor that is not known is a file all the same, such as one from a socket. */
+  private static Name synced(Call call) {
+    OpenFile file = call.file(0);
+    return file == null ? call.names.unnamed() : file.name;
   }
 
   /** Returns the offset of preadv2 or pwritev2. */
@@ -119,7 +146,7 @@ final class DataRules {
       long start =
           appends ? file.name.inode.sizeBytes : offset == POSITION ? file.position : offset;
       if (written > 0) {
-        file.name.inode.extend(start, written);
+        file.name.inode.write(start, written);
         if (offset == POSITION) {
           file.moveBehind(start, written);
         }
@@ -140,7 +167,7 @@ final class DataRules {
       call.onSuccess(_ -> {
         long length = from == null ? UNKNOWN : from.name.inode.sizeBytes;
         long start = length == UNKNOWN ? UNKNOWN : 0;
-        to.name.inode.extend(start, length);
+        to.name.inode.write(start, length);
         call.report(Kind.WRITE, to.name, start, length);
       });
     }
@@ -171,7 +198,7 @@ final class DataRules {
   }
 
   static void truncate(Call call, Name name, long sizeBytes) {
-    name.inode.sizeBytes = sizeBytes;
+    name.inode.resize(sizeBytes);
     call.report(Kind.TRUNCATE, name, UNKNOWN, sizeBytes);
   }
 

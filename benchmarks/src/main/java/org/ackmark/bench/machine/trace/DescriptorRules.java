@@ -15,14 +15,14 @@ final class DescriptorRules {
   private static final int O_CREAT = 0x40;
   private static final int O_EXCL = 0x80;
   private static final int O_TRUNC = 0x200;
-  private static final int O_CLOEXEC = 0x80000;
+  static final int O_CLOEXEC = 0x80000;
   private static final int O_PATH = 0x200000;
   private static final int O_TMPFILE = 0x400000;
 
-  private static final int F_DUPFD = 0;
+  static final int F_DUPFD = 0;
   private static final int F_SETFD = 2;
   private static final int F_SETFL = 4;
-  private static final int F_DUPFD_CLOEXEC = 1030;
+  static final int F_DUPFD_CLOEXEC = 1030;
   private static final int FD_CLOEXEC = 1;
   private static final int FIONCLEX = 0x5450;
   private static final int FIOCLEX = 0x5451;
@@ -51,8 +51,9 @@ final class DescriptorRules {
   }
 
   private static void open(Call call, int folder, int flags, long descriptor) {
-    Name name = call.name(folder, 0, true);
-    OpenFile file = name == null ? null : new OpenFile(opened(call, name, flags), flags);
+    Name name = call.opened != null ? call.opened : call.name(folder, 0, true);
+    name = name == null ? call.names.unnamed() : opened(call, name, flags);
+    OpenFile file = name == null ? null : new OpenFile(name, flags);
     call.task.descriptors.put(descriptor, file, (flags & O_CLOEXEC) != 0);
   }
 
@@ -64,13 +65,13 @@ final class DescriptorRules {
     if ((flags & O_TMPFILE) != 0) {
       Name unnamed = call.names.unknown(new Name.Place(call.names.keep(name), "(unnamed)"));
       unnamed.known = true;
-      unnamed.inode.sizeBytes = 0;
+      unnamed.inode.resize(0);
       return unnamed;
     }
     boolean absent = !name.known && !name.cut && name.folder().inode.complete;
     if ((flags & O_CREAT) != 0 && (absent || (flags & O_EXCL) != 0)) {
       Name created = call.names.create(name);
-      created.inode.sizeBytes = 0;
+      created.inode.resize(0);
       call.report(Kind.CREATE, created);
       return created;
     }

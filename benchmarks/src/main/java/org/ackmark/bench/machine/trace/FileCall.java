@@ -35,6 +35,9 @@ public record FileCall(
   /** An offset or a length that is not known, or that the call does not have. */
   public static final long UNKNOWN = -1;
 
+  /** The result of a call that had not returned when a {@link ProgramTrace} ended. */
+  public static final long UNFINISHED = Long.MIN_VALUE;
+
   /** What a call does. Calls that change nothing, such as reads and plain opens, have no kind. */
   public enum Kind {
     /** Opens a file that did not exist. */

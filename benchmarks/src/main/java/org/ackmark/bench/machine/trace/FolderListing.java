@@ -83,7 +83,7 @@ public final class FolderListing {
   static Name add(NameTree tree, Name start, Path path) {
     Name name = start;
     for (Path part : path) {
-      name = tree.keep(tree.child(name, KernelPaths.shown(part.toString())));
+      name = tree.keep(tree.child(name, KernelPaths.shown(part.toString()), part.toString()));
       name.text = part.toString();
     }
     return name;

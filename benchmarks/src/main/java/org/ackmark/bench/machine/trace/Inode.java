@@ -1,5 +1,7 @@
 package org.ackmark.bench.machine.trace;
 
+import org.ackmark.results.watch.FileFamily.Blocks;
+
 /** What is known of a file or a folder, under whatever names. For one thread at a time. */
 final class Inode {
   final long number;
@@ -15,8 +17,42 @@ final class Inode {
   /** Whether a listener has seen its number. */
   boolean reported;
 
+  /** Its file system; null if that is not known. */
+  Disk disk;
+
+  /** Whether it stores nothing, like a terminal, a pipe or a file in {@code /proc}. */
+  boolean special;
+
+  /** The length of its beginning whose blocks have been written; the rest is only reserved. */
+  long writtenBytes;
+
+  /** Whether {@link #writtenBytes} is only a guess from its size. */
+  boolean mayBeReserved;
+
+  /** What its last write found; null if that is not known. */
+  Blocks lastWrite;
+
   Inode(long number) {
     this.number = number;
+  }
+
+  void resize(long newBytes) {
+    sizeBytes = newBytes;
+    mayBeReserved &= newBytes > 0;
+    writtenBytes = Math.min(writtenBytes, newBytes);
+  }
+
+  void write(long offset, long lengthBytes) {
+    long end = offset + lengthBytes;
+    if (offset == FileCall.UNKNOWN || sizeBytes == FileCall.UNKNOWN) {
+      lastWrite = null;
+    } else if (end > sizeBytes) {
+      lastWrite = Blocks.GROWING;
+    } else {
+      lastWrite = end > writtenBytes ? Blocks.RESERVED : Blocks.OVERWRITTEN;
+    }
+    writtenBytes = Math.max(writtenBytes, end);
+    extend(offset, lengthBytes);
   }
 
   /** Notes that the file now reaches at least to the end of a range. */

@@ -21,11 +21,15 @@ final class MappingRules {
     rules.put("munmap", c -> c.task.mappings.remove(c.argument(0), c.argument(1)));
     rules.put("mremap", MappingRules::remap);
     rules.put("mprotect", c -> c.onSuccess(_ -> protect(c)));
-    rules.put(
-        "msync",
-        c ->
-            c.onReturn(_ ->
-                reportRange(c, (c.intArgument(2) & MS_SYNC) != 0 ? Kind.SYNC : Kind.WRITE_BACK)));
+    rules.put("msync", MappingRules::sync);
+  }
+
+  private static void sync(Call call) {
+    boolean syncs = (call.intArgument(2) & MS_SYNC) != 0;
+    if (syncs) {
+      parts(call).forEach(part -> call.announceSync(part.name()));
+    }
+    call.onReturn(_ -> reportRange(call, syncs ? Kind.SYNC : Kind.WRITE_BACK));
   }
 
   private static void map(Call call) {
@@ -60,9 +64,13 @@ final class MappingRules {
     }
   }
 
-  /** Reports each file in the range of the first two arguments. */
+  /** Returns the files in the range of the first two arguments. */
+  private static List<Mapping> parts(Call call) {
+    return call.task.mappings.within(call.argument(0), call.argument(1));
+  }
+
   private static void reportRange(Call call, Kind kind) {
-    for (Mapping part : call.task.mappings.within(call.argument(0), call.argument(1))) {
+    for (Mapping part : parts(call)) {
       call.report(kind, part.name(), part.offset(), part.lengthBytes());
     }
   }

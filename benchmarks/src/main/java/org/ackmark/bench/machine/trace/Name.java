@@ -5,7 +5,7 @@ package org.ackmark.bench.machine.trace;
  * follows each rename of the name or of a folder above it. For one thread at a time.
  */
 final class Name {
-  /** Its place; null for the root and for the standard output. */
+  /** Its place; null for the root, the standard output and an unnamed file. */
   Place place;
 
   /** The name for people, which may have characters that events don't show. */

@@ -34,6 +34,10 @@ final class NameRules {
   }
 
   private static void rename(Call call, int folder, int newFolder, int flags) {
+    if (!call.showsPaths()) {
+      call.onSuccess(_ -> call.report(Kind.RENAME, FileCall.UNKNOWN));
+      return;
+    }
     Name name = call.name(folder, 0, false);
     Name target = call.name(newFolder, 1, false);
     if (name == null || target == null || name.inode.equals(target.inode)) {
@@ -75,7 +79,9 @@ final class NameRules {
 
   private static void remove(Call call, int folder, boolean isFolder) {
     Name name = call.name(folder, 0, false);
-    if (name != null) {
+    if (!call.showsPaths()) {
+      call.onSuccess(_ -> call.report(isFolder ? Kind.RMDIR : Kind.UNLINK, FileCall.UNKNOWN));
+    } else if (name != null) {
       call.onSuccess(_ -> {
         name.inode.folder = isFolder;
         call.report(isFolder ? Kind.RMDIR : Kind.UNLINK, name);

@@ -6,8 +6,9 @@ import java.util.Map;
 import org.ackmark.bench.machine.trace.Name.Place;
 
 /**
- * The names that traced programs have used. It never asks a file system, which has changed by the
- * time that an event is read. For one thread at a time.
+ * The names that traced programs have used. The file system has changed by the time that an event
+ * is read, so it is asked only about names that are met for the first time, and only if the tree
+ * has an {@link Examiner}. For one thread at a time.
  */
 final class NameTree {
   /** The number of names that take about 50 MiB. */
@@ -15,7 +16,14 @@ final class NameTree {
 
   private static final int MAX_LINKS = 40; // in one path, as in the kernel
 
+  /** Looks at the real file of a name. */
+  interface Examiner {
+    /** Tells the name's inode what the file is, and returns whether it exists. */
+    boolean examine(Name name);
+  }
+
   private final int maxNames;
+  private final Examiner examiner; // null if there is none
   private final Map<Place, Name> names = new LinkedHashMap<>(16, 0.75f, true); // by last use
   private final Name root = new Name(null, "/", new Inode(1));
   private final Name output = new Name(null, "", new Inode(0));
@@ -25,10 +33,19 @@ final class NameTree {
 
   /** Creates a tree that forgets the names that were unused longest if it has more than these. */
   NameTree(int maxNames) {
+    this(maxNames, null);
+  }
+
+  /** Creates a tree for a program whose files were not listed beforehand. */
+  NameTree(int maxNames, Examiner examiner) {
     this.maxNames = maxNames;
+    this.examiner = examiner;
     root.inode.folder = true;
     root.known = true;
     output.known = true;
+    if (examiner != null) {
+      examiner.examine(root);
+    }
   }
 
   Name root() {
@@ -38,6 +55,19 @@ final class NameTree {
   /** Returns the stand-in for the standard output that the traced program was given. */
   Name output() {
     return output;
+  }
+
+  /**
+   * Returns a new file whose name can't be found out, and whose path is empty. Returns null without
+   * an examiner: all files that matter were listed then, so this is none of them.
+   */
+  Name unnamed() {
+    if (examiner == null) {
+      return null;
+    }
+    Name name = new Name(null, "", new Inode(++lastNumber));
+    name.known = true;
+    return name;
   }
 
   /** Returns how many files were forgotten after a call on them, and may get a second number. */
@@ -89,14 +119,27 @@ final class NameTree {
 
   /** Returns the name in a folder, without following a symbolic link. */
   Name child(Name folder, String shown) {
+    return child(folder, shown, null);
+  }
+
+  /** Returns the name in a folder whose whole text is known; null stands for what is shown. */
+  Name child(Name folder, String shown, String text) {
     Place place = new Place(folder, shown);
     Name name = names.get(place);
-    return name == null ? unknown(place) : name;
+    if (name != null) {
+      return name;
+    }
+    Name fresh = unknown(place);
+    fresh.text = text == null ? fresh.text : text;
+    return examiner != null && examiner.examine(fresh) ? keep(fresh) : fresh;
   }
 
   /** Returns a name of a new file, which is not yet part of the tree. */
   Name unknown(Place place) {
-    return new Name(place, KernelPaths.text(place.shown()), new Inode(++lastNumber));
+    Inode inode = new Inode(++lastNumber);
+    inode.disk = place.folder().inode.disk;
+    inode.special = place.folder().inode.special;
+    return new Name(place, KernelPaths.text(place.shown()), inode);
   }
 
   /** Notes that a name exists, and returns it. */

@@ -1,5 +1,6 @@
 package org.ackmark.bench.machine.trace;
 
+import java.nio.file.Path;
 import java.util.List;
 
 /** An event from the kernel's buffers. Immutable. */
@@ -20,6 +21,9 @@ sealed interface TraceEvent {
 
   /** The return from a system call. */
   record Exit(long ns, int thread, String call, long result) implements TraceEvent {}
+
+  /** The path of a file that was opened, which {@link OpenedPaths} puts before the return. */
+  record Opened(long ns, int thread, Path path) implements TraceEvent {}
 
   /** The start of a thread or a process, with the flags of clone(2). */
   record Fork(long ns, int thread, int child, long flags) implements TraceEvent {}

@@ -1,14 +1,19 @@
 package org.ackmark.bench.machine.trace;
 
+import java.io.FileOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import org.ackmark.bench.machine.KernelFiles;
 
 /**
@@ -19,6 +24,7 @@ import org.ackmark.bench.machine.KernelFiles;
 final class TraceInstance implements AutoCloseable {
   private static final String REGISTERS = "raw_syscalls/sys_enter";
   private static final String MARKER = "ftrace/print"; // is always enabled
+  private static final String PATH_BYTES = "syscall_user_buf_size"; // from Linux 6.19 on
   private static final List<String> NEEDED =
       List.of(
           MARKER,
@@ -30,6 +36,7 @@ final class TraceInstance implements AutoCloseable {
   private static final int ALL_BUFFERS_KIB = 32 << 10;
   private static final int MIN_BUFFER_KIB = 1 << 10;
   private static final int MAX_BUFFER_KIB = 8 << 10; // about 100,000 calls
+  private static final int THREADS_PER_WRITE = 400; // the kernel must get each number in one piece
   private static final long CLOCK_TOLERANCE_NS = 100_000;
 
   private final Architecture architecture;
@@ -37,10 +44,11 @@ final class TraceInstance implements AutoCloseable {
   private final Path folder;
   private final List<Path> cpus = new ArrayList<>();
   private final CpuBuffers buffers;
-  private int followed; // 0 before the first start
+  private OutputStream lifeline; // null until the instance is configured
+  private int followed; // the thread whose children are traced; 0 if there is none
 
-  /** Creates an instance that traces nothing yet. */
-  TraceInstance(Tracefs tracefs) throws IOException {
+  /** Creates an instance for these system calls, which traces nothing yet. */
+  TraceInstance(Tracefs tracefs, Set<String> calls) throws IOException {
     architecture = tracefs.architecture();
     for (String event : NEEDED) {
       events.put(
@@ -49,7 +57,7 @@ final class TraceInstance implements AutoCloseable {
               .format(event)
               .orElseThrow(() -> new NoTraceException("this kernel can't trace " + event)));
     }
-    for (String event : callEvents()) { // not each processor has each call
+    for (String event : callEvents(calls)) { // not each processor has each call
       tracefs.format(event).ifPresent(format -> events.put(event, format));
     }
     PageDecoder decoder = new PageDecoder(events.values(), architecture);
@@ -59,9 +67,9 @@ final class TraceInstance implements AutoCloseable {
     buffers = new CpuBuffers(cpus, decoder);
   }
 
-  private List<String> callEvents() {
+  private List<String> callEvents(Set<String> calls) {
     List<String> names = new ArrayList<>();
-    for (String call : CallResolver.calls()) {
+    for (String call : calls) {
       names.add("syscalls/sys_exit_" + call);
       if (!architecture.callsWithBytes().containsValue(call)) {
         names.add("syscalls/sys_enter_" + call);
@@ -84,14 +92,41 @@ final class TraceInstance implements AutoCloseable {
    * @return the ID of the calling thread in events
    */
   int start() throws IOException {
-    if (followed == 0) {
-      configure();
-    }
-    int thread = markedThread();
+    int thread = prepare();
     if (thread != followed) {
       set("set_event_pid", thread); // before any event is enabled: an empty list means all threads
       followed = thread;
     }
+    enable();
+    return thread;
+  }
+
+  /**
+   * Makes the instance ready to trace, and discards earlier events.
+   *
+   * @return the ID of the calling thread in events
+   */
+  int prepare() throws IOException {
+    if (lifeline == null) {
+      configure();
+    }
+    return markedThread();
+  }
+
+  /** Adds threads, and all that they start from now on, to those that are traced. */
+  void follow(Collection<Integer> threads) throws IOException {
+    for (List<String> some :
+        threads.stream()
+            .map(String::valueOf)
+            .gather(Gatherers.windowFixed(THREADS_PER_WRITE))
+            .toList()) {
+      Files.writeString(
+          folder.resolve("set_event_pid"), String.join(" ", some), StandardOpenOption.APPEND);
+    }
+  }
+
+  /** Starts to trace the followed threads. If none was ever followed, that is all threads. */
+  void enable() throws IOException {
     try {
       enableEvents();
       set("tracing_on", 1);
@@ -103,7 +138,6 @@ final class TraceInstance implements AutoCloseable {
       }
       throw e;
     }
-    return thread;
   }
 
   /** Stops the trace, and disables the events, which slow all system calls of the machine. */
@@ -120,12 +154,17 @@ final class TraceInstance implements AutoCloseable {
     set("options/overwrite", 0); // so the number of entries falls only when they are read
     set("options/event-fork", 1);
     set("options/markers", 1);
-    set("syscall_user_buf_size", KernelPaths.MAX_BYTES);
+    if (Files.exists(folder.resolve(PATH_BYTES))) {
+      set(PATH_BYTES, KernelPaths.MAX_BYTES);
+    }
     set(
         "events/" + REGISTERS + "/filter",
         architecture.callsWithBytes().keySet().stream()
             .map(number -> "id == " + number)
             .collect(Collectors.joining(" || ")));
+    // When this file is closed, as by kill -9, the kernel stops the trace and frees its buffers.
+    set("options/disable_on_free", 1);
+    lifeline = new FileOutputStream(folder.resolve("free_buffer").toFile());
   }
 
   private void enableEvents() throws IOException {
@@ -169,6 +208,9 @@ final class TraceInstance implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
+    if (lifeline != null) {
+      lifeline.close();
+    }
     Files.deleteIfExists(folder);
   }
 }

@@ -17,6 +17,7 @@ import org.ackmark.bench.machine.device.MountOwner;
  * @param architecture the processor of its kernel
  */
 record Tracefs(Path root, Architecture architecture) {
+  private static final String OPEN = "syscalls/sys_enter_openat";
   private static final AtomicInteger INSTANCES = new AtomicInteger();
 
   /**
@@ -41,17 +42,21 @@ record Tracefs(Path root, Architecture architecture) {
     }
     Tracefs tracefs = new Tracefs(root.get(), architecture.get());
     if (!Files.isWritable(tracefs.instances())) {
-      throw new NoTraceException("tracing calls needs the right to write " + tracefs.instances());
+      throw new NoTraceException(
+          "tracing calls needs root, or the right to write " + tracefs.instances());
     }
-    Optional<EventFormat> open = tracefs.format("syscalls/sys_enter_openat");
-    if (open.isEmpty()) {
+    if (tracefs.format(OPEN).isEmpty()) {
       throw new NoTraceException("this kernel can't trace calls: it lacks CONFIG_FTRACE_SYSCALLS");
     }
-    if (!open.get().hasStrings()) {
+    return tracefs;
+  }
+
+  /** Throws a {@link NoTraceException} unless events show the paths that a program passes. */
+  void requirePaths() throws IOException {
+    if (!format(OPEN).orElseThrow().hasStrings()) {
       throw new NoTraceException(
           "this kernel's trace of calls shows no paths; that needs Linux 6.19 or later");
     }
-    return tracefs;
   }
 
   /** Returns the format of an event, which is named as {@code group/name}; empty if it has none. */

@@ -19,7 +19,8 @@ class CallCollectorTest {
   }
 
   private void add(Kind kind, String path, Flag... flags) {
-    collector.accept(new FileCall(kind, "", path, "", 1, 0, 0, Set.of(flags), 0, 0, 1, 0));
+    collector.returned(
+        new FileCall(kind, "", path, "", 1, 0, 0, Set.of(flags), 0, 0, 1, 0), new Inode(1));
   }
 
   @Test

@@ -33,7 +33,8 @@ class CallResolverTest {
   private void assertCalls(String lines, String expected) throws IOException {
     Name top = FolderListing.of(folder).addTo(names, folder);
     CallCollector collector = new CallCollector(top.path(), List.of(), 100);
-    CallResolver resolver = new CallResolver(1, top, names, Architecture.X86_64, collector);
+    CallResolver resolver = new CallResolver(names, Architecture.X86_64, collector);
+    resolver.followChildren(1, top);
     ("1 FORK(2, 0x4100)\n" + lines).lines().forEach(line -> play(line, resolver));
     calls = collector.result(0, 0).list();
     assertEquals(

@@ -29,6 +29,7 @@ class CallTracerIT {
   void needTracefs() throws IOException {
     try {
       tracefs = Tracefs.find();
+      tracefs.requirePaths();
     } catch (NoTraceException e) {
       abort("SKIPPED: " + e.getMessage());
     }
@@ -98,7 +99,7 @@ class CallTracerIT {
   @Test
   void shouldKeepWrittenBytesOutOfTheKernelsBuffersAndCountWhatDidNotFit() throws Exception {
     List<Path> before = ownInstances();
-    try (TraceInstance instance = new TraceInstance(tracefs)) {
+    try (TraceInstance instance = new TraceInstance(tracefs, CallResolver.calls())) {
       Path own = ownInstances().stream().filter(p -> !before.contains(p)).findFirst().orElseThrow();
       instance.start();
       sh(folder, "printf %s > visible-name".formatted(SECRET));

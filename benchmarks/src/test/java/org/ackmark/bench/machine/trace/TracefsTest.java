@@ -42,8 +42,11 @@ class TracefsTest {
         Files.createDirectories(root.resolve("events/syscalls/sys_enter_openat")).resolve("format");
     String openat = RecordedPage.formats().substring(0, RecordedPage.formats().indexOf("\nname: "));
     Files.writeString(format, openat.replaceAll(".*__data_loc.*\n", ""));
-    assertRefused("shows no paths", "tracefs", "amd64");
+    Tracefs tracefs = find("tracefs", "amd64");
+    String why = assertThrows(NoTraceException.class, tracefs::requirePaths).getMessage();
+    assertTrue(why.contains("shows no paths"), why);
     Files.writeString(format, openat);
+    tracefs.requirePaths();
     assertEquals(new Tracefs(root, Architecture.ARM64), find("tracefs", "aarch64"));
   }
 

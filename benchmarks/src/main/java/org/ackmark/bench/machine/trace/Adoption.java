@@ -1,0 +1,67 @@
+package org.ackmark.bench.machine.trace;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import org.ackmark.bench.machine.trace.FileCall.Kind;
+import org.ackmark.bench.machine.trace.RunningProcess.Descriptor;
+import org.ackmark.bench.machine.trace.RunningProcess.Holdings;
+import org.ackmark.bench.machine.trace.RunningProcess.Mapping;
+import org.ackmark.bench.machine.trace.RunningProcess.Target;
+
+/**
+ * Makes a running process known to a resolver, as if it had been traced from its start. Events from
+ * before may still follow; they repeat what has happened, and so lead to the same state.
+ *
+ * @param listener receives its writable mappings and its queues for asynchronous I/O
+ */
+record Adoption(CallResolver resolver, NameTree names, CallListener listener) {
+  /** Returns whether the process was new to the resolver, and has not ended. */
+  boolean adopt(RunningProcess process) {
+    List<Integer> threads = process.threads();
+    if (threads.isEmpty() || threads.stream().anyMatch(resolver::follows)) {
+      return false;
+    }
+    Holdings holdings = process.holdings(threads.getFirst());
+    Task task = new Task(holdings.directory().map(this::name).orElse(null));
+    for (Descriptor descriptor : holdings.descriptors()) {
+      OpenFile file = new OpenFile(name(descriptor.target()), descriptor.flags());
+      file.position = descriptor.position();
+      task.descriptors.put(
+          descriptor.number(), file, (descriptor.flags() & DescriptorRules.O_CLOEXEC) != 0);
+    }
+    for (Mapping mapping : holdings.mappings()) {
+      Name name = name(mapping.target());
+      task.mappings.add(mapping.start(), mapping.lengthBytes(), name, mapping.offset());
+      if (mapping.writable()) {
+        report(Kind.MAP, name.path(), name.inode);
+      }
+    }
+    for (int i = 0; i < holdings.asyncQueues(); i++) {
+      report(Kind.ASYNC_SETUP, "", null);
+    }
+    long shared = Task.CLONE_VM | Task.CLONE_FS | Task.CLONE_FILES;
+    threads.forEach(thread -> resolver.follow(thread, task.fork(shared)));
+    return true;
+  }
+
+  private Name name(Target target) {
+    Path path = target.path();
+    if (!target.deleted() || path.getParent() == null) {
+      return FolderListing.add(names, names.root(), path);
+    }
+    Name folder = FolderListing.add(names, names.root(), path.getParent());
+    Name name =
+        names.unknown(new Name.Place(folder, KernelPaths.shown(path.getFileName().toString())));
+    name.known = true; // but it is not in the tree, where another file may have its place
+    return name;
+  }
+
+  private void report(Kind kind, String path, Inode file) {
+    long number = file == null ? 0 : file.number;
+    listener.returned(
+        new FileCall(
+            kind, "", path, "", number, FileCall.UNKNOWN, FileCall.UNKNOWN, Set.of(), 0, 0, 0, 0),
+        file);
+  }
+}

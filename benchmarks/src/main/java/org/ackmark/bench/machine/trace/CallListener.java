@@ -1,0 +1,14 @@
+package org.ackmark.bench.machine.trace;
+
+/** Receives calls in the order of time, on one thread at a time. */
+interface CallListener {
+  /**
+   * Takes a call that has returned.
+   *
+   * @param file null if the call concerns no single file
+   */
+  void returned(FileCall call, Inode file);
+
+  /** Notes that a sync has begun: of the file with this number, or of many files if it is 0. */
+  default void syncBegan(long file, long ns) {}
+}

@@ -1,0 +1,10 @@
+package org.ackmark.bench.machine.trace;
+
+/**
+ * A file system, or a block device that is written directly. Immutable.
+ *
+ * @param name the kernel's name of its device, or else its type and number
+ * @param fileSystem its type; null for a block device
+ * @param memory whether it keeps its files only in memory
+ */
+public record Disk(String name, String fileSystem, boolean memory) {}

@@ -1,0 +1,147 @@
+package org.ackmark.bench.machine.trace;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.ackmark.bench.machine.Mount;
+import org.ackmark.bench.machine.device.Holes;
+import org.ackmark.results.watch.FileFamily.Blocks;
+
+/**
+ * Looks at files as a running program sees them, also in a container. It reads their attributes,
+ * and never their bytes. For one thread at a time.
+ */
+final class LiveFiles implements NameTree.Examiner {
+  private static final Set<String> KERNEL_FILE_SYSTEMS =
+      Set.of(
+          "proc sysfs cgroup cgroup2 tracefs debugfs securityfs configfs devpts mqueue bpf selinuxfs"
+              .split(" ", -1));
+
+  /** On others, such as NFS, opening a file may change what the program sees or waits for. */
+  private static final Set<String> SHOW_HOLES = Set.of("ext4", "xfs", "btrfs", "f2fs");
+
+  // The types of files in stat(2).
+  private static final int TYPE = 0xf000;
+  private static final int FOLDER = 0x4000;
+  private static final int BLOCK_DEVICE = 0x6000;
+  private static final int REGULAR = 0x8000;
+  private static final int LINK = 0xa000;
+
+  /** A smaller file counts as written whole, which saves a look at most files. */
+  private static final long MIN_RESERVED_BYTES = 64 << 10;
+
+  private final Path root;
+  private final Path mountinfo;
+  private final Map<Long, Optional<Disk>> disks = new HashMap<>(); // by the number of the device
+
+  /**
+   * Creates a view.
+   *
+   * @param root how this process reaches the program's root folder
+   * @param mountinfo the program's table of mounts
+   */
+  LiveFiles(Path root, Path mountinfo) {
+    this.root = root;
+    this.mountinfo = mountinfo;
+  }
+
+  @Override
+  public boolean examine(Name name) {
+    try {
+      describe(name.inode, reach(name.path()));
+      return true;
+    } catch (IOException | InvalidPathException e) {
+      return false; // it is gone by now, and was on the disk of its folder
+    }
+  }
+
+  /** The dot follows the root, which may be a link in {@code /proc}. */
+  private Path reach(String path) {
+    return root.resolve("." + path);
+  }
+
+  /**
+   * Returns what a write found. At the first one into the middle of a file, it looks whether the
+   * file's end is only reserved, as that of a log after {@code fallocate}.
+   */
+  Blocks blocks(FileCall write, Inode inode) {
+    if (inode.mayBeReserved && inode.lastWrite == Blocks.OVERWRITTEN) {
+      inode.mayBeReserved = false;
+      String type = inode.disk == null ? null : inode.disk.fileSystem();
+      if (type != null
+          && SHOW_HOLES.contains(type)
+          && Holes.from(reach(write.path()), inode.sizeBytes - 1)) {
+        inode.writtenBytes = write.offset() + write.length();
+        return Blocks.RESERVED;
+      }
+    }
+    return inode.lastWrite;
+  }
+
+  private void describe(Inode inode, Path path) throws IOException {
+    Map<String, Object> stat =
+        Files.readAttributes(path, "unix:mode,dev,rdev,size", LinkOption.NOFOLLOW_LINKS);
+    int type = (int) stat.get("mode") & TYPE;
+    // A subvolume of btrfs has a number that no mount has. It is on the disk of its folder.
+    inode.disk = disks.computeIfAbsent((long) stat.get("dev"), this::mounted).orElse(inode.disk);
+    inode.special = inode.disk != null && isKernels(inode.disk);
+    switch (type) {
+      case FOLDER -> inode.folder = true;
+      case LINK -> inode.target = KernelPaths.shown(Files.readSymbolicLink(path).toString());
+      case REGULAR -> {
+        inode.sizeBytes = (long) stat.get("size");
+        inode.writtenBytes = inode.sizeBytes;
+        inode.mayBeReserved = inode.sizeBytes >= MIN_RESERVED_BYTES;
+      }
+      case BLOCK_DEVICE -> {
+        String device = number((long) stat.get("rdev"));
+        inode.disk = new Disk(deviceName(device).orElse(device), null, false);
+        inode.sizeBytes = Long.MAX_VALUE;
+        inode.writtenBytes = Long.MAX_VALUE;
+      }
+      default -> inode.special = true;
+    }
+  }
+
+  private static boolean isKernels(Disk disk) {
+    return disk.fileSystem() != null && KERNEL_FILE_SYSTEMS.contains(disk.fileSystem());
+  }
+
+  private Optional<Disk> mounted(long dev) {
+    String device = number(dev);
+    return Mount.in(mountinfo).stream()
+        .filter(mount -> mount.device().equals(device))
+        .findFirst()
+        .map(mount -> new Disk(name(mount), mount.type(), mount.memory()));
+  }
+
+  /** The source of a mount is used only if it is a device, since others may name a host. */
+  private static String name(Mount mount) {
+    String source = mount.source();
+    return deviceName(mount.device())
+        .orElse(
+            source.startsWith("/dev/")
+                ? source.substring(source.lastIndexOf('/') + 1)
+                : mount.type() + "-" + mount.device());
+  }
+
+  private static Optional<String> deviceName(String device) {
+    try {
+      return Optional.of(
+          Files.readSymbolicLink(Path.of("/sys/dev/block", device)).getFileName().toString());
+    } catch (IOException e) {
+      return Optional.empty(); // it is no block device
+    }
+  }
+
+  /** Returns a device as {@code major:minor}, as makedev(3) has packed it. */
+  private static String number(long dev) {
+    return ((dev >> 8) & 0xfff) + ":" + ((dev & 0xff) | ((dev >> 12) & 0xffffff00L));
+  }
+}

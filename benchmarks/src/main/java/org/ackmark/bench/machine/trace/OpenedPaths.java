@@ -1,0 +1,164 @@
+package org.ackmark.bench.machine.trace;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.LongSupplier;
+
+/**
+ * Finds the paths that events don't show: all of them before Linux 6.19, and long ones later. It
+ * asks {@code /proc} for each new descriptor that is still open.
+ *
+ * <p>By then the descriptor may have been closed and given to another file. So each batch of events
+ * is held back until the next one shows that this did not happen. A file that was open only for a
+ * moment stays without a name, and never gets a wrong one. For one thread at a time.
+ */
+final class OpenedPaths {
+  private static final Set<String> OPENS = Set.of("open", "openat", "openat2", "creat");
+
+  /** Says which path a descriptor of a thread has now. */
+  interface Descriptors {
+    Optional<Path> path(int thread, long descriptor);
+  }
+
+  /** A descriptor in a table, which is named by the first thread that had it. */
+  private record Slot(int table, long descriptor) {}
+
+  /** What a slot held at a time. */
+  private record Answer(TraceEvent.Exit open, Path path, long ns) {}
+
+  private final Descriptors descriptors;
+  private final LongSupplier clock;
+  private final Map<Integer, Integer> tables = new HashMap<>(); // by thread
+  private final Map<Integer, TraceEvent.Enter> calls = new HashMap<>(); // by thread
+  private final Map<Slot, TraceEvent.Exit> unnamed = new HashMap<>(); // opened in the new batch
+  private final Map<Slot, Answer> answers = new HashMap<>(); // about the held batch
+  private List<TraceEvent> held = List.of();
+
+  OpenedPaths(Descriptors descriptors, LongSupplier clock) {
+    this.descriptors = descriptors;
+    this.clock = clock;
+  }
+
+  /** Notes that a running thread has the descriptors of a process. */
+  void belongs(int thread, int process) {
+    tables.put(thread, process);
+  }
+
+  /**
+   * Takes a batch, and returns the one before with its {@link TraceEvent.Opened} events.
+   *
+   * @param batch all events up to a time after this method last returned
+   */
+  List<TraceEvent> next(List<TraceEvent> batch) {
+    batch.forEach(this::note);
+    List<TraceEvent> named = named();
+    unnamed.forEach(this::ask);
+    unnamed.clear();
+    held = batch;
+    return named;
+  }
+
+  /** Returns the last batch. Nothing can confirm the answers about it, so they are not used. */
+  List<TraceEvent> rest() {
+    answers.clear();
+    return next(List.of());
+  }
+
+  private void ask(Slot slot, TraceEvent.Exit open) {
+    // The thread that opened it may have ended, but so may the first one.
+    boolean alive = tables.containsKey(open.thread());
+    descriptors
+        .path(alive ? open.thread() : slot.table(), slot.descriptor())
+        .ifPresent(path -> answers.put(slot, new Answer(open, path, clock.getAsLong())));
+  }
+
+  private List<TraceEvent> named() {
+    if (answers.isEmpty()) {
+      return held;
+    }
+    IdentityHashMap<TraceEvent, Path> paths = new IdentityHashMap<>();
+    answers.values().forEach(answer -> paths.put(answer.open(), answer.path()));
+    answers.clear();
+    List<TraceEvent> events = new ArrayList<>();
+    for (TraceEvent event : held) {
+      Path path = paths.get(event);
+      if (path != null) {
+        events.add(new TraceEvent.Opened(event.ns(), event.thread(), path));
+      }
+      events.add(event);
+    }
+    return events;
+  }
+
+  private void note(TraceEvent event) {
+    int table = tables.getOrDefault(event.thread(), event.thread());
+    switch (event) {
+      case TraceEvent.Enter enter -> began(enter, table);
+      case TraceEvent.Exit exit -> returned(exit, table);
+      case TraceEvent.Fork fork ->
+          tables.put(fork.child(), (fork.flags() & Task.CLONE_FILES) == 0 ? fork.child() : table);
+      case TraceEvent.End end -> {
+        tables.remove(end.thread());
+        calls.remove(end.thread());
+      }
+      case TraceEvent.Exec _, TraceEvent.Marker _, TraceEvent.Opened _ -> {}
+    }
+  }
+
+  private void began(TraceEvent.Enter enter, int table) {
+    switch (enter.call()) {
+      case "close" -> changed(new Slot(table, argument(enter, 0)), enter.ns());
+      case "dup2", "dup3" -> {
+        if (argument(enter, 0) != argument(enter, 1)) {
+          changed(new Slot(table, argument(enter, 1)), enter.ns());
+          calls.put(enter.thread(), enter);
+        }
+      }
+      case "dup" -> calls.put(enter.thread(), enter);
+      case "fcntl" -> {
+        int command = argument(enter, 1);
+        if (command == DescriptorRules.F_DUPFD || command == DescriptorRules.F_DUPFD_CLOEXEC) {
+          calls.put(enter.thread(), enter);
+        }
+      }
+      default -> {
+        if (OPENS.contains(enter.call())) {
+          calls.put(enter.thread(), enter);
+        }
+      }
+    }
+  }
+
+  private void returned(TraceEvent.Exit exit, int table) {
+    TraceEvent.Enter enter = calls.remove(exit.thread());
+    if (enter == null || !enter.call().equals(exit.call()) || exit.result() < 0) {
+      return;
+    }
+    Slot slot = new Slot(table, exit.result());
+    changed(slot, enter.ns()); // it was free, also if exec or close_range closed it
+    if (!OPENS.contains(exit.call())) {
+      TraceEvent.Exit open = unnamed.get(new Slot(table, argument(enter, 0)));
+      if (open != null) {
+        unnamed.put(slot, open);
+      }
+    } else if (enter.paths().isEmpty() || KernelPaths.isCut(enter.paths().getFirst())) {
+      unnamed.put(slot, exit);
+    }
+  }
+
+  /** Notes that a slot may hold another file from this time on. */
+  private void changed(Slot slot, long ns) {
+    unnamed.remove(slot);
+    answers.computeIfPresent(slot, (_, answer) -> ns <= answer.ns() ? null : answer);
+  }
+
+  private static int argument(TraceEvent.Enter enter, int index) {
+    return enter.arguments().get(index).intValue();
+  }
+}

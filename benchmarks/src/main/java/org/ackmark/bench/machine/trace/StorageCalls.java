@@ -1,0 +1,58 @@
+package org.ackmark.bench.machine.trace;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.ackmark.bench.machine.trace.FileCall.Kind;
+
+/**
+ * Passes on the calls that concern stored data, and that end after the trace has begun. For one
+ * thread at a time.
+ */
+final class StorageCalls implements CallListener {
+  // What a sync of a pipe, a terminal or a closed descriptor returns.
+  private static final long EBADF = -9;
+  private static final long EINVAL = -22;
+
+  private final LiveFiles files;
+  private final ProgramListener listener;
+  private final List<Runnable> earlier = new ArrayList<>();
+  private boolean begun;
+  private long beganNs;
+
+  StorageCalls(LiveFiles files, ProgramListener listener) {
+    this.files = files;
+    this.listener = listener;
+  }
+
+  /** Begins the trace, when all processes are known. */
+  void begin(long ns) {
+    begun = true;
+    beganNs = ns;
+    listener.began(ns);
+    earlier.forEach(Runnable::run);
+    earlier.clear();
+  }
+
+  @Override
+  public void syncBegan(long file, long ns) {
+    if (begun) {
+      listener.syncBegan(file, ns);
+    }
+  }
+
+  @Override
+  public void returned(FileCall call, Inode file) {
+    boolean noFile = call.path().isEmpty() && (call.result() == EBADF || call.result() == EINVAL);
+    if (noFile || (file != null && file.special)) {
+      return;
+    }
+    Disk disk = file == null ? null : file.disk;
+    boolean lasting = call.kind() == Kind.MAP || call.kind() == Kind.ASYNC_SETUP;
+    if (lasting && !begun) {
+      earlier.add(() -> listener.returned(call, disk, null));
+    } else if (lasting || (begun && call.endNs() >= beganNs)) {
+      boolean wrote = call.kind() == Kind.WRITE && call.result() > 0;
+      listener.returned(call, disk, wrote ? files.blocks(call, file) : null);
+    }
+  }
+}

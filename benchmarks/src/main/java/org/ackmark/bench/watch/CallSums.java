@@ -1,0 +1,49 @@
+package org.ackmark.bench.watch;
+
+import org.HdrHistogram.Histogram;
+import org.ackmark.bench.machine.trace.FileCall;
+import org.ackmark.results.Latency;
+import org.ackmark.results.latency.LatencyHistogram;
+import org.ackmark.results.watch.FileFamily.Calls;
+
+/** The times and sizes of the writes, or of the syncs, of one family. */
+final class CallSums {
+  private static final int DIGITS = 3;
+
+  // Both are null until the first call: many families are only written, or only synced.
+  private LatencyHistogram times;
+  private Histogram sizes;
+  private long failed;
+  private long totalNs;
+
+  void add(FileCall call, long bytes) {
+    if (times == null) {
+      times = new LatencyHistogram();
+      sizes = new Histogram(DIGITS);
+    }
+    long ns = Math.max(0, call.endNs() - call.startNs());
+    times.record(ns);
+    sizes.recordValue(bytes);
+    totalNs += ns;
+    failed += call.failed() && call.result() != FileCall.UNFINISHED ? 1 : 0;
+  }
+
+  long count() {
+    return times == null ? 0 : times.count();
+  }
+
+  long totalNs() {
+    return totalNs;
+  }
+
+  Calls result() {
+    return times == null
+        ? new Calls(0, 0, 0, Latency.none(), null, null)
+        : new Calls(count(), failed, totalNs, times.latency(), size(50), size(99));
+  }
+
+  /** Returns the lower end of the histogram's bucket, so that 8 KiB stays 8,192 bytes. */
+  private long size(double percentile) {
+    return sizes.lowestEquivalentValue(sizes.getValueAtPercentile(percentile));
+  }
+}

@@ -1,0 +1,73 @@
+package org.ackmark.bench.watch;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.ackmark.bench.machine.trace.Disk;
+import org.ackmark.results.watch.FileFamily.Kind;
+
+/**
+ * Sorts files into families. Files belong together if their paths differ only in numbers. When a
+ * folder or the whole watch has too many families, further files are sorted more coarsely.
+ */
+final class Families {
+  static final int MAX_FAMILIES = 64;
+
+  private static final int MAX_BY_NAME = 48;
+  private static final int MAX_IN_FOLDER = 12;
+  private static final int MAX_CACHED_PATHS = 4096;
+
+  /** A path or a pattern; it is null for families whose members have no names. */
+  private record Key(Kind kind, Disk disk, String path) {}
+
+  private final Map<Key, Family> families = new LinkedHashMap<>();
+  private final Map<String, Integer> inFolder = new HashMap<>();
+  private final Recent<Key, Family> byPath = new Recent<>(MAX_CACHED_PATHS, _ -> {});
+
+  /** Returns the family of a file or a folder; its path is empty if it is not known. */
+  Family of(String path, boolean folder, Disk disk) {
+    return path.isEmpty()
+        ? family(new Key(Kind.UNNAMED, null, null))
+        : byPath.getOrCreate(new Key(folder ? Kind.FOLDERS : Kind.FILES, disk, path), this::sort);
+  }
+
+  /** Returns the family for the syncs of a whole file system, or of all if the disk is null. */
+  Family ofFileSystem(Disk disk) {
+    return limited(new Key(Kind.FILE_SYSTEMS, disk, null));
+  }
+
+  private Family sort(Key file) {
+    String pattern = NamePattern.of(file.path());
+    String folder = NamePattern.folder(pattern);
+    Key key = new Key(file.kind(), file.disk(), pattern);
+    if (!families.containsKey(key) && inFolder.getOrDefault(folder, 0) >= MAX_IN_FOLDER) {
+      String above = pattern.substring(0, pattern.lastIndexOf('/') + 1);
+      key = new Key(file.kind(), file.disk(), above + NamePattern.byExtension(pattern));
+    }
+    if (!families.containsKey(key)) {
+      if (families.size() >= MAX_BY_NAME) {
+        return limited(
+            new Key(file.kind(), file.disk(), "/**/" + NamePattern.byExtension(pattern)));
+      }
+      inFolder.merge(folder, 1, Integer::sum);
+    }
+    Family family = family(key);
+    family.add(file.path());
+    return family;
+  }
+
+  private Family limited(Key key) {
+    boolean full = families.size() >= MAX_FAMILIES && !families.containsKey(key);
+    return family(full ? new Key(key.kind(), null, key.path() == null ? null : "/**/*") : key);
+  }
+
+  private Family family(Key key) {
+    return families.computeIfAbsent(key, _ -> new Family(key.kind(), key.disk(), key.path()));
+  }
+
+  List<Family> all() {
+    return new ArrayList<>(families.values());
+  }
+}

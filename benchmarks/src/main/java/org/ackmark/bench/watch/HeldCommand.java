@@ -1,0 +1,101 @@
+package org.ackmark.bench.watch;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.machine.KernelFiles;
+import org.ackmark.bench.process.Tool;
+
+/**
+ * The user's command. A shell stops itself before it becomes that command, so that the trace misses
+ * none of its calls. Once released, it is never signalled, and may outlive this process.
+ */
+final class HeldCommand implements AutoCloseable {
+  /** Its output goes to standard error, since standard output is the result's. */
+  private static final String HOLD = "kill -STOP $$; exec \"$@\" >&2";
+
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+  private final Process process;
+  private boolean released;
+
+  private HeldCommand(Process process) {
+    this.process = process;
+  }
+
+  /** Throws a {@link UsageException} unless a shell would find the program. */
+  static void requireProgram(String program) {
+    Stream<Path> places =
+        program.contains("/")
+            ? Stream.of(Path.of(program))
+            : Arrays.stream(System.getenv().getOrDefault("PATH", "/usr/bin:/bin").split(":", -1))
+                .map(folder -> Path.of(folder, program));
+    if (places.noneMatch(file -> Files.isRegularFile(file) && Files.isExecutable(file))) {
+      throw new UsageException(
+          "there is no program '%s'; give its path, or a line of the shell as sh -c 'LINE'"
+              .formatted(program));
+    }
+  }
+
+  /** Starts the shell, and blocks until it has stopped. */
+  static HeldCommand start(List<String> command) throws IOException, InterruptedException {
+    List<String> words = new ArrayList<>(List.of("/bin/sh", "-c", HOLD, "sh"));
+    words.addAll(command);
+    ProcessBuilder builder = new ProcessBuilder(words).inheritIO();
+    restore(builder.environment());
+    HeldCommand held = new HeldCommand(builder.start());
+    long deadlineNs = System.nanoTime() + TIMEOUT.toNanos();
+    while (!held.isStopped()) {
+      if (held.process.waitFor(1, TimeUnit.MILLISECONDS) || System.nanoTime() > deadlineNs) {
+        held.close();
+        throw new IOException("the shell that starts the command did not wait for the trace");
+      }
+    }
+    return held;
+  }
+
+  /** Undoes the launcher's change of the locale, which would change what the command does. */
+  private static void restore(Map<String, String> environment) {
+    if (environment.remove("ACKMARK_ASCII") != null) {
+      environment.put("LC_ALL", "C");
+    }
+  }
+
+  private boolean isStopped() {
+    return KernelFiles.live().proc(pid() + "/stat").filter(s -> s.contains(") T ")).isPresent();
+  }
+
+  int pid() {
+    return (int) process.pid();
+  }
+
+  /** Lets the command begin. */
+  void release() throws IOException, InterruptedException {
+    released = true; // from here on it may be the user's program
+    Tool.of(List.of("/bin/sh", "-c", "kill -CONT " + pid()), TIMEOUT).run();
+  }
+
+  /** Returns its exit code; empty if it is still running. Blocks for a moment then. */
+  OptionalInt exitCode() throws InterruptedException {
+    return process.waitFor(100, TimeUnit.MILLISECONDS)
+        ? OptionalInt.of(process.exitValue())
+        : OptionalInt.empty();
+  }
+
+  /** Ends the shell if it was never released, so that the command does not run unwatched. */
+  @Override
+  public void close() {
+    if (!released) {
+      process.destroyForcibly();
+    }
+  }
+}

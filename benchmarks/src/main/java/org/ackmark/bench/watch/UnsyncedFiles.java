@@ -1,0 +1,120 @@
+package org.ackmark.bench.watch;
+
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import org.ackmark.bench.machine.trace.Disk;
+import org.ackmark.bench.machine.trace.FileCall;
+import org.ackmark.results.watch.SyncMethod;
+
+/** Follows written data until it is synced or deleted, and tells its family how long that took. */
+final class UnsyncedFiles {
+  static final int MAX_FILES = 20_000;
+
+  private final Recent<Long, WrittenFile> files = new Recent<>(MAX_FILES, this::forget);
+  private final Set<WrittenFile> unsynced = new LinkedHashSet<>();
+  private long lastWriteNs;
+  private long forgotten;
+
+  private WrittenFile file(long number) {
+    return files.getOrCreate(number, _ -> new WrittenFile());
+  }
+
+  private void forget(WrittenFile file) {
+    if (unsynced.remove(file)) {
+      file.leave(lastWriteNs);
+      forgotten++;
+    }
+  }
+
+  /** Adds a write that does not sync itself, and returns whether a sync of its file overlapped. */
+  boolean wrote(FileCall call, Family family) {
+    lastWriteNs = call.endNs();
+    WrittenFile file = file(call.file());
+    if (call.length() > 0 && file.links == 0) {
+      family.deleted(call.length());
+    } else if (call.length() > 0) {
+      file.family = family;
+      file.wrote(call.endNs(), call.length());
+      unsynced.add(file);
+    }
+    return file.syncedSince(call.startNs());
+  }
+
+  /** Notes that a sync has begun: of one file, or of all if the number is 0. */
+  void syncBegan(long number, long ns) {
+    if (number == 0) {
+      unsynced.forEach(file -> file.closeBatch(ns));
+    } else {
+      file(number).syncBegan(ns);
+    }
+  }
+
+  /** Adds the sync of one file, and returns the bytes that it made durable. */
+  long synced(FileCall call, Family family, SyncMethod method) {
+    WrittenFile file = file(call.file());
+    file.syncEnded(call.endNs());
+    long bytes = call.failed() ? 0 : file.madeDurable(call.startNs(), call.endNs());
+    if (bytes > 0 && !file.family.equals(family)) { // it was written under another name
+      file.family.madeDurable(method);
+    }
+    if (!file.unsynced()) {
+      unsynced.remove(file);
+    }
+    return bytes;
+  }
+
+  /** Adds the sync of a disk, or of all if it is null, and returns the bytes made durable. */
+  long syncedAll(FileCall call, Disk disk, SyncMethod method) {
+    long total = 0;
+    Set<Family> covered = new HashSet<>();
+    for (WrittenFile file : unsynced) {
+      if (!call.failed() && (disk == null || disk.equals(file.family.disk))) {
+        long bytes = file.madeDurable(call.startNs(), call.endNs());
+        if (bytes > 0 && covered.add(file.family)) {
+          file.family.madeDurable(method);
+        }
+        total += bytes;
+      }
+    }
+    unsynced.removeIf(file -> !file.unsynced());
+    return total;
+  }
+
+  boolean isUnsynced(long number) {
+    WrittenFile file = files.get(number);
+    return file != null && file.unsynced();
+  }
+
+  void linked(FileCall call) {
+    WrittenFile file = file(call.file());
+    file.links++;
+  }
+
+  void unlinked(FileCall call) {
+    WrittenFile file = file(call.file());
+    file.links = Math.max(0, file.links - 1);
+    if (file.links == 0) {
+      emptied(call);
+    }
+  }
+
+  /** Notes that a file has lost all its content. */
+  void emptied(FileCall call) {
+    WrittenFile file = files.get(call.file());
+    if (unsynced.remove(file)) {
+      file.discard(call.endNs());
+    }
+  }
+
+  /** Ends the watch. */
+  void end(long ns) {
+    unsynced.forEach(file -> file.leave(ns));
+    unsynced.clear();
+  }
+
+  /** Returns the number of files that were given up while they had unsynced data. */
+  long forgotten() {
+    return forgotten;
+  }
+}

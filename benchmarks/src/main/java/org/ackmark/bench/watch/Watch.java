@@ -1,0 +1,57 @@
+package org.ackmark.bench.watch;
+
+import java.io.IOException;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
+import org.ackmark.bench.machine.trace.ProgramTrace;
+import org.ackmark.results.json.Redactor;
+import org.ackmark.results.watch.WatchResult;
+import org.ackmark.results.watch.WatchResult.Ending;
+
+/**
+ * Watches a process for a time, or until it and all its children have ended.
+ *
+ * @param program its name
+ * @param interrupted says whether to end early
+ * @param progress is told each whole second that has passed
+ */
+record Watch(
+    String program, int pid, long timeNs, BooleanSupplier interrupted, LongConsumer progress) {
+  private static final long SECOND_NS = 1_000_000_000L;
+
+  /** What is done as soon as the trace is running. */
+  interface Start {
+    void run() throws IOException, InterruptedException;
+  }
+
+  /** Blocks until the watch has ended. On return, also by an exception, nothing is traced. */
+  WatchResult run(Start start, Redactor redactor) throws IOException, InterruptedException {
+    Ledger ledger = new Ledger();
+    Closing.End end;
+    try (ProgramTrace trace = ProgramTrace.attach(pid, ledger)) {
+      if (!interrupted.getAsBoolean()) {
+        start.run();
+      }
+      Ending ending = follow(trace, ledger.startNs);
+      end = new Closing.End(ending, trace.stop(), trace.processes(), trace.lostEvents());
+    }
+    return new Closing(ledger, redactor).result(program, end);
+  }
+
+  private Ending follow(ProgramTrace trace, long startNs) throws IOException, InterruptedException {
+    long shownSecond = -1;
+    while (!interrupted.getAsBoolean()) {
+      long passedNs = System.nanoTime() - startNs;
+      if (trace.over() || passedNs >= timeNs) {
+        return trace.over() ? Ending.PROGRAM_ENDED : Ending.TIME_UP;
+      }
+      if (passedNs / SECOND_NS > shownSecond) {
+        shownSecond = passedNs / SECOND_NS;
+        progress.accept(shownSecond);
+      }
+      Thread.sleep(ProgramTrace.POLL_INTERVAL);
+      trace.poll();
+    }
+    return Ending.INTERRUPTED;
+  }
+}

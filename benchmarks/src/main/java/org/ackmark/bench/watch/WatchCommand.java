@@ -1,0 +1,156 @@
+package org.ackmark.bench.watch;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.ackmark.bench.command.ExitCode;
+import org.ackmark.bench.command.ResultCommand;
+import org.ackmark.bench.command.Within;
+import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.machine.KernelFiles;
+import org.ackmark.bench.machine.trace.NoTraceException;
+import org.ackmark.bench.machine.trace.ProgramTrace;
+import org.ackmark.bench.process.Checkout;
+import org.ackmark.bench.process.Interruption;
+import org.ackmark.results.Quantities;
+import org.ackmark.results.files.RunDirectory;
+import org.ackmark.results.json.JsonText;
+import org.ackmark.results.json.Redactor;
+import org.ackmark.results.report.Report;
+import org.ackmark.results.watch.WatchResult;
+import org.ackmark.results.watch.WatchText;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The command {@code watch}. */
+@Command(
+    name = "watch",
+    description = {
+      "Watch how a running program writes and syncs its files, and keep that as a workload.",
+      "Follows all its threads and children. It never stops or changes the program, and never sees"
+          + " what is written. Needs root."
+    },
+    exitCodeList = {
+      "0:watched",
+      "2:a wrong option, process or directory, or no right to trace",
+      "3:the kernel dropped events, so the counts are too low",
+      "5:the watch or the given command failed",
+      "130:interrupted; what was seen is kept"
+    },
+    footer = {
+      "",
+      "Example: ackmark watch --pid 4711",
+      "         ackmark watch --time 10m -- sqlite3 test.db '.read load.sql'",
+      "",
+      "A command that outlasts --time goes on running. Its output goes to standard error."
+    })
+public final class WatchCommand extends ResultCommand {
+  private static final Pattern PROCESS = Pattern.compile("(?m)^Tgid:\\s+(\\d+)");
+
+  @Parameters(paramLabel = "COMMAND", description = "After --: a program to start and watch.")
+  private List<String> command = List.of();
+
+  @Option(names = "--pid", description = "Watch this process, such as a server's first one.")
+  private Integer pid;
+
+  @Option(
+      names = "--time",
+      defaultValue = "30s",
+      description = "Watch for this long, unless the program ends (default: ${DEFAULT-VALUE}).")
+  @Within(min = "100ms", max = "24h")
+  private long time;
+
+  @Option(
+      names = "--out",
+      paramLabel = "DIR",
+      description =
+          "Store the results in this folder, which must be empty or new (default:"
+              + " results/runs/<time>-watch in the checkout).")
+  private Path out;
+
+  private final Redactor redactor = Redactor.standard();
+
+  @Override
+  protected ExitCode run() throws IOException, InterruptedException {
+    if ((pid == null) == command.isEmpty()) {
+      throw new UsageException("name one program: a running one with --pid N, or -- COMMAND");
+    }
+    try (Interruption interruption = Interruption.polled()) {
+      return pid == null ? startAndWatch(interruption) : watchRunning(interruption);
+    } catch (NoTraceException e) {
+      throw new UsageException(e.getMessage(), e);
+    }
+  }
+
+  private ExitCode watchRunning(Interruption interruption)
+      throws IOException, InterruptedException {
+    ProgramTrace.requirePossible();
+    KernelFiles kernel = KernelFiles.live();
+    Matcher process = PROCESS.matcher(kernel.proc(pid + "/status").orElse(""));
+    if (!process.find()) {
+      throw new UsageException("--pid %s: there is no such process".formatted(pid));
+    }
+    String whole = process.group(1); // the number may be that of one of its threads
+    String program = kernel.proc(whole + "/comm").orElse("process " + whole);
+    Checkout.requireRoomForResults(Optional.ofNullable(out));
+    String what = "watching " + whole + ": %s of " + Quantities.duration(time);
+    Watch watch =
+        new Watch(
+            program,
+            Integer.parseInt(whole),
+            time,
+            interruption::requested,
+            second -> terminal.overwrite(what.formatted(second + " s")));
+    WatchResult result = watch.run(() -> {}, redactor);
+    terminal.overwrite("");
+    return show(result);
+  }
+
+  private ExitCode startAndWatch(Interruption interruption)
+      throws IOException, InterruptedException {
+    HeldCommand.requireProgram(command.getFirst());
+    ProgramTrace.requirePossible();
+    Checkout.requireRoomForResults(Optional.ofNullable(out));
+    String program = NamePattern.fileName(command.getFirst());
+    try (HeldCommand held = HeldCommand.start(command)) {
+      // No progress is shown: the terminal is the command's.
+      Watch watch = new Watch(program, held.pid(), time, interruption::requested, _ -> {});
+      WatchResult result = watch.run(held::release, redactor);
+      ExitCode code = show(result);
+      OptionalInt exitCode = held.exitCode();
+      if (exitCode.isEmpty() && code != ExitCode.INTERRUPTED) {
+        terminal.note("%s goes on running, as process %s.".formatted(program, held.pid()));
+      } else if (exitCode.orElse(0) != 0 && code != ExitCode.INTERRUPTED) {
+        terminal.error("%s ended with exit code %s".formatted(program, exitCode.getAsInt()));
+        return ExitCode.FAILED;
+      }
+      return code;
+    }
+  }
+
+  /** Prints the result before it is stored, so that a full disk does not take it. */
+  private ExitCode show(WatchResult result) {
+    print(json ? JsonText.pretty(result, redactor) : WatchText.render(result, terminal.style()));
+    store(result);
+    if (result.ending() == WatchResult.Ending.INTERRUPTED) {
+      return ExitCode.INTERRUPTED;
+    }
+    return result.lostEvents() > 0 ? ExitCode.INCONCLUSIVE : ExitCode.OK;
+  }
+
+  private void store(WatchResult result) {
+    RunDirectory folder =
+        out == null
+            ? RunDirectory.create(Checkout.runs(), result.startedAt(), "watch", redactor)
+            : RunDirectory.createAt(out, redactor);
+    folder.write(WatchResult.FILE, result);
+    Report.write(List.of(folder.path()), folder.file(Report.FILE));
+    notes().println();
+    notes().println("Report: " + folder.file(Report.FILE));
+  }
+}
