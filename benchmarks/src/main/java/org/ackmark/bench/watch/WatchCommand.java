@@ -1,5 +1,7 @@
 package org.ackmark.bench.watch;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,7 +18,9 @@ import org.ackmark.bench.machine.trace.NoTraceException;
 import org.ackmark.bench.machine.trace.ProgramTrace;
 import org.ackmark.bench.process.Checkout;
 import org.ackmark.bench.process.Interruption;
+import org.ackmark.bench.profile.WatchedWorkload;
 import org.ackmark.results.Quantities;
+import org.ackmark.results.files.DurableFile;
 import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.json.JsonText;
 import org.ackmark.results.json.Redactor;
@@ -152,5 +156,11 @@ public final class WatchCommand extends ResultCommand {
     Report.write(List.of(folder.path()), folder.file(Report.FILE));
     notes().println();
     notes().println("Report: " + folder.file(Report.FILE));
+    WatchedWorkload.of(result)
+        .ifPresent(workload -> {
+          Path file = folder.file(WatchedWorkload.FILE);
+          DurableFile.replace(file, workload.text().getBytes(UTF_8));
+          notes().println("Can a disk carry this? ackmark check --workload " + file);
+        });
   }
 }
