@@ -2,6 +2,7 @@ package org.ackmark.bench.command;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -62,6 +63,18 @@ public abstract class RecordingCommand extends ResultCommand {
   }
 
   protected final SessionOptions session(Optional<Hosts> hosts, DoctorStrictness doctor) {
+    return session(hosts, doctor, List.of());
+  }
+
+  /**
+   * Returns the options of a run whose stored command line has more words than were typed.
+   *
+   * @param implied options with values from a file, which {@code --resume} then does not need
+   */
+  protected final SessionOptions session(
+      Optional<Hosts> hosts, DoctorStrictness doctor, List<String> implied) {
+    List<String> words = new ArrayList<>(terminal.words());
+    words.addAll(words.indexOf(spec.name()) + 1, implied);
     return new SessionOptions(
         directory.path(),
         Optional.ofNullable(out),
@@ -69,7 +82,7 @@ public abstract class RecordingCommand extends ResultCommand {
         hosts,
         doctor.strict,
         doctor.allowBusy,
-        terminal.words());
+        words);
   }
 
   /**

@@ -47,6 +47,7 @@ record StoppedOptions(Run run, Path results, ParseResult stored, List<String> wo
     now.matchedPositionals().forEach(this::requireSame);
     stored.matchedOptions().stream()
         .filter(option -> !ELSEWHERE.contains(option.longestName()))
+        .filter(option -> !option.longestName().equals(WorkloadOption.NAME)) // not read again
         .forEach(this::requireKnown);
     return words;
   }

@@ -11,6 +11,7 @@ import org.ackmark.bench.command.RecordingCommand;
 import org.ackmark.bench.command.ReplicationOptions;
 import org.ackmark.bench.command.TunedOption;
 import org.ackmark.bench.command.Within;
+import org.ackmark.bench.command.WorkloadOption;
 import org.ackmark.bench.input.Quantity;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.objective.Slo;
@@ -52,6 +53,7 @@ public final class LoadCommand extends RecordingCommand {
   @Mixin private DoctorStrictness doctor;
   @Mixin private TunedOption tuned;
   @Mixin private ReplicationOptions replication;
+  @Mixin private WorkloadOption workload;
 
   @Option(
       names = "--variant",
@@ -133,7 +135,10 @@ public final class LoadCommand extends RecordingCommand {
 
   @Override
   protected ExitCode run() throws IOException, InterruptedException {
-    LoadPlan plan = resumes() ? resumed().plan() : plan();
+    LoadPlan plan =
+        resumes()
+            ? resumed().plan(WorkloadOption.Taken.NOTHING)
+            : plan(workload.take(notes(), terminal.style()));
     LoadSession load = new LoadSession(plan);
     if (dryRun) {
       print(json ? LoadJson.dryRun(plan) : LoadText.dryRun(plan));
@@ -152,7 +157,7 @@ public final class LoadCommand extends RecordingCommand {
     return stopped;
   }
 
-  private LoadPlan plan() {
+  private LoadPlan plan(WorkloadOption.Taken taken) {
     if (replication.hasEngine()) { // no store reports when it acknowledges a record
       throw new UsageException(
           "--engine replicates stores, and load measures logs; use ackmark quorum run --engine");
@@ -163,7 +168,7 @@ public final class LoadCommand extends RecordingCommand {
     List<String> own = logs.named(given);
     boolean beside = given.isEmpty() && own.isEmpty() && replicated.isEmpty();
     return new LoadPlan(
-        session(replication.hosts(), doctor),
+        session(replication.hosts(), doctor, taken.options()),
         LoadPlan.subjects(
             given.isEmpty() ? List.of("group") : given,
             settings,
@@ -172,11 +177,11 @@ public final class LoadCommand extends RecordingCommand {
             replication.hosts()),
         settings,
         arrival,
-        rates,
+        taken.rate().map(List::of).orElse(rates),
         Optional.ofNullable(slo),
         duration,
         warmUp == null ? Quantity.ns(replication.warmUp().orElse(WARM_UP)) : warmUp,
-        (int) recordBytes,
+        Math.toIntExact(taken.recordBytes().orElse(recordBytes)),
         threads,
         LoadPlan.maxInFlight("--writers", writers, threads),
         seed().orElseGet(SessionOptions::newSeed),

@@ -26,7 +26,7 @@ final class DiskCheck {
   private static final Set<String> ABOUT_SYNCS = Set.of("D10", "D14");
 
   /** A longer check writes without a limit on bytes, and looks for a drop of the rate. */
-  private static final long MAX_SHORT_NS = 30_000_000_000L;
+  static final long MAX_SHORT_NS = 30_000_000_000L;
 
   private final StorageSystem system;
   private final DurabilitySetting setting;
@@ -101,7 +101,7 @@ final class DiskCheck {
       List<Plateau> plateaus,
       MeasuredDirectory directory,
       List<Finding> findings) {
-    List<Finding> syncs = findings.stream().filter(f -> ABOUT_SYNCS.contains(f.id())).toList();
+    List<Finding> syncs = aboutSyncs(findings);
     boolean measured = carried.alone().skipped() == null;
     Outcome outcome = need.empty() ? null : outcome(carried, syncs);
     return new CheckResult(
@@ -137,13 +137,18 @@ final class DiskCheck {
       return Outcome.INCONCLUSIVE;
     }
     Outcome outcome = carried.outcome(setting, need);
-    return outcome == Outcome.MET && doubt(carried, syncs).isPresent()
+    return outcome == Outcome.MET && doubt(carried.tooFast(), syncs).isPresent()
         ? Outcome.INCONCLUSIVE
         : outcome;
   }
 
-  private static Optional<String> doubt(MeasuredWrites carried, List<Finding> syncs) {
-    return carried.tooFast()
+  static List<Finding> aboutSyncs(List<Finding> findings) {
+    return findings.stream().filter(finding -> ABOUT_SYNCS.contains(finding.id())).toList();
+  }
+
+  /** Returns why the speed of a disk may prove nothing; empty if its syncs can be trusted. */
+  static Optional<String> doubt(boolean tooFast, List<Finding> syncs) {
+    return tooFast
         ? Optional.of("a sync was faster than any device")
         : syncs.stream()
             .filter(finding -> finding.severity() != Severity.OK)
@@ -163,7 +168,7 @@ final class DiskCheck {
               : "no commit waits for a sync; a write and its sync, at p50 %s, are not shown to meet it"
                   .formatted(Quantities.time(alone.latency().p50Ns())));
     }
-    return doubt(carried, syncs)
+    return doubt(carried.tooFast(), syncs)
         .map(why -> why + ", so its speed proves nothing")
         .orElseGet(() ->
             need.slo().stream()

@@ -1,16 +1,18 @@
 package org.ackmark.bench.systems;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Optional;
 import org.ackmark.bench.command.DirectoryOption;
 import org.ackmark.bench.command.ExitCode;
 import org.ackmark.bench.command.OptionValues;
 import org.ackmark.bench.command.ResultCommand;
 import org.ackmark.bench.command.Within;
+import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.machine.doctor.Diagnosis;
 import org.ackmark.bench.machine.doctor.Doctor;
-import org.ackmark.bench.machine.doctor.WorkDirectory;
 import org.ackmark.bench.objective.Slo;
+import org.ackmark.bench.profile.WatchedWorkload;
 import org.ackmark.results.json.JsonText;
 import org.ackmark.results.json.Redactor;
 import picocli.CommandLine.Command;
@@ -21,7 +23,8 @@ import picocli.CommandLine.Option;
     name = "check",
     description = {
       "Check whether this disk can carry a system, such as PostgreSQL, at a given setting.",
-      "If it can't, the answer names a setting that it can carry. Takes 30 s."
+      "If it can't, the answer names a setting that it can carry. Takes 30 s.",
+      "With --workload, it checks what a watched program does instead."
     },
     exitCodeList = {
       "0:yes, or no requirement was given",
@@ -42,6 +45,13 @@ import picocli.CommandLine.Option;
 final class DiskCheckCommand extends ResultCommand {
   @Mixin private SystemOptions asked;
   @Mixin private DirectoryOption directory;
+
+  @Option(
+      names = "--workload",
+      description =
+          "Write as this workload.yaml says, which ackmark watch writes, and say how many times"
+              + " the disk carries it. Takes the place of SYSTEM and --rate.")
+  private Path workload;
 
   @Option(
       names = "--rate",
@@ -73,6 +83,10 @@ final class DiskCheckCommand extends ResultCommand {
 
   @Override
   protected ExitCode run() throws IOException, InterruptedException {
+    if (workload != null) {
+      WorkloadCheck check = workloadCheck();
+      return examined(check.occupiedBytes(), (folder, diagnosis) -> run(check, folder, diagnosis));
+    }
     Optional<StorageSystem> named = asked.system();
     StorageSystem system = named.orElseGet(Systems::plainLog);
     DiskCheck check =
@@ -80,26 +94,57 @@ final class DiskCheckCommand extends ResultCommand {
             system,
             asked.one(system),
             DiskRequirement.of(Optional.ofNullable(slo), OptionValues.optional(rate), named));
-    return directory.measure("a check", terminal, work -> run(check, time, work));
+    return examined(
+        check.plan(time).occupiedBytes(), (folder, diagnosis) -> run(check, folder, diagnosis));
   }
 
-  private ExitCode run(DiskCheck check, long totalNs, WorkDirectory work)
-      throws IOException, InterruptedException {
-    Diagnosis diagnosis =
-        Doctor.examine(work.path(), check.plan(totalNs).occupiedBytes(), false, allowBusy);
-    if (diagnosis.refused()) {
-      terminal.err().print(diagnosis.text());
-      return ExitCode.REFUSED;
+  private WorkloadCheck workloadCheck() {
+    if (asked.given() || rate != null) {
+      throw new UsageException(
+          "--workload says what is written and how often: leave out "
+              + (asked.given() ? "the system" : "--rate, or change the rates in the file"));
     }
+    return new WorkloadCheck(WatchedWorkload.read(workload), Optional.ofNullable(slo));
+  }
+
+  private interface Writing {
+    ExitCode in(Path folder, Diagnosis diagnosis) throws IOException;
+  }
+
+  /** Claims the directory, and writes in it unless the doctor refuses. */
+  private ExitCode examined(long occupiedBytes, Writing writing)
+      throws IOException, InterruptedException {
+    return directory.measure(
+        "a check",
+        terminal,
+        work -> {
+          Diagnosis diagnosis = Doctor.examine(work.path(), occupiedBytes, false, allowBusy);
+          if (diagnosis.refused()) {
+            terminal.err().print(diagnosis.text());
+            return ExitCode.REFUSED;
+          }
+          return writing.in(work.folder("check"), diagnosis);
+        });
+  }
+
+  private ExitCode run(DiskCheck check, Path folder, Diagnosis diagnosis) throws IOException {
     CheckResult result =
-        check.run(
-            work.folder("check"),
-            totalNs,
-            diagnosis,
-            (_, done, total) -> terminal.overwrite("writing " + done + "/" + total));
+        check.run(folder, time, diagnosis, (_, done, total) -> progress(done, total));
     terminal.overwrite("");
     print(shown(result));
     return result.outcome() == null ? ExitCode.OK : ExitCode.of(result.outcome());
+  }
+
+  private ExitCode run(WorkloadCheck check, Path folder, Diagnosis diagnosis) throws IOException {
+    WorkloadResult result = check.run(folder, time, diagnosis, this::progress);
+    terminal.overwrite("");
+    WorkloadText text = new WorkloadText(result, terminal.style());
+    print(json ? JsonText.pretty(result, Redactor.standard()) : quiet ? text.line() : text.all());
+    return ExitCode.of(result.outcome());
+  }
+
+  private void progress(int done, int total) {
+    terminal.overwrite("writing " + done + "/" + total);
   }
 
   private String shown(CheckResult result) {

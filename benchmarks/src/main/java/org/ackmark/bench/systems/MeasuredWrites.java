@@ -78,12 +78,16 @@ record MeasuredWrites(
             .orElse(Outcome.MET));
   }
 
+  private Outcome inAllRounds(DoubleFunction<Outcome> judge) {
+    return inAllRounds(driftPercent, judge);
+  }
+
   /**
    * Returns the outcome if it is the same in the slowest and in the fastest round.
    *
    * @param judge gives the outcome if everything took so many times as long
    */
-  private Outcome inAllRounds(DoubleFunction<Outcome> judge) {
+  static Outcome inAllRounds(double driftPercent, DoubleFunction<Outcome> judge) {
     double spread = Math.sqrt(1 + driftPercent / 100);
     Outcome slowest = judge.apply(spread);
     return slowest == judge.apply(1 / spread) ? slowest : Outcome.INCONCLUSIVE;

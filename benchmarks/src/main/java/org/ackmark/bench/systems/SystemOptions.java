@@ -29,6 +29,11 @@ final class SystemOptions {
               + " format.")
   private Path file;
 
+  /** Returns whether a system, or a file of systems, was named. */
+  boolean given() {
+    return system != null || file != null;
+  }
+
   Systems systems() {
     return file == null ? Systems.embedded() : Systems.embedded().with(file);
   }

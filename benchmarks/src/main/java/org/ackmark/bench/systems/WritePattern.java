@@ -16,7 +16,7 @@ import org.ackmark.wal.Variant;
  * @param groupSize number of commits that can share a sync; 1 if each has its own
  */
 record WritePattern(ProbeMethod method, int sizeBytes, int groupSize) {
-  private static final int GROUP = 16;
+  static final int GROUP = 16;
   private static final int MAX_BYTES = 1 << 20;
   private static final int DIRECT_BYTES = 4 << 10; // O_DIRECT writes whole blocks
   private static final int ROUNDS = 6;

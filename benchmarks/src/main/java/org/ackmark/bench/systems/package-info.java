@@ -8,6 +8,8 @@
  *   check     DurabilitySetting ── WritePattern ── Probe ── MeasuredWrites ──▶ CheckResult ── CheckText
  *             DiskRequirement, and the doctor's findings ──────────▶
  *
+ *             WatchedWorkload ── WorkloadCheck ── MixedProbe ── Headroom ──▶ WorkloadResult ── WorkloadText
+ *
  *   systems   settings.yaml ── SettingList ── ListedSetting ── SystemsMeasurement ── CostRuns, LossRuns
  * </pre>
  *

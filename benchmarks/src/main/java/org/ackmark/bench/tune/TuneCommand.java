@@ -14,6 +14,7 @@ import org.ackmark.bench.command.Formerly;
 import org.ackmark.bench.command.OptionValues;
 import org.ackmark.bench.command.RecordingCommand;
 import org.ackmark.bench.command.Within;
+import org.ackmark.bench.command.WorkloadOption;
 import org.ackmark.bench.command.ZoneOptions;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.load.LoadPlan;
@@ -75,6 +76,7 @@ public final class TuneCommand extends RecordingCommand {
   private static final String QUORUM = "--quorum";
 
   @Mixin private DoctorStrictness doctor;
+  @Mixin private WorkloadOption workload;
 
   @Option(
       names = "--slo",
@@ -188,7 +190,10 @@ public final class TuneCommand extends RecordingCommand {
 
   @Override
   protected ExitCode run() throws IOException, InterruptedException {
-    TunePlan plan = resumes() ? resumed().plan() : plan();
+    TunePlan plan =
+        resumes()
+            ? resumed().plan(WorkloadOption.Taken.NOTHING)
+            : plan(workload.take(notes(), terminal.style()));
     plan.requirePossible();
     TuneSession search = new TuneSession(plan, TuneCommand::uptimeNs);
     if (dryRun) {
@@ -210,14 +215,14 @@ public final class TuneCommand extends RecordingCommand {
     return stopped;
   }
 
-  private TunePlan plan() {
+  private TunePlan plan(WorkloadOption.Taken taken) {
     Optional<Hosts> hosts = Optional.ofNullable(hostsFile).map(Hosts::read);
-    Requirement requirement = requirement(hosts);
+    Requirement requirement = requirement(hosts, taken.rate().orElse(rate));
     return new TunePlan(
-        session(hosts, doctor),
+        session(hosts, doctor, taken.options()),
         requirement,
         budget,
-        (int) recordBytes,
+        Math.toIntExact(taken.recordBytes().orElse(recordBytes)),
         threads,
         LoadPlan.maxInFlight("--writers", writers, threads),
         Optional.ofNullable(current)
@@ -277,10 +282,10 @@ public final class TuneCommand extends RecordingCommand {
     return known.map(all -> new ZoneTerms(all, zones.leader(all)));
   }
 
-  private Requirement requirement(Optional<Hosts> hosts) {
+  private Requirement requirement(Optional<Hosts> hosts, Long perSecond) {
     return new Requirement(
         Optional.ofNullable(slo),
-        OptionValues.optional(rate),
+        OptionValues.optional(perSecond),
         lose,
         survive,
         replicas(hosts),

@@ -85,6 +85,7 @@ class StoppedOptionsTest {
         "load --duration=9s --outstanding 8 | --time 9s --writers 8",
         "load --variant sync --variant group | --variant sync,group",
         "load --rate=20k/s --seed 7      | --rate 20k/s --seed 7 --allow-busy",
+        "load --rate 9/s --record-bytes 8B --workload <home>/gone.yaml | --allow-busy",
         "tune --rate 1k/s --budget 5m    | --budget 300s --rate 1k/s --lose nothing",
       })
   void shouldNotRefuseWhatIsSaidAgain(String command, String again) {

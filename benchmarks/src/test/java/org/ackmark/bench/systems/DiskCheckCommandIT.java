@@ -11,6 +11,7 @@ import org.ackmark.bench.cli.Invocation;
 import org.ackmark.bench.command.ExitCode;
 import org.ackmark.bench.run.DiskFolder;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class DiskCheckCommandIT {
 
@@ -33,6 +34,29 @@ class DiskCheckCommandIT {
       assertEquals(ExitCode.NOT_MET.code(), check.code(), check.err());
       assertEquals(1, check.out().lines().count());
       assertTrue(check.out().startsWith("NO, this disk is too slow for etcd"), check.out());
+    }
+  }
+
+  @Test
+  void shouldSayNoToAWorkloadThatNoDiskCarries(@TempDir Path files) throws IOException {
+    Path workload =
+        Files.writeString(
+            files.resolve("w.yaml"),
+            "version: 1\nfiles: {name: a, sync: fsync, syncRate: 10M/s, bytesPerSync: 1KiB}");
+    try (DiskFolder folder = new DiskFolder()) {
+      Invocation check =
+          Invocation.of(
+              "check",
+              "--workload",
+              workload.toString(),
+              "--time",
+              "1s",
+              "--json",
+              "--allow-busy",
+              "--dir",
+              folder.path().toString());
+      assertEquals(ExitCode.NOT_MET.code(), check.code(), check.err());
+      assertTrue(check.out().contains("\"headroom\""), check.out());
     }
   }
 

@@ -16,19 +16,33 @@ import org.ackmark.wal.io.LogFile;
  */
 final class ProbeFiles implements AutoCloseable {
   private static final String PREFIX = "probe-";
-  private static final String ZEROED = PREFIX + "zeroed";
 
   private final Disk disk;
-  private final ProbePlan plan;
+  private final String prefix;
+  private final String zeroed;
+  private final long zeroedBytes;
+  private final long freshBytes;
   private int fresh;
 
   /** Creates the zero-filled file, and deletes the files of an earlier probe. */
   ProbeFiles(Disk disk, ProbePlan plan) throws IOException {
+    this(disk, "", plan.fileBytes(), plan.sliceBytes());
+  }
+
+  /**
+   * Creates the files of one of several writers in a directory.
+   *
+   * @param writer a part of their names; none may begin with another
+   */
+  ProbeFiles(Disk disk, String writer, long zeroedBytes, long freshBytes) throws IOException {
     this.disk = disk;
-    this.plan = plan;
+    this.prefix = PREFIX + writer;
+    this.zeroed = prefix + "zeroed";
+    this.zeroedBytes = zeroedBytes;
+    this.freshBytes = freshBytes;
     deleteAll();
     try {
-      ZeroedFile.create(disk, ZEROED, plan.fileBytes());
+      ZeroedFile.create(disk, zeroed, zeroedBytes);
     } catch (IOException e) {
       try (ProbeFiles _ = this) {
         throw e;
@@ -42,16 +56,20 @@ final class ProbeFiles implements AutoCloseable {
   }
 
   LogFile open(ProbeMethod method) throws IOException, UnavailableException {
-    if (method.fileMethod().missing().isPresent()) {
-      throw new UnavailableException(method.fileMethod().missing().get());
+    return open(method.fileMethod(), method.layout());
+  }
+
+  LogFile open(FileMethod method, Layout layout) throws IOException, UnavailableException {
+    if (method.missing().isPresent()) {
+      throw new UnavailableException(method.missing().get());
     }
-    return switch (method.layout()) {
-      case ZEROED -> openZeroed(method.fileMethod());
-      case GROWING -> disk.create(freshName(), method.fileMethod());
+    return switch (layout) {
+      case ZEROED -> openZeroed(method);
+      case GROWING -> disk.create(freshName(), method);
       case UNWRITTEN -> {
         String name = freshName();
         reserve(name);
-        yield disk.open(name, method.fileMethod());
+        yield disk.open(name, method);
       }
     };
   }
@@ -64,7 +82,7 @@ final class ProbeFiles implements AutoCloseable {
     }
     try (LogFile file = disk.create(name, FileMethod.FDATASYNC)) {
       try {
-        file.reserve(plan.sliceBytes());
+        file.reserve(freshBytes);
       } catch (IOException e) {
         throw new UnavailableException("fallocate refused by the file system: " + e.getMessage());
       }
@@ -78,27 +96,36 @@ final class ProbeFiles implements AutoCloseable {
    */
   private LogFile openZeroed(FileMethod method) throws IOException, UnavailableException {
     if (method != FileMethod.MAPPED) {
-      return disk.open(ZEROED, method);
+      return disk.open(zeroed, method);
     }
     try {
-      return disk.open(ZEROED, method);
+      return disk.open(zeroed, method);
     } catch (IOException | RuntimeException | LinkageError e) {
       throw new UnavailableException("the file could not be mapped: " + e);
     }
   }
 
   long limitBytes(ProbeMethod method) {
-    return method.layout() == Layout.ZEROED ? plan.fileBytes() : plan.sliceBytes();
+    return method.layout() == Layout.ZEROED ? zeroedBytes : freshBytes;
   }
 
   private String freshName() {
     fresh++;
-    return PREFIX + "fresh-" + fresh;
+    return newestName();
+  }
+
+  private String newestName() {
+    return prefix + "fresh-" + fresh;
+  }
+
+  /** Deletes the new file that was opened last, for a writer that needs new ones without end. */
+  void deleteNewest() throws IOException {
+    disk.delete(newestName());
   }
 
   private void deleteAll() throws IOException {
     List<String> ours = new ArrayList<>(disk.list());
-    ours.removeIf(name -> !name.startsWith(PREFIX));
+    ours.removeIf(name -> !name.startsWith(prefix));
     for (String name : ours) {
       disk.delete(name);
     }

@@ -1,7 +1,7 @@
 package org.ackmark.bench.machine.probe;
 
 /** This machine or file system does not support a method. The message says why. */
-final class UnavailableException extends Exception {
+public final class UnavailableException extends Exception {
   private static final long serialVersionUID = 1L;
 
   UnavailableException(String message) {

@@ -1,0 +1,97 @@
+package org.ackmark.bench.command;
+
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.ackmark.bench.input.Place;
+import org.ackmark.bench.input.Quantity;
+import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.profile.WatchedFiles;
+import org.ackmark.bench.profile.WatchedWorkload;
+import org.ackmark.results.Quantities;
+import org.ackmark.results.text.Phrases;
+import org.ackmark.results.text.TableStyle;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** The option that reads the rate and the size of records from a workload file. */
+public final class WorkloadOption {
+  static final String NAME = "--workload";
+
+  private static final String RATE = "--rate";
+  private static final String RECORD_BYTES = "--record-bytes";
+  private static final long MAX_RECORD_BYTES = 16 << 20;
+
+  @Spec(Spec.Target.MIXEE)
+  private CommandSpec command;
+
+  @Option(
+      names = NAME,
+      description =
+          "Take --rate and --record-bytes, unless they are given, from this workload.yaml, which"
+              + " ackmark watch writes.")
+  private Path file;
+
+  /** The values that come from the file. Immutable. */
+  public record Taken(Optional<Long> rate, Optional<Long> recordBytes) {
+    public static final Taken NOTHING = new Taken(Optional.empty(), Optional.empty());
+
+    /** Returns them as a user would have typed them. */
+    public List<String> options() {
+      List<String> words = new ArrayList<>();
+      rate.ifPresent(each -> words.addAll(List.of(RATE, each + "/s")));
+      recordBytes.ifPresent(bytes -> words.addAll(List.of(RECORD_BYTES, Quantity.ofBytes(bytes))));
+      return words;
+    }
+  }
+
+  /**
+   * Reads the file, if one was named, and prints what it took. A record is one commit of the first
+   * entry, at the mean size.
+   *
+   * @throws UsageException if the file is wrong, or its records are too large for a log
+   */
+  public Taken take(PrintStream notes, TableStyle style) {
+    if (file == null) {
+      return Taken.NOTHING;
+    }
+    WatchedFiles log = WatchedWorkload.read(file).log();
+    long bytes = Math.max(1, Math.round(log.bytesPerSecond() / log.commitsPerSecond()));
+    Taken taken =
+        new Taken(
+            unlessGiven(RATE, Math.max(1, Math.round(log.commitsPerSecond()))),
+            unlessGiven(RECORD_BYTES, bytes));
+    String commit = log.syncsEachCommit() ? "sync" : "write";
+    if (taken.recordBytes().isPresent() && bytes > MAX_RECORD_BYTES) {
+      throw new UsageException(
+          Place.of(file.toString()),
+          "a %s of '%s' has %s, but a record at most %s; give %s"
+              .formatted(
+                  commit,
+                  log.name(),
+                  Quantities.size(bytes),
+                  Quantities.size(MAX_RECORD_BYTES),
+                  RECORD_BYTES));
+    }
+    String values =
+        Phrases.joined(
+            ", ",
+            taken.rate().map(each -> Quantities.number(each) + " records/s").orElse(null),
+            taken.recordBytes().map(each -> Quantities.size(each) + " a record").orElse(null));
+    String line =
+        values.isEmpty()
+            ? "Nothing is taken from the workload: %s and %s are given."
+                .formatted(RATE, RECORD_BYTES)
+            : "Workload: %s, as the %ss of %s.".formatted(values, commit, log.name());
+    style.wrapped(line, 0).forEach(notes::println);
+    return taken;
+  }
+
+  private Optional<Long> unlessGiven(String option, long value) {
+    boolean given = command.commandLine().getParseResult().hasMatchedOption(option);
+    return given ? Optional.empty() : Optional.of(value);
+  }
+}

@@ -1,0 +1,147 @@
+package org.ackmark.bench.machine.probe;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import org.ackmark.bench.machine.MeasuredDirectory;
+import org.ackmark.results.Latency;
+import org.ackmark.results.latency.LatencyHistogram;
+import org.ackmark.wal.io.Disk;
+import org.ackmark.wal.io.PosixDisk;
+
+/**
+ * Writes several streams at the same time, as a database writes its files. Its methods block while
+ * they write, and throw an {@link IOException} if a write or a sync failed. Closing deletes its
+ * files. For one thread.
+ */
+public final class MixedProbe implements Closeable {
+  private final List<List<StreamWriter>> byStream = new ArrayList<>();
+  private final List<List<StreamWriter>> byThread = new ArrayList<>();
+
+  /**
+   * What a stream did at its own rate. Immutable.
+   *
+   * @param stepsPerSecond less than that rate if the disk was too slow
+   * @param syncs the times of its syncs alone; with {@code O_DSYNC}, of its writes
+   * @param commits the times of a write and its sync
+   */
+  public record Paced(double stepsPerSecond, Latency syncs, Latency commits) {}
+
+  private MixedProbe() {}
+
+  /**
+   * Creates the files.
+   *
+   * @param oneSyncAtATime whether one thread writes all streams that are synced
+   * @throws org.ackmark.bench.machine.DirectoryException if the directory is not writable
+   */
+  public static MixedProbe open(
+      MeasuredDirectory directory, List<WriteStream> streams, boolean oneSyncAtATime)
+      throws IOException, UnavailableException {
+    directory.requireWritable(streams.stream().mapToLong(WriteStream::occupiedBytes).sum());
+    return open(new PosixDisk(directory.path()), streams, oneSyncAtATime);
+  }
+
+  static MixedProbe open(Disk disk, List<WriteStream> streams, boolean oneSyncAtATime)
+      throws IOException, UnavailableException {
+    MixedProbe probe = new MixedProbe();
+    try {
+      probe.add(disk, streams, oneSyncAtATime);
+      return probe;
+    } catch (IOException | UnavailableException | RuntimeException e) {
+      try (MixedProbe _ = probe) {
+        throw e;
+      }
+    }
+  }
+
+  private void add(Disk disk, List<WriteStream> streams, boolean oneSyncAtATime)
+      throws IOException, UnavailableException {
+    List<StreamWriter> shared = new ArrayList<>();
+    for (WriteStream stream : streams) {
+      List<StreamWriter> writers = new ArrayList<>();
+      byStream.add(writers);
+      for (int i = 0; i < stream.threads(); i++) {
+        StreamWriter writer = new StreamWriter(disk, byStream.size() + "." + i + "-", stream);
+        writers.add(writer);
+        writer.open();
+        if (oneSyncAtATime && stream.synced()) {
+          shared.add(writer);
+        } else {
+          byThread.add(List.of(writer));
+        }
+      }
+    }
+    if (!shared.isEmpty()) {
+      byThread.add(shared);
+    }
+  }
+
+  /** Writes each stream at its rate, or as near to it as the disk allows. Keeps their order. */
+  public List<Paced> paced(long durationNs) throws IOException, UnavailableException {
+    MixedSlice slice = run(true, durationNs, Long.MAX_VALUE);
+    return byStream.stream()
+        .map(writers ->
+            new Paced(
+                slice.stepsPerSecond(writers),
+                latency(writers, StreamWriter::syncs),
+                latency(writers, StreamWriter::commits)))
+        .toList();
+  }
+
+  /**
+   * Writes the streams in their proportions as fast as the disk allows, and returns how many times
+   * their rates that is.
+   *
+   * @param maxBytes the number of bytes after which it ends early
+   */
+  public double unpaced(long durationNs, long maxBytes) throws IOException, UnavailableException {
+    return run(false, durationNs, maxBytes).speed();
+  }
+
+  /** Returns the times of a write and its sync in the first stream, during the last slice. */
+  public Latency firstCommits() {
+    return latency(byStream.getFirst(), StreamWriter::commits);
+  }
+
+  private MixedSlice run(boolean paced, long durationNs, long maxBytes)
+      throws IOException, UnavailableException {
+    for (StreamWriter writer : writers()) {
+      writer.syncs().reset();
+      writer.commits().reset();
+    }
+    MixedSlice slice = new MixedSlice(byThread, paced, durationNs, maxBytes);
+    slice.run();
+    return slice;
+  }
+
+  private static Latency latency(
+      List<StreamWriter> writers, Function<StreamWriter, LatencyHistogram> times) {
+    return LatencyHistogram.merged(writers.stream().map(times).toList()).latency();
+  }
+
+  private List<StreamWriter> writers() {
+    return byStream.stream().flatMap(List::stream).toList();
+  }
+
+  @Override
+  public void close() throws IOException {
+    IOException first = null;
+    for (StreamWriter writer : writers()) {
+      try {
+        writer.close();
+      } catch (IOException e) {
+        if (first == null) {
+          first = e;
+        } else {
+          first.addSuppressed(e);
+        }
+      }
+    }
+    if (first != null) {
+      throw first;
+    }
+  }
+}

@@ -1,0 +1,182 @@
+package org.ackmark.bench.machine.probe;
+
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.Phaser;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.concurrent.locks.LockSupport;
+import org.ackmark.bench.machine.TimerSlack;
+import org.ackmark.wal.io.Joining;
+
+/**
+ * One slice of a {@link MixedProbe}. Each step has a time in the workload at which it is due. Paced
+ * threads wait for that time. Unpaced ones wait only for each other, after each second of the
+ * workload, so that the streams keep their proportions. For one thread, once.
+ */
+final class MixedSlice {
+  private static final double SECOND_NS = 1e9;
+
+  private final List<List<Schedule>> lanes = new ArrayList<>();
+  private final List<Thread> threads = new ArrayList<>();
+  private final long durationNs;
+  private final boolean paced;
+  private final Phaser seconds;
+  private final LongAdder writtenBytes = new LongAdder();
+  private final AtomicReference<Exception> failure = new AtomicReference<>();
+  private long startNs;
+  private long elapsedNs;
+
+  /** The steps of one writer in this slice. */
+  private static final class Schedule {
+    final StreamWriter writer;
+    final double periodNs;
+    final double firstNs;
+    long steps;
+
+    Schedule(StreamWriter writer, double phase, long durationNs) {
+      this.writer = writer;
+      this.periodNs = SECOND_NS * writer.stream().threads() / writer.stream().stepsPerSecond();
+      this.firstNs = phase * Math.min(periodNs, (double) durationNs);
+    }
+
+    double dueNs() {
+      return firstNs + steps * periodNs;
+    }
+  }
+
+  /**
+   * Creates a slice.
+   *
+   * @param writers those of one inner list share a thread
+   * @param maxBytes an unpaced slice ends with the second of the workload that exceeds them
+   */
+  MixedSlice(List<List<StreamWriter>> writers, boolean paced, long durationNs, long maxBytes) {
+    this.durationNs = durationNs;
+    this.paced = paced;
+    double count = writers.stream().mapToInt(List::size).sum();
+    int index = 0;
+    for (List<StreamWriter> lane : writers) {
+      List<Schedule> schedules = new ArrayList<>();
+      for (StreamWriter writer : lane) {
+        // Streams of one rate would collide at each step if all began at the same time.
+        schedules.add(new Schedule(writer, paced ? index++ / count : 0, durationNs));
+      }
+      lanes.add(schedules);
+    }
+    this.seconds =
+        new Phaser(lanes.size()) {
+          @Override
+          protected boolean onAdvance(int phase, int parties) {
+            return writtenBytes.sum() >= maxBytes;
+          }
+        };
+  }
+
+  /** Blocks until all threads have ended. What they wrote is durable then. */
+  void run() throws IOException, UnavailableException {
+    for (List<Schedule> lane : lanes) {
+      threads.add(
+          Thread.ofPlatform().name("probe-writer-" + threads.size()).unstarted(() -> write(lane)));
+    }
+    startNs = System.nanoTime();
+    threads.forEach(Thread::start);
+    try {
+      for (Thread thread : threads) {
+        thread.join();
+      }
+    } catch (InterruptedException e) {
+      fail(new InterruptedIOException("the probe was interrupted"));
+      Joining.uninterruptibly(threads); // they use the files until they end
+    }
+    elapsedNs = nowNs();
+    switch (failure.get()) {
+      case null -> {}
+      case IOException e -> throw e;
+      case UnavailableException e -> throw e;
+      case Exception e -> throw new IllegalStateException("a writer of the probe failed", e);
+    }
+  }
+
+  /** Returns the seconds of the workload that its slowest stream did in one second. */
+  double speed() {
+    return lanes.stream()
+            .flatMap(List::stream)
+            .mapToDouble(schedule -> schedule.steps * schedule.periodNs)
+            .min()
+            .orElseThrow()
+        / elapsedNs;
+  }
+
+  /** Returns the steps per second that these writers made in a paced slice. */
+  double stepsPerSecond(List<StreamWriter> writers) {
+    return lanes.stream()
+        .flatMap(List::stream)
+        .filter(schedule -> writers.contains(schedule.writer))
+        .mapToDouble(each ->
+            each.steps * SECOND_NS / Math.max((double) elapsedNs, each.steps * each.periodNs))
+        .sum();
+  }
+
+  private void write(List<Schedule> lane) {
+    try {
+      TimerSlack.shorten();
+      for (Schedule next = earliest(lane); isTaken(next); next = earliest(lane)) {
+        writtenBytes.add(next.writer.step());
+        next.steps++;
+      }
+      seconds.forceTermination();
+      for (Schedule schedule : lane) {
+        schedule.writer.settle();
+      }
+    } catch (IOException | UnavailableException | RuntimeException e) {
+      fail(e);
+    } finally {
+      seconds.forceTermination();
+    }
+  }
+
+  private void fail(Exception cause) {
+    failure.compareAndSet(null, cause);
+    threads.forEach(LockSupport::unpark);
+  }
+
+  private static Schedule earliest(List<Schedule> lane) {
+    return lane.size() == 1
+        ? lane.getFirst()
+        : lane.stream().min(Comparator.comparingDouble(Schedule::dueNs)).orElseThrow();
+  }
+
+  /** Waits for the turn of a step. Each writer makes at least one, however slow the disk is. */
+  private boolean isTaken(Schedule next) {
+    if (paced) {
+      awaitTime(next.dueNs());
+    }
+    boolean goesOn = (paced || awaitOthers(next.dueNs())) && nowNs() < durationNs;
+    return failure.get() == null && (goesOn || next.steps == 0);
+  }
+
+  private void awaitTime(double dueNs) {
+    long untilNs = (long) Math.min(dueNs, (double) durationNs);
+    while (nowNs() < untilNs && failure.get() == null) {
+      LockSupport.parkNanos(untilNs - nowNs());
+    }
+  }
+
+  /** Returns false if the slice has ended. */
+  private boolean awaitOthers(double dueNs) {
+    int second = seconds.getPhase();
+    while (second >= 0 && dueNs >= (second + 1) * SECOND_NS) {
+      seconds.arriveAndAwaitAdvance(); // does not tell the last to arrive that it has ended
+      second = seconds.getPhase();
+    }
+    return second >= 0;
+  }
+
+  private long nowNs() {
+    return System.nanoTime() - startNs;
+  }
+}

@@ -1,0 +1,127 @@
+package org.ackmark.bench.machine.probe;
+
+import java.io.Closeable;
+import java.io.IOException;
+import org.ackmark.bench.machine.probe.ProbeMethod.Layout;
+import org.ackmark.results.latency.LatencyHistogram;
+import org.ackmark.wal.io.Disk;
+import org.ackmark.wal.io.InvalidArgumentException;
+import org.ackmark.wal.io.LogFile;
+
+/**
+ * Makes the steps of one thread of a {@link WriteStream}. At the end of its file it starts again:
+ * in the same file if blocks are overwritten, else in a new one. For one thread at a time.
+ */
+final class StreamWriter implements Closeable {
+  private static final int MAX_WRITE_BYTES = 16 << 20;
+  private static final int PAGE_BYTES = 4096;
+
+  private final WriteStream stream;
+  private final ProbeFiles files;
+  private final int unitBytes; // each write is a multiple of it
+  private final Payload payload;
+  private final LatencyHistogram syncs = new LatencyHistogram();
+  private final LatencyHistogram commits = new LatencyHistogram();
+  private LogFile file; // null until it is opened
+  private long offset;
+  private long steps;
+  private boolean unsynced;
+
+  StreamWriter(Disk disk, String name, WriteStream stream) throws IOException {
+    this.stream = stream;
+    long zeroedBytes = stream.layout() == Layout.ZEROED ? stream.fileBytes() : 0;
+    this.files = new ProbeFiles(disk, name, zeroedBytes, stream.fileBytes());
+    boolean pages =
+        stream.usualBytes() > 0 && stream.usualBytes() % (PAGE_BYTES * stream.writes()) == 0;
+    this.unitBytes = stream.method().direct() ? files.blockBytes() : pages ? PAGE_BYTES : 1;
+    long longestWriteBytes = writeBytes(Math.max(stream.usualBytes(), stream.fourthBytes()));
+    this.payload = new Payload(Math.toIntExact(longestWriteBytes));
+  }
+
+  private long writeBytes(long stepBytes) {
+    return Math.clamp(rounded(Math.ceilDiv(stepBytes, stream.writes())), 1, MAX_WRITE_BYTES);
+  }
+
+  private long rounded(long bytes) {
+    return Math.ceilDiv(bytes, unitBytes) * unitBytes;
+  }
+
+  WriteStream stream() {
+    return stream;
+  }
+
+  /** Returns the times of the syncs alone; with {@code O_DSYNC}, of the writes. */
+  LatencyHistogram syncs() {
+    return syncs;
+  }
+
+  /** Returns the times from the start of a step's last write to the end of its sync. */
+  LatencyHistogram commits() {
+    return commits;
+  }
+
+  /** Opens the file, and makes one step to find out whether the file system takes it. */
+  void open() throws IOException, UnavailableException {
+    try {
+      file = files.open(stream.method(), stream.layout());
+      step();
+      settle();
+    } catch (InvalidArgumentException e) {
+      if (!stream.method().direct()) {
+        throw e;
+      }
+      throw new UnavailableException("O_DIRECT refused by the file system: " + e.getMessage());
+    }
+  }
+
+  /** Makes the next step, and returns the number of bytes that it wrote. */
+  long step() throws IOException, UnavailableException {
+    long bytes = rounded(stream.bytesOf(steps++));
+    if (offset + bytes > stream.fileBytes()) {
+      startAgain();
+    }
+    long eachBytes = writeBytes(bytes);
+    long lastWriteNs = System.nanoTime();
+    for (long left = bytes; left > 0; left -= eachBytes) {
+      long length = Math.min(left, eachBytes);
+      lastWriteNs = System.nanoTime();
+      file.write(payload.next(), 0, length, offset);
+      offset += length;
+    }
+    unsynced = !stream.synced();
+    if (stream.synced()) {
+      long syncNs = stream.method().syncsOnWrite() ? lastWriteNs : System.nanoTime();
+      file.sync();
+      long endNs = System.nanoTime();
+      syncs.record(endNs - syncNs);
+      commits.record(endNs - lastWriteNs);
+    }
+    return bytes;
+  }
+
+  private void startAgain() throws IOException, UnavailableException {
+    settle();
+    offset = 0;
+    if (stream.layout() != Layout.ZEROED) {
+      file.close();
+      files.deleteNewest();
+      file = files.open(stream.method(), stream.layout());
+    }
+  }
+
+  /** Makes all that was written durable. */
+  void settle() throws IOException {
+    if (unsynced) {
+      file.sync();
+      unsynced = false;
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    try (ProbeFiles _ = files;
+        LogFile _ = file) {
+      file = null;
+    }
+  }
+}

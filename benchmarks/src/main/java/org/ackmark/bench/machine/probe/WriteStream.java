@@ -1,0 +1,72 @@
+package org.ackmark.bench.machine.probe;
+
+import org.ackmark.bench.machine.probe.ProbeMethod.Layout;
+import org.ackmark.results.watch.FileFamily.Blocks;
+import org.ackmark.wal.io.FileMethod;
+
+/**
+ * What a {@link MixedProbe} does to one kind of file, again and again. A step is some writes and
+ * their sync. Immutable.
+ *
+ * @param synced whether each step is synced; if not, the file is synced when it is full and at the
+ *     end of a slice, because the kernel would write the data eventually
+ * @param stepsPerSecond the rate of all threads together
+ * @param usualBytes what three of four steps write
+ * @param fourthBytes what every fourth step writes, so that both a median and a mean can be met
+ * @param writes the number of writes among which a step divides its bytes
+ * @param threads each has a file of its own
+ */
+public record WriteStream(
+    FileMethod method,
+    Blocks blocks,
+    boolean synced,
+    double stepsPerSecond,
+    long usualBytes,
+    long fourthBytes,
+    long writes,
+    int threads) {
+  /** The number of steps after which their sizes repeat. */
+  public static final int CYCLE = 4;
+
+  private static final long FILE_BYTES = 64L << 20;
+
+  /** A multiple of every block size, so a step that is rounded to blocks still fits. */
+  private static final long GRAIN_BYTES = 1 << 20;
+
+  public WriteStream {
+    if (!(stepsPerSecond > 0) || usualBytes < 0 || fourthBytes < 0 || writes < 1 || threads < 1) {
+      throw new IllegalArgumentException(
+          "stepsPerSecond=%s usualBytes=%s fourthBytes=%s writes=%s threads=%s"
+              .formatted(stepsPerSecond, usualBytes, fourthBytes, writes, threads));
+    }
+  }
+
+  /** Returns the same bytes per second in steps that are {@code factor} times as large. */
+  public WriteStream grouped(int factor) {
+    long bytes = ((CYCLE - 1) * usualBytes + fourthBytes) * factor / CYCLE;
+    return new WriteStream(
+        method, blocks, synced, stepsPerSecond / factor, bytes, bytes, writes, threads);
+  }
+
+  /** Returns the size of all its files that exist at the same time. */
+  public long occupiedBytes() {
+    return threads * fileBytes();
+  }
+
+  long fileBytes() {
+    long bytes = Math.max(FILE_BYTES / threads, Math.max(usualBytes, fourthBytes));
+    return Math.ceilDiv(bytes, GRAIN_BYTES) * GRAIN_BYTES;
+  }
+
+  long bytesOf(long step) {
+    return step % CYCLE == CYCLE - 1 ? fourthBytes : usualBytes;
+  }
+
+  Layout layout() {
+    return switch (blocks) {
+      case OVERWRITTEN -> Layout.ZEROED;
+      case RESERVED -> Layout.UNWRITTEN;
+      case GROWING -> Layout.GROWING;
+    };
+  }
+}

@@ -1,0 +1,60 @@
+package org.ackmark.bench.systems;
+
+import java.util.Arrays;
+import java.util.List;
+import org.ackmark.results.Objective.Outcome;
+
+/**
+ * How many times a disk carries a workload: at 1 it has no room left. Immutable.
+ *
+ * @param median of the rounds; after a lasting drop, all values are those of the rounds after it
+ * @param slowest the slowest round, leaving out a tenth of the rounds
+ * @param fastest the fastest round, leaving out a tenth of the rounds
+ * @param droppedAtNs when the rate first dropped for good; absent if it did not
+ * @param beforeDrop the median until then; absent without a drop
+ */
+record Headroom(
+    double median, double slowest, double fastest, Long droppedAtNs, Double beforeDrop) {
+
+  /**
+   * Returns the headroom that these rounds show.
+   *
+   * @param rounds at least one, in their order, each about {@code roundNs} long
+   */
+  static Headroom of(double[] rounds, long roundNs) {
+    List<Integer> drops = RateDrops.in(List.of(rounds));
+    // The round in which the rate dropped may mix two levels.
+    double[] last = sorted(rounds, drops.isEmpty() ? 0 : drops.getLast() + 1, rounds.length);
+    int tenth = last.length / 10;
+    return new Headroom(
+        median(last),
+        last[tenth],
+        last[last.length - 1 - tenth],
+        drops.isEmpty() ? null : drops.getFirst() * roundNs,
+        drops.isEmpty() ? null : median(sorted(rounds, 0, drops.getFirst())));
+  }
+
+  private static double[] sorted(double[] rounds, int from, int to) {
+    return Arrays.stream(rounds, from, to).sorted().toArray();
+  }
+
+  private static double median(double[] sorted) {
+    return (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;
+  }
+
+  double driftPercent() {
+    return 100 * (fastest / slowest - 1);
+  }
+
+  /**
+   * Returns whether the disk carries the workload.
+   *
+   * @param tolerance the share by which every round must miss it for a no
+   */
+  Outcome outcome(double tolerance) {
+    if (slowest >= 1) {
+      return Outcome.MET;
+    }
+    return fastest < 1 - tolerance ? Outcome.NOT_MET : Outcome.INCONCLUSIVE;
+  }
+}

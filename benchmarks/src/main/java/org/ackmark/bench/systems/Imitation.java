@@ -1,0 +1,97 @@
+package org.ackmark.bench.systems;
+
+import org.ackmark.bench.machine.probe.WriteStream;
+import org.ackmark.bench.profile.WatchedFiles;
+import org.ackmark.results.Quantities;
+import org.ackmark.results.watch.SyncMethod;
+import org.ackmark.wal.io.FileMethod;
+
+/** How the probe writes to imitate an entry of a workload. Immutable. */
+record Imitation(WatchedFiles files) {
+  /** Rarer syncs would hardly occur in a round, so only their bytes are imitated. */
+  private static final double MIN_SYNCS_PER_SECOND = 0.5;
+
+  /** More writes without a sync are made in batches: a thread can't wake for each. */
+  private static final double MAX_WAKES_PER_SECOND = 1_000;
+
+  private static final long MAX_STEP_BYTES = 1L << 30;
+
+  boolean synced() {
+    return files.syncsPerSecond() >= MIN_SYNCS_PER_SECOND;
+  }
+
+  WriteStream stream() {
+    return synced() ? syncedStream() : unsyncedStream();
+  }
+
+  private WriteStream syncedStream() {
+    boolean syncsOnWrite = method().syncsOnWrite();
+    long least = syncsOnWrite ? 1 : 0; // such a file can't be synced without a write
+    long median = Math.max(least, files.bytesPerSync());
+    double mean = files.bytesPerSecond() / files.syncsPerSecond();
+    long rest = Math.round(WriteStream.CYCLE * mean) - (WriteStream.CYCLE - 1) * median;
+    return new WriteStream(
+        method(),
+        files.blocks(),
+        true,
+        files.syncsPerSecond(),
+        median,
+        Math.clamp(rest, Math.min(1, median), MAX_STEP_BYTES),
+        syncsOnWrite
+            ? 1
+            : Math.max(1, Math.round(files.writesPerSecond() / files.syncsPerSecond())),
+        files.concurrentSyncs());
+  }
+
+  private WriteStream unsyncedStream() {
+    long writes =
+        Math.min(
+            (long) Math.ceil(files.writesPerSecond() / MAX_WAKES_PER_SECOND),
+            MAX_STEP_BYTES / files.bytesPerWrite());
+    long bytes = writes * files.bytesPerWrite();
+    return new WriteStream(
+        method(), files.blocks(), false, files.writesPerSecond() / writes, bytes, bytes, writes, 1);
+  }
+
+  /** With {@code O_DIRECT}, the probe has only {@code fdatasync} to stand for {@code fsync}. */
+  private FileMethod method() {
+    if (files.sync() == SyncMethod.DSYNC) {
+      return files.direct() ? FileMethod.DIRECT_DSYNC : FileMethod.DSYNC;
+    }
+    if (files.sync() == SyncMethod.MSYNC) {
+      return FileMethod.MAPPED;
+    }
+    if (files.direct()) {
+      return FileMethod.DIRECT;
+    }
+    return files.sync() == SyncMethod.FSYNC ? FileMethod.FSYNC : FileMethod.FDATASYNC;
+  }
+
+  /** Returns a description of what the probe does. */
+  String words() {
+    String blocks = ", " + files.blocks().label();
+    if (!synced()) {
+      return "%s/s%s%s, synced only after each round"
+          .formatted(
+              Quantities.size(Math.round(files.bytesPerSecond())),
+              files.direct() ? ", O_DIRECT" : "",
+              blocks);
+    }
+    String calls =
+        switch (method()) {
+          case FDATASYNC -> "fdatasync";
+          case FSYNC -> "fsync";
+          case DSYNC -> "O_DSYNC";
+          case DIRECT -> "O_DIRECT + fdatasync";
+          case DIRECT_DSYNC -> "O_DIRECT|O_DSYNC";
+          case MAPPED -> "msync";
+        };
+    int threads = files.concurrentSyncs();
+    return "%s a sync, %s%s%s"
+        .formatted(
+            Quantities.size(files.bytesPerSync()),
+            calls,
+            blocks,
+            threads == 1 ? "" : ", " + threads + " threads");
+  }
+}

@@ -1,0 +1,225 @@
+package org.ackmark.bench.systems;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.machine.MeasuredDirectory;
+import org.ackmark.bench.machine.doctor.Diagnosis;
+import org.ackmark.bench.machine.probe.MixedProbe;
+import org.ackmark.bench.machine.probe.MixedProbe.Paced;
+import org.ackmark.bench.machine.probe.UnavailableException;
+import org.ackmark.bench.machine.probe.WriteStream;
+import org.ackmark.bench.objective.Slo;
+import org.ackmark.bench.profile.WatchedFiles;
+import org.ackmark.bench.profile.WatchedWorkload;
+import org.ackmark.bench.systems.WorkloadResult.Entry;
+import org.ackmark.bench.systems.WorkloadResult.Grouped;
+import org.ackmark.results.Finding;
+import org.ackmark.results.Latency;
+import org.ackmark.results.Objective.Outcome;
+import org.ackmark.results.Quantities;
+
+/**
+ * Writes to a disk as a watched program did, and judges whether the disk carries that. It writes at
+ * the watched rates to time the syncs, and flat out to find the headroom. Immutable.
+ */
+final class WorkloadCheck {
+  /** A program that ran flat out has no room on its own disk, and an imitation is not exact. */
+  private static final double TOLERANCE = 0.3;
+
+  private static final int ROUNDS = 6;
+  private static final long ROUND_BYTES = 256L << 20;
+  private static final long LONG_ROUND_NS = 2_000_000_000L;
+  private static final long MAX_WARM_UP_NS = 500_000_000L;
+  private static final long MAX_PACED_NS = 120_000_000_000L;
+  private static final long MAX_GROUP_BYTES = 1 << 20;
+  private static final double NS_PER_SECOND = 1e9;
+
+  private final WatchedWorkload workload;
+  private final Optional<Slo> slo;
+  private final List<Imitation> imitations;
+  private final List<WriteStream> streams;
+
+  interface Progress {
+    void passed(int seconds, int totalSeconds);
+  }
+
+  /** What the probe measured. Immutable. */
+  record Measured(List<Paced> paced, Headroom headroom, Grouped grouped, boolean tooFast) {}
+
+  /** Throws a {@link UsageException} if there are bounds, but no syncs that they could bound. */
+  WorkloadCheck(WatchedWorkload workload, Optional<Slo> slo) {
+    this.workload = workload;
+    this.slo = slo;
+    this.imitations = workload.files().stream().map(Imitation::new).toList();
+    this.streams = imitations.stream().map(Imitation::stream).toList();
+    if (slo.isPresent() && !imitations.getFirst().synced()) {
+      throw new UsageException(
+          "--slo bounds the syncs of the first entry, but '%s' is synced too rarely or never"
+              .formatted(workload.log().name()));
+    }
+  }
+
+  long occupiedBytes() {
+    return streams.stream().mapToLong(WriteStream::occupiedBytes).sum();
+  }
+
+  /**
+   * Writes to the disk and judges it. Blocks for {@code totalNs} and a few seconds more; a short
+   * check of a fast disk ends earlier.
+   *
+   * @param diagnosis diagnosis of the same directory
+   * @throws IOException if a write or a sync failed, so the device can't be trusted
+   */
+  WorkloadResult run(Path folder, long totalNs, Diagnosis diagnosis, Progress progress)
+      throws IOException {
+    MeasuredDirectory directory = MeasuredDirectory.of(folder);
+    List<Finding> syncs = DiskCheck.aboutSyncs(diagnosis.findings());
+    try {
+      return judged(measure(directory, totalNs, progress), directory.describe(), syncs);
+    } catch (UnavailableException e) {
+      return new WorkloadResult(
+          workload.program(),
+          directory.describe(),
+          Outcome.INCONCLUSIVE,
+          "this kind of write is not possible here: " + e.getMessage(),
+          null,
+          slo.map(Slo::toString).orElse(null),
+          List.of(),
+          null,
+          workload.leftOut(),
+          syncs);
+    }
+  }
+
+  /**
+   * A short check times the syncs first, before it has tired the disk. A long one times them last,
+   * because it asks what a tired disk does.
+   */
+  private Measured measure(MeasuredDirectory directory, long totalNs, Progress progress)
+      throws IOException, UnavailableException {
+    boolean isShort = totalNs <= DiskCheck.MAX_SHORT_NS;
+    long pacedNs = Math.min(totalNs / (isShort ? 2 : 4), MAX_PACED_NS);
+    long roundNs = isShort ? pacedNs / ROUNDS : LONG_ROUND_NS;
+    List<Paced> paced = List.of();
+    DoubleStream.Builder rounds = DoubleStream.builder();
+    long unpacedNs = 0;
+    int count = 0;
+    int totalSeconds = seconds(totalNs);
+    try (MixedProbe probe = MixedProbe.open(directory, streams, workload.oneSyncAtATime())) {
+      progress.passed(0, totalSeconds);
+      probe.paced(Math.min(roundNs, MAX_WARM_UP_NS)); // compiles the code and wakes the device
+      if (isShort) {
+        paced = probe.paced(pacedNs);
+      }
+      long startNs = System.nanoTime();
+      for (; isShort ? count < ROUNDS : unpacedNs < totalNs - pacedNs; count++) {
+        progress.passed(seconds(unpacedNs + (isShort ? pacedNs : 0)), totalSeconds);
+        rounds.add(probe.unpaced(roundNs, isShort ? ROUND_BYTES : Long.MAX_VALUE));
+        unpacedNs = System.nanoTime() - startNs;
+      }
+      if (!isShort) {
+        paced = probe.paced(pacedNs);
+      }
+    }
+    Headroom headroom = Headroom.of(rounds.build().toArray(), unpacedNs / count);
+    Long p50Ns = paced.getFirst().commits().p50Ns();
+    return new Measured(
+        paced,
+        headroom,
+        headroom.median() < 1 ? grouped(directory, roundNs) : null,
+        p50Ns != null && streams.getFirst().usualBytes() > 0 && directory.isImplausiblyFast(p50Ns));
+  }
+
+  private static int seconds(long ns) {
+    return (int) (ns / NS_PER_SECOND);
+  }
+
+  /** Returns null if the log has no commits that could share a sync. */
+  private Grouped grouped(MeasuredDirectory directory, long roundNs)
+      throws IOException, UnavailableException {
+    WriteStream log = streams.getFirst();
+    long meanBytes = Math.max(1, log.grouped(1).usualBytes());
+    int factor = (int) Math.min(WritePattern.GROUP, MAX_GROUP_BYTES / meanBytes);
+    if (factor < 2 || !log.synced() || !workload.log().syncsEachCommit()) {
+      return null;
+    }
+    List<WriteStream> fewer = new ArrayList<>(streams);
+    fewer.set(0, log.grouped(factor));
+    try (MixedProbe probe = MixedProbe.open(directory, fewer, workload.oneSyncAtATime())) {
+      double headroom = probe.unpaced(roundNs, ROUND_BYTES);
+      return new Grouped(factor, fewer.getFirst().usualBytes(), headroom, probe.firstCommits());
+    }
+  }
+
+  WorkloadResult judged(Measured measured, String directory, List<Finding> syncs) {
+    Headroom headroom = measured.headroom();
+    Latency commits = measured.paced().getFirst().commits();
+    // A file without watched times states a requirement, which is exact.
+    Outcome often = headroom.outcome(workload.log().watchedP50Ns() == null ? 0 : TOLERANCE);
+    Outcome soon =
+        MeasuredWrites.inAllRounds(
+            headroom.driftPercent(),
+            slower -> slo.map(each -> each.outcome(commits.times(slower))).orElse(Outcome.MET));
+    Outcome speed = Outcome.ofAll(Stream.of(often, soon));
+    Optional<String> doubt =
+        DiskCheck.doubt(measured.tooFast(), syncs).filter(_ -> speed != Outcome.NOT_MET);
+    return new WorkloadResult(
+        workload.program(),
+        directory,
+        doubt.isPresent() ? Outcome.INCONCLUSIVE : speed,
+        doubt
+            .map(why -> why + ", so its speed proves nothing")
+            .orElseGet(() -> reason(often, soon, headroom, commits)),
+        headroom,
+        slo.map(Slo::toString).orElse(null),
+        IntStream.range(0, streams.size())
+            .mapToObj(i -> entry(imitations.get(i), measured.paced().get(i)))
+            .toList(),
+        measured.grouped(),
+        workload.leftOut(),
+        syncs);
+  }
+
+  /** Returns null if the headroom says all. */
+  private String reason(Outcome often, Outcome soon, Headroom headroom, Latency commits) {
+    if (often == Outcome.NOT_MET || (often == Outcome.MET && soon == Outcome.MET)) {
+      return null;
+    }
+    if (soon == Outcome.NOT_MET) {
+      return "a write and its sync miss " + slo.orElseThrow();
+    }
+    if (often == Outcome.INCONCLUSIVE) {
+      return headroom.fastest() < 1 || headroom.median() < 1 + TOLERANCE
+          ? "it has about no room, as is usual if the program ran flat out on such a disk"
+          : "some rounds were too slow";
+    }
+    return slo.orElseThrow().statistics().stream().anyMatch(each -> each.of(commits) == null)
+        ? "too few syncs (%s); use a longer --time".formatted(commits.percentilesSkipped())
+        : "its rounds differ by %s, and %s lies between them"
+            .formatted(Quantities.percent(headroom.driftPercent()), slo.orElseThrow());
+  }
+
+  private static Entry entry(Imitation imitation, Paced paced) {
+    WatchedFiles files = imitation.files();
+    if (!imitation.synced()) {
+      return new Entry(files.name(), imitation.words(), null, null, null, null, null, null, null);
+    }
+    return new Entry(
+        files.name(),
+        imitation.words(),
+        files.syncsPerSecond(),
+        files.peakSyncsPerSecond() == 0 ? null : files.peakSyncsPerSecond(),
+        files.watchedP50Ns(),
+        files.watchedP99Ns(),
+        paced.stepsPerSecond(),
+        paced.syncs(),
+        paced.commits());
+  }
+}

@@ -1,0 +1,65 @@
+package org.ackmark.bench.systems;
+
+import java.util.List;
+import org.ackmark.results.Finding;
+import org.ackmark.results.Latency;
+import org.ackmark.results.Objective.Outcome;
+
+/**
+ * Whether a disk carries the workload of a program. Immutable.
+ *
+ * @param directory description of the devices below the directory
+ * @param reason why the outcome is inconclusive, or which bound is missed; absent otherwise
+ * @param headroom absent if the workload can't be written here
+ * @param bounds the user's bounds for a write and its sync in the first entry; absent if none
+ * @param files the entries at their own rates; none if the workload can't be written here
+ * @param grouped the workload with larger syncs; only if the disk may be too slow without them
+ * @param leftOut what the program does that the workload lacks
+ * @param syncs the doctor's findings about syncs
+ */
+record WorkloadResult(
+    String program,
+    String directory,
+    Outcome outcome,
+    String reason,
+    Headroom headroom,
+    String bounds,
+    List<Entry> files,
+    Grouped grouped,
+    List<String> leftOut,
+    List<Finding> syncs) {
+
+  /**
+   * One entry of the workload. All but its first two values are absent if it was not synced at a
+   * rate. Immutable.
+   *
+   * @param written how the probe wrote it
+   * @param syncsPerSecond the rate that was reached
+   * @param sync the times of a sync alone
+   * @param writeAndSync the times of the last write and its sync
+   */
+  record Entry(
+      String name,
+      String written,
+      Double watchedSyncsPerSecond,
+      Double watchedPeakSyncsPerSecond,
+      Long watchedP50Ns,
+      Long watchedP99Ns,
+      Double syncsPerSecond,
+      Latency sync,
+      Latency writeAndSync) {}
+
+  /**
+   * The workload with the same bytes in fewer syncs of the first entry. Immutable.
+   *
+   * @param factor how many of its syncs became one
+   * @param headroom how many times the disk carries that, in one round
+   */
+  record Grouped(int factor, long bytesPerSync, double headroom, Latency writeAndSync) {}
+
+  WorkloadResult {
+    files = List.copyOf(files);
+    leftOut = List.copyOf(leftOut);
+    syncs = List.copyOf(syncs);
+  }
+}

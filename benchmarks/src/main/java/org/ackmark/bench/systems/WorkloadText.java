@@ -1,0 +1,140 @@
+package org.ackmark.bench.systems;
+
+import java.util.Objects;
+import java.util.stream.Collectors;
+import org.ackmark.bench.objective.Slo;
+import org.ackmark.bench.systems.WorkloadResult.Entry;
+import org.ackmark.bench.systems.WorkloadResult.Grouped;
+import org.ackmark.results.Latency;
+import org.ackmark.results.Objective.Outcome;
+import org.ackmark.results.Quantities;
+import org.ackmark.results.text.Paragraphs;
+import org.ackmark.results.text.Phrases;
+import org.ackmark.results.text.TableStyle;
+
+/** The text of a {@link WorkloadResult}, with the answer first. Pure. */
+record WorkloadText(WorkloadResult result, TableStyle style) {
+  private static final double LITTLE_ROOM = 1.5;
+
+  String line() {
+    return style.printable(answer()) + System.lineSeparator();
+  }
+
+  String all() {
+    Paragraphs out = new Paragraphs(style);
+    out.paragraph(answer());
+    out.line("");
+    field(out, "disk", result.directory());
+    result.syncs().forEach(each -> field(out, "", each.title() + " (" + each.evidence() + ")"));
+    result.files().forEach(entry -> entry(out, entry));
+    if (!result.leftOut().isEmpty()) {
+      field(out, "left out", String.join("; ", result.leftOut()));
+    }
+    Grouped grouped = result.grouped();
+    if (grouped != null && grouped.headroom() >= 1) {
+      out.line("");
+      out.paragraph(groupCommit(grouped));
+    }
+    return out.shown();
+  }
+
+  private static void field(Paragraphs out, String name, String text) {
+    out.beside(String.format("  %-10s", name), text);
+  }
+
+  private void entry(Paragraphs out, Entry entry) {
+    field(out, "files", entry.name() + ": " + entry.written());
+    if (entry.sync() == null) {
+      return;
+    }
+    field(
+        out,
+        entry.watchedP50Ns() == null ? "  asked" : "  watched",
+        syncs(entry.watchedSyncsPerSecond(), entry.watchedP50Ns(), entry.watchedP99Ns(), null));
+    Latency sync = entry.sync();
+    field(out, "  here", syncs(entry.syncsPerSecond(), sync.p50Ns(), sync.p99Ns(), sync.maxNs()));
+  }
+
+  private static String syncs(double perSecond, Long p50Ns, Long p99Ns, Long maxNs) {
+    String times = Phrases.joined(", ", time("p50", p50Ns), time("p99", p99Ns), time("max", maxNs));
+    return Quantities.rate(perSecond) + " syncs/s" + (times.isEmpty() ? "" : "; a sync " + times);
+  }
+
+  private static String time(String statistic, Long ns) {
+    return ns == null ? null : statistic + " " + Quantities.time(ns);
+  }
+
+  private String answer() {
+    String program = result.program();
+    String why = result.reason() == null ? "" : ": " + result.reason();
+    String verdict =
+        switch (result.outcome()) {
+          case MET ->
+              "YES, this disk carries %s%s."
+                  .formatted(
+                      program,
+                      result.headroom().median() < LITTLE_ROOM ? ", with little room" : "");
+          case NOT_MET -> "NO, this disk is too slow for " + program + why + ".";
+          case INCONCLUSIVE -> "INCONCLUSIVE whether this disk carries " + program + why + ".";
+        };
+    return result.headroom() == null
+        ? verdict
+        : Phrases.joined(" ", verdict, headroom(), peak(), bounded(), drop());
+  }
+
+  private String headroom() {
+    Headroom headroom = result.headroom();
+    return "Flat out it does %s times the workload (%s to %s by round)."
+        .formatted(times(headroom.median()), times(headroom.slowest()), times(headroom.fastest()));
+  }
+
+  private static String times(double factor) {
+    return factor < 2 ? Quantities.ratio(factor) : Quantities.times(factor);
+  }
+
+  /** Says nothing of a timer, whose second has two syncs now and then. */
+  private String peak() {
+    Entry log = result.files().getFirst();
+    Double peak = log.watchedPeakSyncsPerSecond();
+    if (result.outcome() != Outcome.MET
+        || peak == null
+        || peak - 1 <= log.watchedSyncsPerSecond() * result.headroom().median()) {
+      return null;
+    }
+    return "That is too little for its busiest second, with %s syncs."
+        .formatted(Quantities.number(Math.round(peak)));
+  }
+
+  private String bounded() {
+    if (result.bounds() == null) {
+      return null;
+    }
+    Latency commits = result.files().getFirst().writeAndSync();
+    String times =
+        Slo.parse(result.bounds()).statistics().stream()
+            .map(each -> time(each.label(), each.of(commits)))
+            .filter(Objects::nonNull)
+            .collect(Collectors.joining(", "));
+    return times.isEmpty() ? null : "A write and its sync: " + times + ".";
+  }
+
+  private String drop() {
+    Headroom headroom = result.headroom();
+    return headroom.droppedAtNs() == null
+        ? null
+        : "The rate dropped after %s, from %s times; the lower rate counts."
+            .formatted(Quantities.duration(headroom.droppedAtNs()), times(headroom.beforeDrop()));
+  }
+
+  private static String groupCommit(Grouped grouped) {
+    Long p50Ns = grouped.writeAndSync().p50Ns();
+    return ("A program with group commit answers a slower disk with fewer, larger syncs and longer"
+            + " commits, if it has enough clients. With %s syncs in one, of %s%s, this disk does %s"
+            + " times the workload.")
+        .formatted(
+            grouped.factor(),
+            Quantities.size(grouped.bytesPerSync()),
+            p50Ns == null ? "" : " and at p50 " + Quantities.time(p50Ns),
+            times(grouped.headroom()));
+  }
+}

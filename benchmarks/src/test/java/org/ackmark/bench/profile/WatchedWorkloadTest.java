@@ -1,0 +1,195 @@
+package org.ackmark.bench.profile;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.ackmark.bench.input.UsageException;
+import org.ackmark.results.Latency;
+import org.ackmark.results.watch.FileFamily;
+import org.ackmark.results.watch.FileFamily.Blocks;
+import org.ackmark.results.watch.FileFamily.Calls;
+import org.ackmark.results.watch.FileFamily.Kind;
+import org.ackmark.results.watch.FileFamily.MethodCount;
+import org.ackmark.results.watch.SyncMethod;
+import org.ackmark.results.watch.WatchResult;
+import org.ackmark.results.watch.WatchedDisk;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class WatchedWorkloadTest {
+  private static final long SECOND_NS = 1_000_000_000;
+  private static final long SYNC_NS = 200_000;
+  private static final FileFamily WAL = family("pg_wal/*", Kind.FILES, "vda", 30_000, 30_000);
+
+  @TempDir private Path folder;
+
+  /** Each write has 8 KiB. */
+  private static FileFamily family(String name, Kind kind, String disk, long writes, long syncs) {
+    Latency times = new Latency(SYNC_NS, 900_400L, 2_000_000L, 3_000_000L, null);
+    return new FileFamily(
+        name,
+        name,
+        kind,
+        disk,
+        false,
+        false,
+        Blocks.OVERWRITTEN,
+        new Calls(writes, 0, 0, Latency.none(), 8192L, 8192L),
+        new Calls(syncs, 0, syncs * SYNC_NS, times, 8192L, 8192L),
+        syncs == 0 ? List.of() : List.of(new MethodCount(SyncMethod.FDATASYNC, syncs)),
+        writes * 8192,
+        syncs / 20,
+        syncs == 0 ? 0 : 1,
+        null,
+        List.of());
+  }
+
+  /** The watch takes 30 s, and the disk {@code shm} is memory. */
+  private static Optional<WatchedWorkload> watched(long syncingNs, FileFamily... families) {
+    return WatchedWorkload.of(
+        new WatchResult(
+            "1.0",
+            1,
+            "0.1.0",
+            "6.1",
+            Instant.EPOCH,
+            "postgres",
+            1,
+            30 * SECOND_NS,
+            WatchResult.Ending.TIME_UP,
+            0,
+            SECOND_NS,
+            List.of(families),
+            List.of(
+                new WatchedDisk("vda", "ext4", false, syncingNs),
+                new WatchedDisk("vdb", "xfs", false, 0),
+                new WatchedDisk("shm", "tmpfs", true, 0)),
+            List.of(),
+            List.of(),
+            List.of()));
+  }
+
+  private WatchedWorkload read(String text) throws IOException {
+    return WatchedWorkload.read(Files.writeString(folder.resolve("w.yaml"), text));
+  }
+
+  @Test
+  void shouldKeepWhatMattersOnTheDiskOfTheLogAndNameTheRest() throws IOException {
+    WatchedWorkload workload =
+        watched(
+                0,
+                family("base/*", Kind.FILES, "vda", 60_000, 0),
+                family("tiny", Kind.FILES, "vda", 3, 3),
+                family("cache", Kind.FILES, "shm", 90_000, 90_000),
+                family("other/*", Kind.FILES, "vdb", 29, 10_000),
+                family("data/", Kind.FOLDERS, "vda", 0, 10_000),
+                WAL)
+            .orElseThrow();
+    assertEquals(
+        List.of("pg_wal/*", "base/*"), workload.files().stream().map(WatchedFiles::name).toList());
+    assertEquals(
+        new WatchedFiles(
+            "pg_wal/*",
+            SyncMethod.FDATASYNC,
+            false,
+            Blocks.OVERWRITTEN,
+            1_000,
+            8192,
+            1_000,
+            1_500,
+            8192,
+            1,
+            SYNC_NS,
+            900_000L),
+        workload.log());
+    assertEquals(
+        List.of(
+            "syncs of folders (20 % of the time in syncs)",
+            "other/* on another disk (20 % of the time in syncs)"),
+        workload.leftOut());
+    assertEquals(workload, read(workload.text()));
+  }
+
+  @Test
+  void shouldHaveNoWorkloadWithoutAFileOnARealDisk() {
+    assertEquals(
+        Optional.empty(),
+        watched(
+            0,
+            family("cache", Kind.FILES, "shm", 9, 9),
+            family("data/", Kind.FOLDERS, "vda", 0, 9)));
+  }
+
+  @Test
+  void shouldTellSyncsThatTakeTurnsFromThoseThatOverlap() throws IOException {
+    FileFamily journal = family("journal", Kind.FILES, "vda", 29, 29_999);
+    long allNs = 60_000 * SYNC_NS;
+    WatchedWorkload inTurns = watched(allNs, WAL, journal).orElseThrow();
+    assertTrue(inTurns.oneSyncAtATime());
+    assertEquals(inTurns, read(inTurns.text()));
+    assertFalse(watched(allNs / 2, WAL, journal).orElseThrow().oneSyncAtATime());
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"*", "a: b # c", "\"\\", "a\nversion: 2", "\u001b[1m\u2028\ufeff", "größe😀", " "})
+  void shouldNotLetANameBreakTheFile(String name) throws IOException {
+    WatchedWorkload workload = watched(0, family(name, Kind.FILES, "vda", 99, 9)).orElseThrow();
+    assertEquals(workload, read(workload.text()));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3000, 3000, 3000", "9000, 3000, 3000", "1, 1, 1", "50000, 1, 50000", "20, 1, 20"})
+  void shouldTakeWritesForCommitsWhereATimerSyncs(int writes, int syncs, double commits)
+      throws IOException {
+    WatchedWorkload workload =
+        read(
+            "version: 1\nfiles: "
+                + "{name: a, sync: fsync, bytesPerSync: 1MiB, writeRate: %s/s, syncRate: %s/s}"
+                    .formatted(writes, syncs));
+    assertEquals(commits, workload.log().commitsPerSecond());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      value = {
+        "(?s).*          |                     | w.yaml: the workload file is empty",
+        "version: 1      | version: 2          | w.yaml:3:10: 'version' must be 1",
+        "syncRate:       | syncRat:            | w.yaml:12:5: unknown key 'syncRat'",
+        "syncRate: \\S+  | syncRate: 0/s       | 'syncRate' must be from 0.01/s to 10M/s",
+        "syncRate: \\S+  | syncRate: 11M/s     | 'syncRate' must be from 0.01/s to 10M/s",
+        "syncRate: \\S+  | syncRate: 2.900/s   | can be read in two ways",
+        "Sync: 8KiB      | Sync: 2GiB          | 'bytesPerSync' must be from 0B to 1GiB",
+        "Syncs: 1        | Syncs: 65           | 'concurrentSyncs' must be from 1 to 64",
+        "fdatasync       | never               | 'syncRate' has no meaning with 'sync: never'",
+        "fdatasync       | syncfs              | 'sync' can't be 'syncfs'",
+        "(?s)files:.*    | files: []           | 'files' is an empty list",
+      })
+  void shouldRefuseAWrongFileAndNameThePlace(String from, String to, String sentence) {
+    String text = watched(0, WAL).orElseThrow().text().replaceFirst(from, to == null ? "" : to);
+    String message = assertThrows(UsageException.class, () -> read(text)).getMessage();
+    assertTrue(message.contains(sentence), message);
+  }
+
+  @Test
+  void shouldDescribeEachKeyOnThePageWhoseExampleItReads() throws IOException {
+    String page = Files.readString(Path.of("docs/workloads.md"));
+    Stream.concat(WorkloadFileReader.KEYS.stream(), WorkloadFileReader.ENTRY_KEYS.stream())
+        .forEach(key -> assertTrue(page.contains("`" + key + "`"), key));
+    assertEquals(2, read(page.replaceFirst("(?s).*?```yaml\n(.*?)```.*", "$1")).files().size());
+  }
+}

@@ -1,0 +1,139 @@
+package org.ackmark.bench.systems;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.machine.probe.MixedProbe.Paced;
+import org.ackmark.bench.machine.probe.WriteStream;
+import org.ackmark.bench.objective.Slo;
+import org.ackmark.bench.profile.WatchedFiles;
+import org.ackmark.bench.profile.WatchedWorkload;
+import org.ackmark.bench.systems.WorkloadCheck.Measured;
+import org.ackmark.bench.systems.WorkloadResult.Grouped;
+import org.ackmark.results.Finding;
+import org.ackmark.results.Latency;
+import org.ackmark.results.Objective.Outcome;
+import org.ackmark.results.text.TableStyle;
+import org.ackmark.results.watch.FileFamily.Blocks;
+import org.ackmark.results.watch.SyncMethod;
+import org.ackmark.wal.io.FileMethod;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class WorkloadCheckTest {
+  private static final Latency SYNC = new Latency(200_000L, 900_000L, 950_000L, 990_000L, null);
+  private static final List<Paced> PACED = List.of(new Paced(1_000, SYNC, SYNC.times(1.5)));
+
+  private static WatchedFiles log(double syncsPerSecond, Long p50Ns) {
+    return new WatchedFiles(
+        "wal",
+        SyncMethod.FSYNC,
+        false,
+        Blocks.GROWING,
+        2_000,
+        600,
+        syncsPerSecond,
+        1_800,
+        1_000,
+        1,
+        p50Ns,
+        null);
+  }
+
+  private static WorkloadCheck check(WatchedFiles log, String slo) {
+    return new WorkloadCheck(
+        new WatchedWorkload("db", false, List.of(log), List.of("syncs of folders")),
+        Optional.ofNullable(slo).map(Slo::parse));
+  }
+
+  private static Measured measured(double slowest, double fastest, Grouped grouped) {
+    return new Measured(PACED, Headroom.of(new double[] {slowest, fastest}, 1), grouped, false);
+  }
+
+  private static WorkloadText text(WorkloadResult result) {
+    return new WorkloadText(result, TableStyle.plain().withWidth(80));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "200000 | 3    | 5   |          | YES, this disk carries db. Flat out it does 4.0 times",
+        "200000 | 1.05 | 1.2 |          | YES, this disk carries db, with little room.",
+        "200000 | 1.05 | 1.2 |          | too little for its busiest second, with 1,800 syncs.",
+        "200000 | 0.9  | 1.1 |          | INCONCLUSIVE whether this disk carries db: it has about"
+            + " no",
+        "200000 | 0.8  | 0.9 |          | INCONCLUSIVE",
+        "       | 0.8  | 0.9 |          | NO, this disk is too slow for db.",
+        "200000 | 0.5  | 0.6 |          | NO, this disk is too slow for db.",
+        "200000 | 0.5  | 9   |          | INCONCLUSIVE whether this disk carries db: some rounds",
+        "200000 | 3    | 3.1 | p99<2ms  | YES",
+        "200000 | 3    | 3.1 | p99<1ms  | NO, this disk is too slow for db: a write and its sync"
+            + " miss",
+        "200000 | 3    | 9   | p99<2ms  | its rounds differ by 200 %, and p99<2ms lies between"
+            + " them",
+      })
+  void shouldSayNoOnlyIfTheDiskIsClearlyTooSlow(
+      Long watchedP50Ns, double slowest, double fastest, String slo, String sentence) {
+    WorkloadResult result =
+        check(log(1_000, watchedP50Ns), slo)
+            .judged(measured(slowest, fastest, null), "vda", List.of());
+    assertTrue(text(result).line().contains(sentence), text(result).line());
+  }
+
+  @Test
+  void shouldNotSayYesIfSyncsMayNotReachTheDevice() {
+    WorkloadCheck check = check(log(1_000, null), null);
+    List<Finding> doubt =
+        List.of(new Finding("D14", Finding.Severity.WARNING, "no flushes", "0 of 100", "mend it"));
+    Measured fast = measured(5, 6, null);
+    assertEquals(Outcome.MET, check.judged(fast, "vda", List.of()).outcome());
+    assertEquals(Outcome.INCONCLUSIVE, check.judged(fast, "vda", doubt).outcome());
+    Measured tooFast = new Measured(PACED, fast.headroom(), null, true);
+    assertEquals(Outcome.INCONCLUSIVE, check.judged(tooFast, "vda", List.of()).outcome());
+    assertEquals(Outcome.NOT_MET, check.judged(measured(0.1, 0.2, null), "vda", doubt).outcome());
+  }
+
+  @Test
+  void shouldSpeakOfGroupCommitOnlyIfLargerSyncsCarriedTheBytes() {
+    WorkloadCheck check = check(log(1_000, 150_000L), null);
+    Measured helps = measured(0.1, 0.2, new Grouped(16, 19_200, 1.5, SYNC));
+    String all = text(check.judged(helps, "vda", List.of())).all();
+    assertTrue(all.contains("group commit") && all.contains("left out  syncs of folders"), all);
+    assertTrue(all.contains("p50 150 µs\n    here    1,000 syncs/s; a sync p50 200 µs"), all);
+    Measured fails = measured(0.1, 0.2, new Grouped(16, 19_200, 0.5, SYNC));
+    assertFalse(text(check.judged(fails, "vda", List.of())).all().contains("group commit"));
+  }
+
+  @Test
+  void shouldJudgeALongCheckByWhatIsLeftAfterADrop() {
+    double[] spent = IntStream.range(0, 40).mapToDouble(i -> i < 30 ? 4 : 0.5).toArray();
+    assertEquals(new Headroom(0.5, 0.5, 0.5, 60L, 4.0), Headroom.of(spent, 2));
+    double[] stalled = IntStream.range(0, 40).mapToDouble(i -> i == 30 ? 0.5 : 4).toArray();
+    assertNull(Headroom.of(stalled, 2).droppedAtNs());
+    assertEquals(Outcome.MET, Headroom.of(stalled, 2).outcome(0));
+  }
+
+  @Test
+  void shouldMeetBothTheMedianAndTheMeanOfTheBytes() {
+    assertEquals(
+        new WriteStream(FileMethod.FSYNC, Blocks.GROWING, true, 1_000, 1_000, 1_800, 2, 1),
+        new Imitation(log(1_000, null)).stream());
+  }
+
+  @Test
+  void shouldImitateOnlyTheBytesOfFilesThatAreRarelySynced() {
+    assertEquals(
+        new WriteStream(FileMethod.FSYNC, Blocks.GROWING, false, 1_000, 1_200, 1_200, 2, 1),
+        new Imitation(log(0.1, null)).stream());
+    assertThrows(UsageException.class, () -> check(log(0.1, null), "p99<1ms"));
+  }
+}
