@@ -415,11 +415,11 @@
           <version>3.11.0</version>
           <configuration>
             <java>
+              <!-- It also removes unused imports. -->
               <googleJavaFormat>
                 <version>${google-java-format.version}</version>
                 <reflowLongStrings>true</reflowLongStrings>
               </googleJavaFormat>
-              <removeUnusedImports/>
               <trimTrailingWhitespace/>
               <endWithNewline/>
             </java>
@@ -626,6 +626,13 @@
                   <!-- A short life on few cores: the optimising compiler costs more than it earns. -->
                   <arg>-J-XX:TieredStopAtLevel=1</arg>
                   <arg>-J-XX:+UseSerialGC</arg>
+                  <!-- Few collections, few page faults (huge pages are Linux's alone), and no check of the compiler's own classes. -->
+                  <arg>-J-Xms1g</arg>
+                  <arg>-J-Xmn600m</arg>
+                  <arg>-J-XX:+IgnoreUnrecognizedVMOptions</arg>
+                  <arg>-J-XX:+UseTransparentHugePages</arg>
+                  <arg>-J-XX:+UnlockDiagnosticVMOptions</arg>
+                  <arg>-J-XX:-BytecodeVerificationRemote</arg>
                 </compilerArgs>
               </configuration>
               <executions>

@@ -12,11 +12,6 @@
   <name>Ackmark results</name>
   <description>What a run records, and how it is shown. Knows no log.</description>
 
-  <properties>
-    <!-- Its tests compute for long: statistics of thousands of runs. -->
-    <ackmark.test-flags/>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
@@ -45,4 +40,19 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <pluginManagement>
+      <plugins>
+        <!-- These tests compute for long enough to gain from the optimising compiler: statistics of thousands of runs. -->
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-failsafe-plugin</artifactId>
+          <configuration>
+            <argLine>@"${maven.multiModuleProjectDirectory}/jvm.options" -Xmx2g</argLine>
+          </configuration>
+        </plugin>
+      </plugins>
+    </pluginManagement>
+  </build>
 </project>
