@@ -32,6 +32,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class CrashSessionIT {
+  /**
+   * Each thread of the simulated lab ends a whole lifetime, whatever its budget. The first ones of
+   * this seed are short; SimulatedLabIT tries long ones.
+   */
+  private static final long SEED = 27_124;
+
   @TempDir Path folder;
 
   private CrashResult run(Optional<Path> out, Optional<Path> resume) throws Exception {
@@ -70,7 +76,7 @@ class CrashSessionIT {
             CrashExtent.QUICK,
             Optional.of(20L),
             Optional.empty(),
-            1);
+            SEED);
     CrashNotes notes = new CrashNotes(stage -> {}, detail -> {});
     PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream());
     try (Interruption interruption = new Interruption()) {

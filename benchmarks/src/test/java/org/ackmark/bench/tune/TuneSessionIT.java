@@ -30,6 +30,12 @@ import org.junit.jupiter.api.Test;
 class TuneSessionIT {
   private static final long BUDGET_NS = 300_000_000_000L;
 
+  /**
+   * Each thread of the simulated lab ends a whole lifetime, whatever its budget. The first ones of
+   * this seed are short; SimulatedLabIT tries long ones.
+   */
+  private static final long SEED = 27_124;
+
   private TuneSession search;
 
   /** A clock on which two loads, and the end on so slow a machine, take all of the budget. */
@@ -61,7 +67,7 @@ class TuneSessionIT {
                   64,
                   Optional.empty(),
                   List.of(),
-                  1),
+                  SEED),
               this::elapsedNs);
 
       assertEquals(RunStatus.COMPLETE, run(session, search));
