@@ -6,6 +6,8 @@ import java.util.regex.Pattern;
 final class NamePattern {
   private static final Pattern NUMBER =
       Pattern.compile("(?<!\\p{Alnum})(?=\\p{XDigit}*\\d)\\p{XDigit}++(?!\\p{Alnum})|\\d+");
+  private static final Pattern LONG_NUMBER =
+      Pattern.compile("(?=\\p{XDigit}*\\d)\\p{XDigit}{12,}+");
   private static final Pattern STARS = Pattern.compile("\\*(?:[._-]?\\*)++");
   private static final Pattern EXTENSION = Pattern.compile("\\.\\p{Alpha}{1,8}$");
 
@@ -14,6 +16,11 @@ final class NamePattern {
   /** Replaces each decimal or hexadecimal number, and each row of them, by a star. */
   static String of(String path) {
     return STARS.matcher(NUMBER.matcher(path).replaceAll("*")).replaceAll("*");
+  }
+
+  /** Replaces only the numbers that nobody would read. */
+  static String ofLongNumbers(String path) {
+    return STARS.matcher(LONG_NUMBER.matcher(path).replaceAll("*")).replaceAll("*");
   }
 
   /** Returns a star for the file's name, followed by its extension if it has one. */

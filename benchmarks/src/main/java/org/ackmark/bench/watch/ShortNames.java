@@ -8,19 +8,19 @@ import java.util.List;
  * @param paths all paths that must be told apart; that of a folder ends with a slash
  */
 record ShortNames(List<String> paths) {
-  /** Returns the shortest end that has a word and is the end of no other path. */
+  /**
+   * Returns the shortest end that begins with a word and is the end of no other path. A long number
+   * in it, such as that of a log's segment, becomes a star.
+   */
   String of(String path) {
     int slash = path.length() - 1;
     while ((slash = path.lastIndexOf('/', slash - 1)) > 0) {
       String end = path.substring(slash);
-      boolean hasWord = NamePattern.of(end).codePoints().anyMatch(Character::isLetter);
-      boolean onlyExtension = end.lastIndexOf("/*") == 0 && end.indexOf('/', 1) < 0;
-      if (hasWord
-          && !onlyExtension
+      if (!NamePattern.of(end).startsWith("/*")
           && paths.stream().noneMatch(other -> !other.equals(path) && other.endsWith(end))) {
-        return end.substring(1);
+        return NamePattern.ofLongNumbers(end.substring(1));
       }
     }
-    return path;
+    return NamePattern.ofLongNumbers(path);
   }
 }

@@ -31,6 +31,9 @@ public final class Conclusions {
   /** From this rate on, a family is described by its rate even if some of its data waits. */
   private static final double FREQUENT = 10;
 
+  /** Beside a synced file, fewer unsynced bytes are left to the table: mostly they are messages. */
+  private static final long FEW_BYTES = 16 << 10;
+
   private final WatchResult result;
   private final String during;
   private final List<String> sentences = new ArrayList<>();
@@ -39,7 +42,8 @@ public final class Conclusions {
 
   private Conclusions(WatchResult result) {
     this.result = result;
-    this.during = "in these " + WatchWords.span(result.watchedNs());
+    String span = WatchWords.span(result.watchedNs());
+    this.during = span.equals("1 s") ? "in this second" : "in these " + span;
   }
 
   /** Returns at least one sentence, the most important first. */
@@ -176,9 +180,9 @@ public final class Conclusions {
             .stream()
             .sorted(Comparator.comparingLong(family -> -family.unsynced().leftBytes()))
             .toList();
-    if (!left.isEmpty()) {
+    long bytes = left.stream().mapToLong(family -> family.unsynced().leftBytes()).sum();
+    if (!left.isEmpty() && (sentences.isEmpty() || bytes >= FEW_BYTES)) {
       warnedOfLoss = true;
-      long bytes = left.stream().mapToLong(family -> family.unsynced().leftBytes()).sum();
       sentences.add(
           "%s: a loss of power can take the %s written. %s"
               .formatted(

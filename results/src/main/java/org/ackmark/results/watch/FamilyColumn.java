@@ -60,7 +60,7 @@ public enum FamilyColumn {
     return switch (this) {
       case METHOD -> methods(result, family);
       case SYNCS -> syncs(result, family.syncs().count());
-      case SYNC_BYTES -> family.mapped() && family.syncs().count() > 0 ? UNKNOWN : size(value);
+      case SYNC_BYTES -> family.syncBytesHidden() ? UNKNOWN : size(value);
       case UNSYNCED -> unsynced(result, family);
       case WRITTEN -> written(family);
       case WRITE_P50, WRITE_P99, WRITE_MAX -> time(value, family.writes());

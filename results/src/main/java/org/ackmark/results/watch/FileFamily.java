@@ -118,8 +118,23 @@ public record FileFamily(
     return unsynced != null && !mapped && kind != Kind.UNNAMED;
   }
 
-  /** Returns the median of the bytes that a sync covered; null if that is not known. */
+  /** Returns whether a sync may have covered writes that were not seen as those of its file. */
+  boolean syncBytesHidden() {
+    return (mapped || kind == Kind.UNNAMED) && syncs.count() > 0;
+  }
+
+  /**
+   * Returns the bytes that a sync usually covered; null if that is not known. That is the median,
+   * unless large syncs are frequent and far above it, as in a journal whose header is synced by
+   * itself. Then it is the mean.
+   */
   Long syncBytes() {
-    return mapped || kind == Kind.FOLDERS ? null : syncs.p50Bytes();
+    if (syncBytesHidden() || kind == Kind.FOLDERS || syncs.p50Bytes() == null) {
+      return null;
+    }
+    long unsyncedBytes = unsynced == null ? 0 : unsynced.leftBytes() + unsynced.deletedBytes();
+    long mean = (writtenBytes - unsyncedBytes) / Math.max(1, syncs.count());
+    boolean frequent = syncs.p99Bytes() != null && syncs.p99Bytes() >= mean;
+    return frequent && mean > 2 * syncs.p50Bytes() ? mean : syncs.p50Bytes();
   }
 }

@@ -133,7 +133,14 @@ public record WatchWords(WatchResult result) {
 
   /** Returns a sentence for each sign that the program did more than was seen. */
   public List<String> unseen() {
-    return result.unseen().stream().map(this::unseen).toList();
+    Stream<String> unnamed =
+        result.families().stream()
+            .filter(family -> family.kind() == FileFamily.Kind.UNNAMED)
+            .map(family ->
+                Names.shown(family.name())
+                    + " holds files that were open only for a moment, whose names Linux shows from"
+                    + " 6.19 on, and files that came through a socket.");
+    return Stream.concat(unnamed, result.unseen().stream().map(this::unseen)).toList();
   }
 
   private String unseen(BlindSpot spot) {
@@ -145,7 +152,7 @@ public record WatchWords(WatchResult result) {
           "Writes and syncs through io_uring or AIO (%s): a file may be synced although none is seen."
               .formatted(Quantities.count(spot.count(), "queue"));
       case NAMES ->
-          "The names in %s to rename or delete: Linux shows them from 6.19 on."
+          "The names in %s to rename or delete, so a rename without a sync goes unnoticed: Linux shows them from 6.19 on."
               .formatted(Quantities.count(spot.count(), "call"));
       case OPEN_FLAGS ->
           "Whether %s had O_DSYNC: openat2 hides its flags, so they count as unsynced."

@@ -124,6 +124,20 @@ class ConclusionsTest {
   }
 
   @Test
+  void shouldNotDescribeAJournalByTheSyncsOfItsHeader() {
+    watch.add("journal", 600, 1200, MS).medianSyncBytes = 12L;
+    assertEquals("journal: 40.0 syncs/s of 4 KiB.", said(watch));
+  }
+
+  @Test
+  void shouldNotEndWithAFewMessagesUnlessTheyAreAllThereIs() {
+    watch.add("stderr", 1, 0, MS);
+    assertTrue(said(watch).startsWith("stderr was not synced"), said(watch));
+    watch.add("wal", 600, 600, MS);
+    assertEquals("wal: 20.0 syncs/s of 8 KiB.", said(watch));
+  }
+
+  @Test
   void shouldNotPassOverFailedSyncs() {
     watch.add("wal", 600, 600, MS).failedSyncs = 2;
     assertEquals("wal: 20.0 syncs/s of 8 KiB; 2 syncs failed.", said(watch));

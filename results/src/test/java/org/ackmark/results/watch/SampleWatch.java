@@ -43,6 +43,7 @@ public final class SampleWatch {
     boolean mapped;
     long failedSyncs;
     long peak;
+    Long medianSyncBytes; // null if all syncs are alike
     long slowestSyncNs = 4 * MS;
     Unsynced unsynced;
 
@@ -79,13 +80,22 @@ public final class SampleWatch {
           mapped,
           null,
           calls(writes, 0, 12_000, MS, 8192),
-          calls(syncs, failedSyncs, 200_000, slowestSyncNs, (writes << 13) / Math.max(1, syncs)),
+          syncCalls(),
           syncs == 0 ? List.of() : List.of(new MethodCount(SyncMethod.FDATASYNC, syncs)),
           writes << 13,
           peak,
           syncs == 0 ? 0 : 1,
           unsynced,
           steps);
+    }
+
+    private Calls syncCalls() {
+      long mean = (writes << 13) / Math.max(1, syncs);
+      Calls alike = calls(syncs, failedSyncs, 200_000, slowestSyncNs, mean);
+      return medianSyncBytes == null
+          ? alike
+          : new Calls(
+              syncs, failedSyncs, alike.totalNs(), alike.latency(), medianSyncBytes, 2 * mean);
     }
 
     private static Calls calls(long count, long failed, long p50Ns, long maxNs, long bytes) {

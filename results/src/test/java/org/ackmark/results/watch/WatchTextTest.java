@@ -49,7 +49,8 @@ class WatchTextTest {
           7.00 ms   2.00 s  12:00:02.000  unlink of old.tmp
 
         Not seen
-        - The names in 4 calls to rename or delete: Linux shows them from 6.19 on.
+        - The names in 4 calls to rename or delete, so a rename without a sync goes
+          unnoticed: Linux shows them from 6.19 on.
 
         pg_wal/*: 2,900 syncs/s of 8 KiB; this disk is busy syncing 61 % of the time.
         base/5/* and log/postgresql-*.log were not synced in these 30 s: a loss of power

@@ -1,0 +1,195 @@
+package org.ackmark.bench.watch;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.abort;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.ackmark.bench.cli.Invocation;
+import org.ackmark.bench.cli.Program;
+import org.ackmark.bench.machine.KernelFiles;
+import org.ackmark.bench.machine.Mount;
+import org.ackmark.bench.machine.trace.NoTraceException;
+import org.ackmark.bench.machine.trace.ProgramTrace;
+import org.ackmark.bench.profile.WatchedWorkload;
+import org.ackmark.results.json.Redactor;
+import org.ackmark.results.watch.FileFamily;
+import org.ackmark.results.watch.FileFamily.Blocks;
+import org.ackmark.results.watch.FileFamily.MethodCount;
+import org.ackmark.results.watch.SyncMethod;
+import org.ackmark.results.watch.WatchResult;
+import org.ackmark.results.watch.WatchResult.Ending;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Watches shell scripts with the real kernel. Their files stay open long enough for any kernel. */
+@Timeout(120)
+class WatchIT {
+  private static final String SECRET = "s3cr3t";
+
+  @TempDir private Path folder;
+  private ProcessHandle left;
+
+  @BeforeEach
+  void needTracefs() throws IOException {
+    try {
+      ProgramTrace.requirePossible();
+    } catch (NoTraceException e) {
+      abort("SKIPPED: " + e.getMessage());
+    }
+  }
+
+  @AfterEach
+  void endWhatIsLeft() {
+    if (left != null) {
+      left.destroyForcibly();
+    }
+  }
+
+  private static FileFamily family(WatchResult result, String name) {
+    return result.families().stream()
+        .filter(family -> family.name().equals(name))
+        .findFirst()
+        .orElseThrow(() -> new AssertionError(name + " is not in " + result));
+  }
+
+  private static List<Path> instancesOf(long pid) {
+    Path tracefs =
+        Mount.all(KernelFiles.live()).stream()
+            .filter(mount -> mount.type().equals("tracefs"))
+            .findFirst()
+            .orElseThrow()
+            .point();
+    return KernelFiles.names(tracefs.resolve("instances")).stream()
+        .filter(name -> name.matches("ackmark-\\d+-" + pid + "-.*"))
+        .map(tracefs.resolve("instances")::resolve)
+        .toList();
+  }
+
+  @Test
+  void shouldKnowTheFilesAndChildrenThatAProcessHadBefore() throws Exception {
+    Files.createSymbolicLink(folder.resolve("link"), Files.createDirectory(folder.resolve("wal")));
+    String script =
+        """
+        fallocate -l 1M wal/log; exec 3<>wal/log 4>>text 5<&0
+        (echo ready; read go <&5
+         for i in 1 2 3; do echo abcd >&3; done; echo x >&4; echo x >/dev/null
+         { sleep 0.2; dd if=/dev/null conv=fdatasync status=none; } 1<>link/log
+         echo e | { sleep 0.2; cat; } | dd of=synced oflag=dsync status=none) &
+        wait
+        """;
+    Process server = new ProcessBuilder("sh", "-ec", script).directory(folder.toFile()).start();
+    left = server.toHandle();
+    Program.awaitLine(server, "ready");
+
+    Watch watch = new Watch("sh", (int) server.pid(), Long.MAX_VALUE, () -> false, _ -> {});
+    WatchResult result =
+        watch.run(() -> server.outputWriter().append('\n').flush(), Redactor.none());
+
+    assertEquals(0, server.waitFor());
+    assertEquals(Ending.PROGRAM_ENDED, result.ending());
+    assertEquals(3, result.families().size(), result::toString);
+    FileFamily log = family(result, "log");
+    assertEquals(List.of(new MethodCount(SyncMethod.FDATASYNC, 1)), log.methods());
+    assertEquals(List.of(3L, 15L), List.of(log.writes().count(), log.syncs().p50Bytes()));
+    if (List.of("ext4", "xfs").contains(result.disk(log).orElseThrow().fileSystem())) {
+      assertEquals(Blocks.RESERVED, log.blocks());
+    }
+    assertEquals(Blocks.GROWING, family(result, "text").blocks());
+    assertEquals(2, family(result, "text").unsynced().leftBytes());
+    assertEquals(List.of(new MethodCount(SyncMethod.DSYNC, 1)), family(result, "synced").methods());
+  }
+
+  @Test
+  void shouldLeaveTheCommandRunningButNoTraceAfterCtrlCOrAfterTheNextRun() throws Exception {
+    Process killed = watchSleeper("killed");
+    List<Path> leftovers = instancesOf(killed.pid());
+    assertEquals(1, leftovers.size());
+    killed.destroyForcibly().waitFor();
+    assertTrue(left.isAlive());
+    left.destroyForcibly();
+
+    Process stopped = watchSleeper("stopped");
+    assertFalse(Files.exists(leftovers.getFirst()));
+    assertEquals(1, instancesOf(stopped.pid()).size());
+    new ProcessBuilder("sh", "-c", "kill -INT " + stopped.pid()).start().waitFor();
+
+    assertEquals(130, stopped.waitFor());
+    assertEquals(List.of(), instancesOf(stopped.pid()));
+    assertTrue(left.isAlive());
+    WatchResult result = WatchResult.read(folder.resolve("stopped"));
+    assertEquals(Ending.INTERRUPTED, result.ending());
+    assertEquals(SECRET.length() + 1, family(result, "stopped.txt").writtenBytes());
+    for (String file : KernelFiles.names(folder.resolve("stopped"))) {
+      assertFalse(Files.readString(folder.resolve("stopped").resolve(file)).contains(SECRET), file);
+    }
+  }
+
+  private Process watchSleeper(String name) throws IOException {
+    String out = folder.resolve(name).toString();
+    String script = "exec 3>'%s.txt'; echo %s >&3; sleep 0.3; echo ready; exec sleep 100";
+    Process watch =
+        Program.start(
+            "watch",
+            "--time",
+            "100s",
+            "--out",
+            out,
+            "--",
+            "sh",
+            "-c",
+            script.formatted(out, SECRET));
+    Program.awaitLine(watch, "ready");
+    left =
+        watch
+            .children()
+            .filter(child -> child.info().command().isPresent())
+            .findFirst()
+            .orElseThrow();
+    return watch;
+  }
+
+  @Test
+  void shouldKeepWhatItSawButFailIfTheCommandFails() throws IOException {
+    Path out = folder.resolve("out");
+    String script = "cd '%s'; { sleep 0.2; echo a; } | dd of=log conv=fsync status=none; exit 7";
+    Invocation watch =
+        Invocation.of(
+            "watch", "--json", "--out", "" + out, "--", "sh", "-c", script.formatted(folder));
+
+    assertEquals(5, watch.code(), watch.err());
+    assertTrue(watch.err().contains("sh ended with exit code 7"), watch.err());
+    assertEquals(Files.readString(out.resolve(WatchResult.FILE)), watch.out());
+    assertTrue(Files.readString(out.resolve("report.html")).contains("</html>"));
+    WatchResult result = WatchResult.read(out);
+    if (!result.inMemory(family(result, "log"))) {
+      assertEquals(
+          SyncMethod.FSYNC, WatchedWorkload.read(out.resolve(WatchedWorkload.FILE)).log().sync());
+    }
+  }
+
+  @Test
+  void shouldRefuseInOneSentenceAndNotRunTheCommand() throws IOException {
+    Path touched = folder.resolve("touched");
+    Files.createFile(folder.resolve("earlier"));
+    assertRefused("name one program", "watch");
+    assertRefused("name one program", "watch", "--pid", "1", "--", "true");
+    assertRefused("no such process", "watch", "--pid", "99999999");
+    assertRefused("no program 'no-such-program'", "watch", "--", "no-such-program");
+    assertRefused("not empty", "watch", "--out", "" + folder, "--", "touch", "" + touched);
+    assertFalse(Files.exists(touched));
+  }
+
+  private static void assertRefused(String why, String... words) {
+    Invocation watch = Invocation.of(words);
+    assertEquals(2, watch.code(), watch.err());
+    assertTrue(watch.err().contains(why) && watch.err().lines().count() == 1, watch.err());
+  }
+}
