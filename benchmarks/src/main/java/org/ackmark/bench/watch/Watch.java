@@ -19,6 +19,9 @@ record Watch(
     String program, int pid, long timeNs, BooleanSupplier interrupted, LongConsumer progress) {
   private static final long SECOND_NS = 1_000_000_000L;
 
+  /** Left to itself, the JVM would fill its whole heap with old garbage before it collects any. */
+  private static final long COLLECT_EVERY_S = 10;
+
   /** What is done as soon as the trace is running. */
   interface Start {
     void run() throws IOException, InterruptedException;
@@ -48,6 +51,9 @@ record Watch(
       if (passedNs / SECOND_NS > shownSecond) {
         shownSecond = passedNs / SECOND_NS;
         progress.accept(shownSecond);
+        if (shownSecond % COLLECT_EVERY_S == COLLECT_EVERY_S - 1) {
+          System.gc();
+        }
       }
       Thread.sleep(ProgramTrace.POLL_INTERVAL);
       trace.poll();

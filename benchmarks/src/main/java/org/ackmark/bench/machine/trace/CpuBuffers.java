@@ -26,9 +26,12 @@ final class CpuBuffers {
   private final PageDecoder decoder;
   private final byte[] page = new byte[MAX_PAGE_BYTES];
   private final List<TraceEvent> held = new ArrayList<>();
+  private final int maxHeld;
+  private long dropped;
 
-  /** Reads the given folders of {@code per_cpu}. */
-  CpuBuffers(List<Path> cpus, PageDecoder decoder) {
+  /** Reads the given folders of {@code per_cpu}, and drops what exceeds {@code maxHeld} events. */
+  CpuBuffers(List<Path> cpus, PageDecoder decoder, int maxHeld) {
+    this.maxHeld = maxHeld;
     this.cpus = cpus;
     this.decoder = decoder;
   }
@@ -60,15 +63,22 @@ final class CpuBuffers {
     try (InputStream pipe = new FileInputStream(cpu.resolve("trace_pipe_raw").toFile())) {
       while (left > 0 && pipe.read(page) > 0) {
         List<TraceEvent> events = decoder.decode(page);
-        held.addAll(events);
+        if (held.size() < maxHeld) {
+          held.addAll(events);
+        } else {
+          dropped += events.size();
+        }
         left -= events.size();
       }
     }
   }
 
-  /** Returns how many events have found their buffer full since the instance was created. */
+  /**
+   * Returns how many events have found their buffer, or this reader, full since the instance was
+   * created.
+   */
   long lostEvents() throws IOException {
-    long lost = 0;
+    long lost = dropped;
     for (Path cpu : cpus) {
       lost += sum(LOST, cpu);
     }

@@ -36,6 +36,7 @@ final class TraceInstance implements AutoCloseable {
   private static final int ALL_BUFFERS_KIB = 32 << 10;
   private static final int MIN_BUFFER_KIB = 1 << 10;
   private static final int MAX_BUFFER_KIB = 8 << 10; // about 100,000 calls
+  private static final int MAX_HELD_EVENTS = 1_000_000; // take about 150 MiB
   private static final int THREADS_PER_WRITE = 400; // the kernel must get each number in one piece
   private static final long CLOCK_TOLERANCE_NS = 100_000;
 
@@ -64,7 +65,7 @@ final class TraceInstance implements AutoCloseable {
     folder = tracefs.newInstance();
     Path perCpu = folder.resolve("per_cpu");
     KernelFiles.names(perCpu).forEach(name -> cpus.add(perCpu.resolve(name)));
-    buffers = new CpuBuffers(cpus, decoder);
+    buffers = new CpuBuffers(cpus, decoder, MAX_HELD_EVENTS);
   }
 
   private List<String> callEvents(Set<String> calls) {

@@ -29,7 +29,7 @@ class CpuBuffersTest {
   @Test
   void shouldMergeProcessorsByTimeAndHoldLaterEventsBack() throws IOException {
     CpuBuffers buffers =
-        new CpuBuffers(List.of(cpu("cpu0", 1, 8), cpu("cpu1", 0, 8)), RecordedPage.decoder());
+        new CpuBuffers(List.of(cpu("cpu0", 1, 8), cpu("cpu1", 0, 8)), RecordedPage.decoder(), 100);
     List<TraceEvent> early = buffers.takeBefore(76_920_400_000_000L); // during the pause
     assertEquals(8, early.size());
     assertEquals(early.stream().sorted(Comparator.comparingLong(TraceEvent::ns)).toList(), early);
@@ -38,5 +38,13 @@ class CpuBuffersTest {
     cpu("cpu1", 0, 0);
     assertEquals(8, buffers.takeBefore(Long.MAX_VALUE).size());
     assertEquals(14, buffers.lostEvents());
+  }
+
+  @Test
+  void shouldCountWhatItHasNoRoomFor() throws IOException {
+    CpuBuffers buffers =
+        new CpuBuffers(List.of(cpu("cpu0", 1, 8), cpu("cpu1", 0, 8)), RecordedPage.decoder(), 8);
+    assertEquals(8, buffers.takeBefore(Long.MAX_VALUE).size());
+    assertEquals(14 + 8, buffers.lostEvents());
   }
 }
