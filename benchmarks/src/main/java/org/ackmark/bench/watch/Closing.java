@@ -16,10 +16,7 @@ import org.ackmark.results.watch.WatchResult;
 import org.ackmark.results.watch.WatchResult.Ending;
 import org.ackmark.results.watch.WatchedDisk;
 
-/**
- * Closes a ledger, and makes the result of it. A path is redacted before it is shortened, because
- * its end alone may hold a user's name that no rule would recognise.
- */
+/** Closes a ledger, and makes the result of it. */
 final class Closing {
   /** Raise it if a change alters what a figure means. */
   private static final int METHOD_VERSION = 1;
@@ -28,16 +25,16 @@ final class Closing {
   private static final long RENAME_GRACE_NS = 1_000_000_000L;
 
   /** How a trace ended; {@code ns} is on the clock of its calls. */
-  record End(Ending ending, long ns, long processes, long lostEvents) {}
+  record End(Ending ending, long ns, long processes, long lostEvents, long forgottenFiles) {}
 
   private final Ledger ledger;
   private final Redactor redactor;
   private final List<Family> families;
   private final ShortNames names;
 
-  Closing(Ledger ledger, Redactor redactor) {
+  Closing(Ledger ledger) {
     this.ledger = ledger;
-    this.redactor = redactor;
+    redactor = ledger.redactor;
     families = ledger.families.all();
     families.sort(Comparator.comparingLong(Family::waitedNs).reversed());
     names = new ShortNames(families.stream().map(this::path).filter(Objects::nonNull).toList());
@@ -66,9 +63,9 @@ final class Closing {
             .distinct()
             .map(this::disk)
             .toList(),
-        ledger.renames.end(end.ns() - graceNs, redactor::redact),
+        ledger.renames.end(end.ns() - graceNs),
         ledger.slowest.slowestFirst().stream().map(this::slowCall).toList(),
-        unseen());
+        unseen(end));
   }
 
   private String path(Family family) {
@@ -77,7 +74,7 @@ final class Closing {
       return null;
     }
     boolean folder = family.kind == FileFamily.Kind.FOLDERS && !path.endsWith("/");
-    return redactor.redact(path) + (folder ? "/" : "");
+    return path + (folder ? "/" : "");
   }
 
   private String name(Family family) {
@@ -89,7 +86,7 @@ final class Closing {
   }
 
   private WatchedDisk disk(Disk disk) {
-    SyncingTime time = ledger.syncing.get(disk);
+    SyncingTime time = ledger.syncing.get(disk.name());
     return new WatchedDisk(
         disk.name(), disk.fileSystem(), disk.memory(), time == null ? 0 : time.totalNs());
   }
@@ -108,10 +105,11 @@ final class Closing {
         call.result() == FileCall.UNFINISHED);
   }
 
-  private List<BlindSpot> unseen() {
+  private List<BlindSpot> unseen(End end) {
     List<BlindSpot> spots = new ArrayList<>();
     ledger.unseen.forEach((cause, count) -> spots.add(new BlindSpot(cause, count)));
-    long forgotten = ledger.unsynced.forgotten() + ledger.renames.forgotten();
+    long forgotten =
+        end.forgottenFiles() + ledger.unsynced.forgotten() + ledger.renames.forgotten();
     if (forgotten > 0) {
       spots.add(new BlindSpot(BlindSpot.Cause.TOO_MANY_FILES, forgotten));
     }

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.ackmark.bench.machine.trace.Disk;
+import org.ackmark.results.json.Redactor;
 import org.ackmark.results.watch.FileFamily.Kind;
 
 /**
@@ -24,13 +25,23 @@ final class Families {
 
   private final Map<Key, Family> families = new LinkedHashMap<>();
   private final Map<String, Integer> inFolder = new HashMap<>();
-  private final Recent<Key, Family> byPath = new Recent<>(MAX_CACHED_PATHS, _ -> {});
+  private final Recent<String, Family> byPath = new Recent<>(MAX_CACHED_PATHS, _ -> {});
+  private final Redactor redactor;
+
+  Families(Redactor redactor) {
+    this.redactor = redactor;
+  }
 
   /** Returns the family of a file or a folder; its path is empty if it is not known. */
   Family of(String path, boolean folder, Disk disk) {
-    return path.isEmpty()
-        ? family(new Key(Kind.UNNAMED, null, null))
-        : byPath.getOrCreate(new Key(folder ? Kind.FOLDERS : Kind.FILES, disk, path), this::sort);
+    if (path.isEmpty()) {
+      return family(new Key(Kind.UNNAMED, null, null));
+    }
+    Kind kind = folder ? Kind.FOLDERS : Kind.FILES;
+    Family known = byPath.get(path);
+    return known != null
+        ? known
+        : byPath.getOrCreate(path, _ -> sort(new Key(kind, disk, redactor.redact(path))));
   }
 
   /** Returns the family for the syncs of a whole file system, or of all if the disk is null. */

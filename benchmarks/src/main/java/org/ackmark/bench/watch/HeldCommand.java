@@ -63,11 +63,14 @@ final class HeldCommand implements AutoCloseable {
     return held;
   }
 
-  /** Undoes the launcher's change of the locale, which would change what the command does. */
+  /** Undoes the launcher's changes. Another locale would change what the command does. */
   private static void restore(Map<String, String> environment) {
-    if (environment.remove("ACKMARK_ASCII") != null) {
-      environment.put("LC_ALL", "C");
+    String former = environment.remove("ACKMARK_FORMER_LC_ALL");
+    if (former != null) {
+      environment.compute("LC_ALL", (_, _) -> former.isEmpty() ? null : former);
     }
+    environment.remove("ACKMARK_ASCII");
+    environment.remove("ACKMARK_ERR_IS_TERMINAL");
   }
 
   private boolean isStopped() {

@@ -7,7 +7,9 @@ import java.util.Map;
 import org.ackmark.bench.machine.trace.Disk;
 import org.ackmark.bench.machine.trace.FileCall;
 import org.ackmark.bench.machine.trace.FileCall.Flag;
+import org.ackmark.bench.machine.trace.FileCall.Kind;
 import org.ackmark.bench.machine.trace.ProgramListener;
+import org.ackmark.results.json.Redactor;
 import org.ackmark.results.watch.BlindSpot.Cause;
 import org.ackmark.results.watch.FileFamily.Blocks;
 import org.ackmark.results.watch.SlowCall.Waited;
@@ -15,14 +17,22 @@ import org.ackmark.results.watch.SyncMethod;
 
 /** Enters each call into the sums that it belongs to. For one thread. */
 final class Ledger implements ProgramListener {
-  final Families families = new Families();
+  final Redactor redactor;
+  final Families families;
   final UnsyncedFiles unsynced = new UnsyncedFiles();
-  final RenameLedger renames = new RenameLedger();
+  final RenameLedger renames;
   final SlowCalls slowest = new SlowCalls();
-  final Map<Disk, SyncingTime> syncing = new HashMap<>(); // only disks that have a family
+  final Map<String, SyncingTime> syncing = new HashMap<>(); // by the name of a family's disk
   final Map<Cause, Long> unseen = new EnumMap<>(Cause.class);
   Instant startedAt;
   long startNs;
+
+  /** Creates a ledger that redacts each path first: no rule would recognise a part or a pattern. */
+  Ledger(Redactor redactor) {
+    this.redactor = redactor;
+    families = new Families(redactor);
+    renames = new RenameLedger(redactor);
+  }
 
   @Override
   public void began(long ns) {
@@ -33,6 +43,11 @@ final class Ledger implements ProgramListener {
   @Override
   public void syncBegan(long file, long ns) {
     unsynced.syncBegan(file, ns);
+  }
+
+  @Override
+  public void displaced(long file, long ns) {
+    unsynced.unlinked(file, ns);
   }
 
   @Override
@@ -94,7 +109,7 @@ final class Ledger implements ProgramListener {
     family.synced(call, call.endNs() - startNs, method, bytes);
     if (family.disk != null) {
       syncing
-          .computeIfAbsent(family.disk, _ -> new SyncingTime())
+          .computeIfAbsent(family.disk.name(), _ -> new SyncingTime())
           .add(call.startNs() - startNs, call.endNs() - startNs);
     }
     Waited waited = method == SyncMethod.DSYNC ? Waited.SYNCED_WRITE : Waited.SYNC;
@@ -110,7 +125,8 @@ final class Ledger implements ProgramListener {
 
   private void other(FileCall call, Disk disk) {
     slowest.offer(new SlowCalls.Entry(call, null, Waited.OTHER, 0, false));
-    if (call.file() == 0) {
+    boolean changesName = call.kind() == Kind.RENAME || call.kind() == Kind.UNLINK;
+    if (call.file() == 0 || (changesName && call.has(Flag.CUT_NAME))) {
       note(Cause.NAMES);
     } else if (!call.failed()) {
       switch (call.kind()) {
@@ -120,10 +136,10 @@ final class Ledger implements ProgramListener {
           }
         }
         case LINK -> unsynced.linked(call);
-        case UNLINK -> unsynced.unlinked(call);
+        case UNLINK -> unsynced.unlinked(call.file(), call.endNs());
         case TRUNCATE -> {
           if (call.length() == 0) {
-            unsynced.emptied(call);
+            unsynced.emptied(call.file(), call.endNs());
           }
         }
         default -> {}

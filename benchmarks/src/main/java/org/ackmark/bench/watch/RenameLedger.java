@@ -7,9 +7,9 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.UnaryOperator;
 import org.ackmark.bench.machine.trace.Disk;
 import org.ackmark.bench.machine.trace.FileCall;
+import org.ackmark.results.json.Redactor;
 import org.ackmark.results.watch.Renames;
 
 /** Counts renames, and follows each until the folder of its new name is synced. */
@@ -61,15 +61,20 @@ final class RenameLedger {
 
   private final Map<String, Tally> tallies = new LinkedHashMap<>();
   private final Recent<String, Folder> folders = new Recent<>(MAX_FOLDERS, this::forget);
+  private final Redactor redactor;
   private long forgotten;
+
+  RenameLedger(Redactor redactor) {
+    this.redactor = redactor;
+  }
 
   private void forget(Folder folder) {
     forgotten += folder.latest().isEmpty() ? 0 : 1;
   }
 
   void renamed(FileCall call, Disk disk, boolean fileUnsynced) {
-    Tally tally = tally(call.newPath());
-    tally.addFormer(NamePattern.fileName(call.path()));
+    Tally tally = tally(redactor.redact(call.newPath()));
+    tally.addFormer(NamePattern.fileName(redactor.redact(call.path())));
     tally.count++;
     tally.fileUnsynced += fileUnsynced ? 1 : 0;
     folders
@@ -118,18 +123,11 @@ final class RenameLedger {
    *
    * @param untilNs a later rename is not blamed for its folder, whose sync may yet come
    */
-  List<Renames> end(long untilNs, UnaryOperator<String> redact) {
+  List<Renames> end(long untilNs) {
     folders.forEach(folder -> folder.countUnsynced(untilNs));
-    ShortNames names =
-        new ShortNames(tallies.values().stream().map(t -> redact.apply(t.to)).toList());
+    ShortNames names = new ShortNames(tallies.values().stream().map(t -> t.to).toList());
     return tallies.values().stream()
-        .map(t ->
-            new Renames(
-                redact.apply(t.from),
-                names.of(redact.apply(t.to)),
-                t.count,
-                t.fileUnsynced,
-                t.folderUnsynced))
+        .map(t -> new Renames(t.from, names.of(t.to), t.count, t.fileUnsynced, t.folderUnsynced))
         .sorted(
             Comparator.comparingLong(Renames::fileUnsynced)
                 .thenComparingLong(Renames::folderUnsynced)

@@ -91,19 +91,19 @@ final class UnsyncedFiles {
     file.links++;
   }
 
-  void unlinked(FileCall call) {
-    WrittenFile file = file(call.file());
+  void unlinked(long number, long ns) {
+    WrittenFile file = file(number);
     file.links = Math.max(0, file.links - 1);
     if (file.links == 0) {
-      emptied(call);
+      emptied(number, ns);
     }
   }
 
   /** Notes that a file has lost all its content. */
-  void emptied(FileCall call) {
-    WrittenFile file = files.get(call.file());
+  void emptied(long number, long ns) {
+    WrittenFile file = files.get(number);
     if (unsynced.remove(file)) {
-      file.discard(call.endNs());
+      file.discard(ns);
     }
   }
 

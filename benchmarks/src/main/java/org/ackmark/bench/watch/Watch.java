@@ -29,16 +29,18 @@ record Watch(
 
   /** Blocks until the watch has ended. On return, also by an exception, nothing is traced. */
   WatchResult run(Start start, Redactor redactor) throws IOException, InterruptedException {
-    Ledger ledger = new Ledger();
+    Ledger ledger = new Ledger(redactor);
     Closing.End end;
     try (ProgramTrace trace = ProgramTrace.attach(pid, ledger)) {
       if (!interrupted.getAsBoolean()) {
         start.run();
       }
       Ending ending = follow(trace, ledger.startNs);
-      end = new Closing.End(ending, trace.stop(), trace.processes(), trace.lostEvents());
+      end =
+          new Closing.End(
+              ending, trace.stop(), trace.processes(), trace.lostEvents(), trace.forgottenFiles());
     }
-    return new Closing(ledger, redactor).result(program, end);
+    return new Closing(ledger).result(program, end);
   }
 
   private Ending follow(ProgramTrace trace, long startNs) throws IOException, InterruptedException {

@@ -34,7 +34,7 @@ class LedgerTest {
   private static final long START_NS = 77_000 * MS;
   private static final long EIO = -5;
 
-  private final Ledger ledger = new Ledger();
+  private final Ledger ledger = new Ledger(Redactor.standard().hidingName("db7.example", "host"));
   private final Map<String, Long> numbers = new HashMap<>();
   private long lastNumber;
 
@@ -100,8 +100,7 @@ class LedgerTest {
   }
 
   private WatchResult end(long atMs, Ending ending) {
-    return new Closing(ledger, Redactor.standard())
-        .result("db", new Closing.End(ending, START_NS + atMs * MS, 1, 0));
+    return new Closing(ledger).result("db", new Closing.End(ending, START_NS + atMs * MS, 1, 0, 0));
   }
 
   private WatchResult end(long atMs) {
@@ -220,6 +219,14 @@ class LedgerTest {
   }
 
   @Test
+  void shouldNotJudgeARenameWhosePathWasCutOff() {
+    call(Kind.RENAME, "rename", "/d/lo...", "/d/lo...", 1, 1, 0, Flag.CUT_NAME);
+    WatchResult result = end(5000);
+    assertEquals(List.of(), result.renames());
+    assertEquals(List.of(new BlindSpot(BlindSpot.Cause.NAMES, 1)), result.unseen());
+  }
+
+  @Test
   void shouldNotBlameARenameWhoseSyncMayYetCome() {
     rename("/d/tmp", "/d/conf", 900);
     assertEquals(0, end(1000).renames().getFirst().folderUnsynced());
@@ -281,9 +288,12 @@ class LedgerTest {
     write("/home/alice/1.log", 0, 1);
     rename("/home/alice/1.log", "/home/alice/2.log", 1);
     sync("/home/alice", 2, 3);
+    rename("/home/alice", "/gone", 4);
+    write("/d/db7.example.1.txt", 5, 1);
+    write("/d/db7.example.2.txt", 5, 1);
     String json = JsonText.pretty(end(9));
     assertTrue(json.contains("<home>/1.log"), json);
-    assertFalse(json.contains("alice"), json);
+    assertFalse(json.contains("alice") || json.contains("example"), json);
   }
 
   @Test

@@ -39,7 +39,7 @@ final class WatchPage {
     if (!result.renames().isEmpty()) {
       sections.add(renames());
     }
-    if (!result.unseen().isEmpty()) {
+    if (!words.unseen().isEmpty()) {
       sections.add(
           Html.section("unseen", "Not seen", "The program may have done more than this")
               .add(list(words.unseen())));

@@ -15,7 +15,10 @@ public record BlindSpot(Cause cause, long count) {
     MAPPING,
     /** Writes and syncs through io_uring or Linux AIO; counts their queues. */
     ASYNC_IO,
-    /** The names in renames and deletions, which Linux shows from 6.19 on; counts those calls. */
+    /**
+     * The names in renames and deletions, which Linux shows from 6.19 on, unless they are long;
+     * counts those calls.
+     */
     NAMES,
     /** Whether a file that {@code openat2} opened has {@code O_DSYNC}; counts its writes. */
     OPEN_FLAGS,

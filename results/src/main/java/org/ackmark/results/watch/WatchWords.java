@@ -41,7 +41,7 @@ public record WatchWords(WatchResult result) {
     return result.lostEvents() == 0
         ? Optional.empty()
         : Optional.of(
-            "The kernel dropped %s: counts are too low, and data may seem unsynced for too long."
+            "The kernel dropped %s: counts are too low, and calls and unsynced data may seem to wait too long."
                 .formatted(Quantities.count(result.lostEvents(), "event")));
   }
 
@@ -152,7 +152,7 @@ public record WatchWords(WatchResult result) {
           "Writes and syncs through io_uring or AIO (%s): a file may be synced although none is seen."
               .formatted(Quantities.count(spot.count(), "queue"));
       case NAMES ->
-          "The names in %s to rename or delete, so a rename without a sync goes unnoticed: Linux shows them from 6.19 on."
+          "The names in %s to rename or delete, so a rename without a sync goes unnoticed: Linux shows them from 6.19 on, up to 165 bytes."
               .formatted(Quantities.count(spot.count(), "call"));
       case OPEN_FLAGS ->
           "Whether %s had O_DSYNC: openat2 hides its flags, so they count as unsynced."

@@ -50,7 +50,7 @@ class WatchTextTest {
 
         Not seen
         - The names in 4 calls to rename or delete, so a rename without a sync goes
-          unnoticed: Linux shows them from 6.19 on.
+          unnoticed: Linux shows them from 6.19 on, up to 165 bytes.
 
         pg_wal/*: 2,900 syncs/s of 8 KiB; this disk is busy syncing 61 % of the time.
         base/5/* and log/postgresql-*.log were not synced in these 30 s: a loss of power

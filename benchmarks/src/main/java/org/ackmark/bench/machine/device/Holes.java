@@ -4,14 +4,15 @@ import java.nio.file.Path;
 
 /** Finds the blocks of a file that were never written, which no API of Java tells. */
 public final class Holes {
-  private static final int O_NONBLOCK = 0x800; // so that neither a lease nor a pipe makes it wait
+  private static final int O_NONBLOCK = 0x800; // so that nothing makes it wait
   private static final int ENXIO = 6;
 
   private Holes() {}
 
   /**
    * Returns whether all blocks from an offset on are missing or only reserved; false if the file
-   * can't tell. Opens the file, but reads nothing.
+   * can't tell. Opens the file, but reads nothing. That breaks a lease on it, with a signal to its
+   * holder.
    */
   public static boolean from(Path file, long offset) {
     int fd = SystemCalls.open(file.toString(), SystemCalls.O_RDONLY | O_NONBLOCK);

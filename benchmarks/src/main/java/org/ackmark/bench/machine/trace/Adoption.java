@@ -13,7 +13,8 @@ import org.ackmark.bench.machine.trace.RunningProcess.Target;
  * Makes a running process known to a resolver, as if it had been traced from its start. Events from
  * before may still follow; they repeat what has happened, and so lead to the same state.
  *
- * @param listener receives its writable mappings and its queues for asynchronous I/O
+ * @param listener receives its deleted files, its writable mappings and its queues for asynchronous
+ *     I/O
  */
 record Adoption(CallResolver resolver, NameTree names, CallListener listener) {
   /** Returns whether the process was new to the resolver, and has not ended. */
@@ -54,6 +55,7 @@ record Adoption(CallResolver resolver, NameTree names, CallListener listener) {
     Name name =
         names.unknown(new Name.Place(folder, KernelPaths.shown(path.getFileName().toString())));
     name.known = true; // but it is not in the tree, where another file may have its place
+    listener.displaced(name.inode.number, 0);
     return name;
   }
 

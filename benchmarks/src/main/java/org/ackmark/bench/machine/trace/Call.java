@@ -28,7 +28,7 @@ final class Call {
   final Architecture architecture;
   private final TraceEvent.Enter enter;
   private final CallListener listener;
-  private final Set<Flag> flags = EnumSet.noneOf(Flag.class);
+  private final EnumSet<Flag> flags = EnumSet.noneOf(Flag.class);
   private LongConsumer action = result -> {};
   private TraceEvent.Exit exit;
 
@@ -133,6 +133,11 @@ final class Call {
     listener.syncBegan(name == null ? 0 : name.inode.number, enter.ns());
   }
 
+  /** Tells that it has taken a name from its file. */
+  void announceDisplaced(Name name) {
+    listener.displaced(name.inode.number, exit.ns());
+  }
+
   /** Gives its reports a flag if the condition holds. */
   void flag(Flag flag, boolean condition) {
     if (condition) {
@@ -163,7 +168,7 @@ final class Call {
     if (name.equals(names.output())) {
       return;
     }
-    Set<Flag> all = EnumSet.copyOf(flags);
+    Set<Flag> all = flags.clone();
     if (name.inode.folder) {
       all.add(Flag.FOLDER);
     }
@@ -171,7 +176,7 @@ final class Call {
       all.add(Flag.CUT_NAME);
     }
     name.inode.reported = true;
-    send(kind, name.path(), newPath, name.inode, offset, lengthBytes, all);
+    send(kind, names.path(name), newPath, name.inode, offset, lengthBytes, all);
   }
 
   private void send(

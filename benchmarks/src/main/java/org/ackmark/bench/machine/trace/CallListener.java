@@ -11,4 +11,7 @@ interface CallListener {
 
   /** Notes that a sync has begun: of the file with this number, or of many files if it is 0. */
   default void syncBegan(long file, long ns) {}
+
+  /** Notes that a file has lost a name without a call on it, as by a rename of another. */
+  default void displaced(long file, long ns) {}
 }

@@ -68,8 +68,7 @@ final class DescriptorRules {
       unnamed.inode.resize(0);
       return unnamed;
     }
-    boolean absent = !name.known && !name.cut && name.folder().inode.complete;
-    if ((flags & O_CREAT) != 0 && (absent || (flags & O_EXCL) != 0)) {
+    if ((flags & O_CREAT) != 0 && (call.names.isAbsent(name) || (flags & O_EXCL) != 0)) {
       Name created = call.names.create(name);
       created.inode.resize(0);
       call.report(Kind.CREATE, created);

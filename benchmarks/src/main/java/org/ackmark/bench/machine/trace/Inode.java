@@ -29,6 +29,9 @@ final class Inode {
   /** Whether {@link #writtenBytes} is only a guess from its size. */
   boolean mayBeReserved;
 
+  /** The first argument of its last write, which is its descriptor unless that was a copy. */
+  int lastDescriptor = -1;
+
   /** What its last write found; null if that is not known. */
   Blocks lastWrite;
 

@@ -36,19 +36,15 @@ final class LiveFiles implements NameTree.Examiner {
   /** A smaller file counts as written whole, which saves a look at most files. */
   private static final long MIN_RESERVED_BYTES = 64 << 10;
 
+  private final RunningProcess program;
   private final Path root;
   private final Path mountinfo;
   private final Map<Long, Optional<Disk>> disks = new HashMap<>(); // by the number of the device
 
-  /**
-   * Creates a view.
-   *
-   * @param root how this process reaches the program's root folder
-   * @param mountinfo the program's table of mounts
-   */
-  LiveFiles(Path root, Path mountinfo) {
-    this.root = root;
-    this.mountinfo = mountinfo;
+  LiveFiles(RunningProcess program) {
+    this.program = program;
+    root = program.root();
+    mountinfo = program.mountinfo();
   }
 
   @Override
@@ -68,7 +64,8 @@ final class LiveFiles implements NameTree.Examiner {
 
   /**
    * Returns what a write found. At the first one into the middle of a file, it looks whether the
-   * file's end is only reserved, as that of a log after {@code fallocate}.
+   * file's end is only reserved, as that of a log after {@code fallocate}. Only the writer can have
+   * a lease on the file; that look would break it, and so is left out then.
    */
   Blocks blocks(FileCall write, Inode inode) {
     if (inode.mayBeReserved && inode.lastWrite == Blocks.OVERWRITTEN) {
@@ -76,6 +73,7 @@ final class LiveFiles implements NameTree.Examiner {
       String type = inode.disk == null ? null : inode.disk.fileSystem();
       if (type != null
           && SHOW_HOLES.contains(type)
+          && program.isOpenWithoutLease(write.thread(), inode.lastDescriptor, write.path())
           && Holes.from(reach(write.path()), inode.sizeBytes - 1)) {
         inode.writtenBytes = write.offset() + write.length();
         return Blocks.RESERVED;

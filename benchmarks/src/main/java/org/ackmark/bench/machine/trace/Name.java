@@ -19,6 +19,11 @@ final class Name {
 
   Inode inode;
 
+  /** Its path as {@link NameTree#path} last found it, and the number of moves until then. */
+  String lastPath;
+
+  long lastMoves = -1;
+
   /** A folder, and a name in it as events show it. */
   record Place(Name folder, String shown) {}
 

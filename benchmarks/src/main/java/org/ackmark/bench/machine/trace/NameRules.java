@@ -52,6 +52,9 @@ final class NameRules {
       } else {
         call.flag(Flag.REPLACES, target.known);
         call.report(Kind.RENAME, name, target);
+        if (target.known) {
+          call.announceDisplaced(target);
+        }
         call.names.move(name, target);
       }
     });

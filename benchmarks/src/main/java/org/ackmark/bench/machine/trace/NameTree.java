@@ -2,7 +2,9 @@ package org.ackmark.bench.machine.trace;
 
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Set;
 import org.ackmark.bench.machine.trace.Name.Place;
 
 /**
@@ -14,6 +16,7 @@ final class NameTree {
   /** The number of names that take about 50 MiB. */
   static final int MAX_NAMES = 200_000;
 
+  private static final int MAX_VACATED = 1024;
   private static final int MAX_LINKS = 40; // in one path, as in the kernel
 
   /** Looks at the real file of a name. */
@@ -25,10 +28,12 @@ final class NameTree {
   private final int maxNames;
   private final Examiner examiner; // null if there is none
   private final Map<Place, Name> names = new LinkedHashMap<>(16, 0.75f, true); // by last use
+  private final Set<Place> vacated = new LinkedHashSet<>(); // oldest first; only with an examiner
   private final Name root = new Name(null, "/", new Inode(1));
   private final Name output = new Name(null, "", new Inode(0));
   private long lastNumber = 1;
   private long forgotten;
+  private long moves;
   private int linksLeft; // in the current lookup
 
   /** Creates a tree that forgets the names that were unused longest if it has more than these. */
@@ -50,6 +55,15 @@ final class NameTree {
 
   Name root() {
     return root;
+  }
+
+  /** Returns the path of a name, which is built again only after a move. */
+  String path(Name name) {
+    if (name.lastMoves != moves) {
+      name.lastPath = name.path();
+      name.lastMoves = moves;
+    }
+    return name.lastPath;
   }
 
   /** Returns the stand-in for the standard output that the traced program was given. */
@@ -131,7 +145,9 @@ final class NameTree {
     }
     Name fresh = unknown(place);
     fresh.text = text == null ? fresh.text : text;
-    return examiner != null && examiner.examine(fresh) ? keep(fresh) : fresh;
+    // By now the examiner may find the next file of that name, and take a new one for an old one.
+    boolean exists = examiner != null && !vacated.contains(place) && examiner.examine(fresh);
+    return exists ? keep(fresh) : fresh;
   }
 
   /** Returns a name of a new file, which is not yet part of the tree. */
@@ -140,6 +156,13 @@ final class NameTree {
     inode.disk = place.folder().inode.disk;
     inode.special = place.folder().inode.special;
     return new Name(place, KernelPaths.text(place.shown()), inode);
+  }
+
+  /** Returns whether it is known that no file has this name. */
+  boolean isAbsent(Name name) {
+    return !name.known
+        && !name.cut
+        && (name.folder().inode.complete || vacated.contains(name.place));
   }
 
   /** Notes that a name exists, and returns it. */
@@ -157,10 +180,17 @@ final class NameTree {
 
   void remove(Name name) {
     names.remove(name.place, name);
+    if (examiner != null
+        && name.place != null
+        && vacated.add(name.place)
+        && vacated.size() > MAX_VACATED) {
+      vacated.remove(vacated.iterator().next());
+    }
   }
 
   /** Moves a name to the place of another, which is removed. */
   void move(Name name, Name target) {
+    moves++;
     remove(name);
     // The kernel refuses a move into itself, but after lost events the tree may be wrong.
     if (name.place != null
@@ -188,6 +218,7 @@ final class NameTree {
       return;
     }
     names.put(name.place, name);
+    vacated.remove(name.place);
     if (names.size() > maxNames) {
       Iterator<Name> byAge = names.values().iterator();
       Name oldest = byAge.next();

@@ -9,6 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Finds the paths that events don't show: all of them before Linux 6.19, and long ones later. It
@@ -20,6 +22,9 @@ import java.util.function.LongSupplier;
  */
 final class OpenedPaths {
   private static final Set<String> OPENS = Set.of("open", "openat", "openat2", "creat");
+  private static final Set<String> CALLS =
+      Stream.concat(OPENS.stream(), Stream.of("close", "dup", "dup2", "dup3", "fcntl"))
+          .collect(Collectors.toSet());
 
   /** Says which path a descriptor of a thread has now. */
   interface Descriptors {
@@ -97,6 +102,12 @@ final class OpenedPaths {
   }
 
   private void note(TraceEvent event) {
+    // Nearly all events are writes and syncs, which must cost little here.
+    if (event instanceof TraceEvent.Enter enter
+        ? !CALLS.contains(enter.call())
+        : calls.isEmpty() && event instanceof TraceEvent.Exit) {
+      return;
+    }
     int table = tables.getOrDefault(event.thread(), event.thread());
     switch (event) {
       case TraceEvent.Enter enter -> began(enter, table);
@@ -120,18 +131,13 @@ final class OpenedPaths {
           calls.put(enter.thread(), enter);
         }
       }
-      case "dup" -> calls.put(enter.thread(), enter);
       case "fcntl" -> {
         int command = argument(enter, 1);
         if (command == DescriptorRules.F_DUPFD || command == DescriptorRules.F_DUPFD_CLOEXEC) {
           calls.put(enter.thread(), enter);
         }
       }
-      default -> {
-        if (OPENS.contains(enter.call())) {
-          calls.put(enter.thread(), enter);
-        }
-      }
+      default -> calls.put(enter.thread(), enter);
     }
   }
 

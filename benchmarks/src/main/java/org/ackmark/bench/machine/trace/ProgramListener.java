@@ -17,6 +17,9 @@ public interface ProgramListener {
    */
   void syncBegan(long file, long ns);
 
+  /** Notes that a file has lost a name: to the rename of another, or before the trace. */
+  void displaced(long file, long ns);
+
   /**
    * Takes a call that has returned. If its path is empty although it has a file, or is a rename or
    * a deletion, the name could not be found out.

@@ -30,6 +30,7 @@ public final class ProgramTrace implements AutoCloseable {
   private final RunningProcess first;
   private final OwnedInstance owned;
   private final TraceInstance instance;
+  private final NameTree names;
   private final StorageCalls calls;
   private final OpenedPaths paths;
   private final CallResolver resolver;
@@ -40,8 +41,8 @@ public final class ProgramTrace implements AutoCloseable {
     this.first = first;
     this.owned = owned;
     instance = owned.instance();
-    LiveFiles files = new LiveFiles(first.root(), first.mountinfo());
-    NameTree names = new NameTree(MAX_NAMES, files);
+    LiveFiles files = new LiveFiles(first);
+    names = new NameTree(MAX_NAMES, files);
     calls = new StorageCalls(files, listener);
     paths = new OpenedPaths(first::opened, System::nanoTime);
     resolver = new CallResolver(names, instance.architecture(), calls);
@@ -165,6 +166,11 @@ public final class ProgramTrace implements AutoCloseable {
   /** Returns the number of processes that were traced. */
   public long processes() {
     return adopted + resolver.forkedProcesses();
+  }
+
+  /** Returns the number of files that were forgotten for lack of room, and may count as two. */
+  public long forgottenFiles() {
+    return names.forgotten();
   }
 
   /** Returns the number of events that the kernel dropped because a buffer was full. */

@@ -75,6 +75,14 @@ record RunningProcess(Path proc, int pid, Path jail) {
     return link(proc.resolve(thread + "/fd/" + descriptor)).flatMap(this::target).map(Target::path);
   }
 
+  /** Returns whether a descriptor of any thread has this path and no lease (fcntl(2)). */
+  boolean isOpenWithoutLease(int thread, int descriptor, String path) {
+    return opened(thread, descriptor).filter(to -> to.toString().equals(path)).isPresent()
+        && KernelFiles.text(proc.resolve(thread + "/fdinfo/" + descriptor))
+            .filter(info -> !info.contains("LEASE") && !info.contains("DELEG"))
+            .isPresent();
+  }
+
   /** Reads the files of one of its threads, which are usually those of all. */
   Holdings holdings(int thread) {
     Path folder = folder(thread);

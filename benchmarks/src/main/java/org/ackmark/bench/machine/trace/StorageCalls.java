@@ -41,6 +41,15 @@ final class StorageCalls implements CallListener {
   }
 
   @Override
+  public void displaced(long file, long ns) {
+    if (begun) {
+      listener.displaced(file, ns);
+    } else {
+      earlier.add(() -> listener.displaced(file, ns));
+    }
+  }
+
+  @Override
   public void returned(FileCall call, Inode file) {
     boolean noFile = call.path().isEmpty() && (call.result() == EBADF || call.result() == EINVAL);
     if (noFile || (file != null && file.special)) {
