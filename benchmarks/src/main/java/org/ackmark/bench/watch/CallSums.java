@@ -1,5 +1,6 @@
 package org.ackmark.bench.watch;
 
+import java.util.Set;
 import org.HdrHistogram.Histogram;
 import org.ackmark.bench.machine.trace.FileCall;
 import org.ackmark.results.Latency;
@@ -9,6 +10,9 @@ import org.ackmark.results.watch.FileFamily.Calls;
 /** The times and sizes of the writes, or of the syncs, of one family. */
 final class CallSums {
   private static final int DIGITS = 3;
+
+  /** A signal interrupts a call with {@code EINTR}, or the kernel's own {@code ERESTARTSYS}. */
+  private static final Set<Long> NO_FAILURES = Set.of(FileCall.UNFINISHED, -4L, -512L);
 
   // Both are null until the first call: many families are only written, or only synced.
   private LatencyHistogram times;
@@ -25,7 +29,7 @@ final class CallSums {
     times.record(ns);
     sizes.recordValue(bytes);
     totalNs += ns;
-    failed += call.failed() && call.result() != FileCall.UNFINISHED ? 1 : 0;
+    failed += call.failed() && !NO_FAILURES.contains(call.result()) ? 1 : 0;
   }
 
   long count() {

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.Test;
 class LedgerTest {
   private static final long MS = 1_000_000;
   private static final long START_NS = 77_000 * MS;
+  private static final long EINTR = -4;
   private static final long EIO = -5;
 
   private final Ledger ledger = new Ledger(Redactor.standard().hidingName("db7.example", "host"));
@@ -147,6 +148,7 @@ class LedgerTest {
     write("/d/log", 5, 9);
     beginSync("/d/log", 10);
     endSync("/d/log", 10, 20, EIO);
+    endSync("/d/log", 21, 22, EINTR);
     beginSync("/d/log", 500);
     endSync("/d/log", 500, 3000, FileCall.UNFINISHED);
 

@@ -101,8 +101,8 @@ public enum FamilyColumn {
     double rate = result.perSecond(count);
     if (count == 0) {
       return NOTHING;
-    } else if (count == 1) {
-      return "once";
+    } else if (count <= 2) {
+      return Conclusions.times(count);
     }
     return rate >= Conclusions.NEARLY_ONE ? Quantities.rate(rate) : Conclusions.every(rate);
   }

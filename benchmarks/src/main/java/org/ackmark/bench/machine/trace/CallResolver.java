@@ -117,7 +117,7 @@ final class CallResolver {
 
   private void fork(TraceEvent.Fork fork) {
     Task parent = tasks.get(fork.thread());
-    if (parent != null) {
+    if (parent != null && !fork.isWorker()) {
       boolean fresh = tasks.put(fork.child(), parent.fork(fork.flags())) == null;
       forkedProcesses += fresh && (fork.flags() & Task.CLONE_THREAD) == 0 ? 1 : 0;
     } else if (fork.thread() == starter && (fork.flags() & Task.CLONE_THREAD) == 0) {

@@ -112,6 +112,7 @@ final class OpenedPaths {
     switch (event) {
       case TraceEvent.Enter enter -> began(enter, table);
       case TraceEvent.Exit exit -> returned(exit, table);
+      case TraceEvent.Fork fork when fork.isWorker() -> {}
       case TraceEvent.Fork fork ->
           tables.put(fork.child(), (fork.flags() & Task.CLONE_FILES) == 0 ? fork.child() : table);
       case TraceEvent.End end -> {

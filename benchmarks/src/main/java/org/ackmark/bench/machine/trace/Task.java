@@ -6,6 +6,7 @@ final class Task {
   static final long CLONE_FS = 0x200;
   static final long CLONE_FILES = 0x400;
   static final long CLONE_THREAD = 0x10000;
+  static final long CLONE_UNTRACED = 0x800000;
 
   /** A current directory, which threads share. */
   private static final class Directory {

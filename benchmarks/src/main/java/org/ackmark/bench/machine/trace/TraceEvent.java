@@ -26,7 +26,15 @@ sealed interface TraceEvent {
   record Opened(long ns, int thread, Path path) implements TraceEvent {}
 
   /** The start of a thread or a process, with the flags of clone(2). */
-  record Fork(long ns, int thread, int child, long flags) implements TraceEvent {}
+  record Fork(long ns, int thread, int child, long flags) implements TraceEvent {
+    /**
+     * Returns whether the kernel has started it for itself, as for io_uring. It makes no calls, and
+     * its end is not traced.
+     */
+    boolean isWorker() {
+      return (flags & Task.CLONE_THREAD) != 0 && (flags & Task.CLONE_UNTRACED) != 0;
+    }
+  }
 
   /** The start of another program, which gives the calling thread the ID of its process. */
   record Exec(long ns, int thread, int formerThread) implements TraceEvent {}

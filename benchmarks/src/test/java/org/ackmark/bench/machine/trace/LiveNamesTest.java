@@ -73,6 +73,16 @@ class LiveNamesTest implements CallListener {
   }
 
   @Test
+  void shouldNotWaitForTheEndOfAWorkerOfIoUring() {
+    resolver.accept(new TraceEvent.Fork(++ns, 1, 2, 0x80810f00L));
+    resolver.accept(new TraceEvent.Fork(++ns, 1, 3, 0x3d0f00L)); // a thread of the program
+    resolver.accept(new TraceEvent.End(++ns, 1));
+    assertTrue(resolver.followsAny());
+    resolver.accept(new TraceEvent.End(++ns, 3));
+    assertFalse(resolver.followsAny());
+  }
+
+  @Test
   void shouldNotOfferAFileWithALeaseToBeOpened(@TempDir Path proc) throws IOException {
     Files.createSymbolicLink(
         Files.createDirectories(proc.resolve("7/fd")).resolve("3"), Path.of("/db"));
