@@ -30,7 +30,14 @@ final class WatchSummary {
   /** Syncs that overlap for a smaller share of their time count as one after another. */
   private static final double OVERLAP = 0.05;
 
+  /**
+   * The least headroom that rounding the threads down may leave on the watched disk. A check says
+   * no below 0.7, and its rounds vary.
+   */
+  private static final double MIN_OWN_HEADROOM = 0.8;
+
   private static final long PAGE_BYTES = 4096;
+  private static final double NS_PER_SECOND = 1e9;
 
   private static final Comparator<FileFamily> BUSIEST_FIRST =
       Comparator.comparingLong((FileFamily family) -> family.syncs().count())
@@ -74,24 +81,32 @@ final class WatchSummary {
             .filter(family -> family.equals(log) || matters(List.of(family)))
             .limit(MAX_ENTRIES)
             .toList();
+    List<FileFamily> rest = active.stream().filter(family -> !kept.contains(family)).toList();
     return new WatchedWorkload(
         named(watched.program()),
         syncsOneAtATime(log.disk(), kept),
         kept.stream().map(this::entry).toList(),
-        leftOut(log, kept));
+        leftOut(log, kept, rest),
+        leftOutPercent(log, rest),
+        unseen(log, kept, rest));
   }
 
   private boolean matters(List<FileFamily> families) {
-    return Math.max(syncShare(families), share(families, FileFamily::writtenBytes)) >= MIN_SHARE;
+    return Math.max(syncShare(families, active), byteShare(families, active)) >= MIN_SHARE;
   }
 
-  private double syncShare(List<FileFamily> families) {
-    return share(families, family -> family.syncs().totalNs());
+  private static double syncShare(List<FileFamily> part, List<FileFamily> all) {
+    return share(part, all, family -> family.syncs().totalNs());
   }
 
-  private double share(List<FileFamily> families, ToLongFunction<FileFamily> amount) {
-    return (double) families.stream().mapToLong(amount).sum()
-        / Math.max(1, active.stream().mapToLong(amount).sum());
+  private static double byteShare(List<FileFamily> part, List<FileFamily> all) {
+    return share(part, all, FileFamily::writtenBytes);
+  }
+
+  private static double share(
+      List<FileFamily> part, List<FileFamily> all, ToLongFunction<FileFamily> amount) {
+    return (double) part.stream().mapToLong(amount).sum()
+        / Math.max(1, all.stream().mapToLong(amount).sum());
   }
 
   private boolean syncsOneAtATime(String disk, List<FileFamily> kept) {
@@ -106,10 +121,15 @@ final class WatchSummary {
             .anyMatch(d -> d.name().equals(disk) && d.syncingNs() >= (1 - OVERLAP) * sumNs);
   }
 
-  /** Rounds up: with fewer threads than the program, its own disk would seem too slow for it. */
-  private static int threads(FileFamily family) {
+  /**
+   * Rounds to the nearest, because each thread too many adds headroom that the program lacks. But a
+   * program that always had 1.4 syncs in progress needs two, or its own disk would seem too slow.
+   */
+  private int threads(FileFamily family) {
+    double inProgress = watched.perSecond(family.syncs().totalNs()) / NS_PER_SECOND;
+    long needed = (long) Math.ceil(MIN_OWN_HEADROOM * inProgress);
     return Math.clamp(
-        (long) Math.ceil(family.concurrentSyncs() - OVERLAP), 1, WatchedFiles.MAX_CONCURRENT);
+        Math.max(Math.round(family.concurrentSyncs()), needed), 1, WatchedFiles.MAX_CONCURRENT);
   }
 
   private WatchedFiles entry(FileFamily family) {
@@ -159,21 +179,37 @@ final class WatchSummary {
     return name == null || name.isBlank() ? "unnamed" : name;
   }
 
-  private List<String> leftOut(FileFamily log, List<FileFamily> kept) {
-    List<FileFamily> rest = active.stream().filter(family -> !kept.contains(family)).toList();
+  private List<String> leftOut(FileFamily log, List<FileFamily> kept, List<FileFamily> rest) {
     Predicate<FileFamily> files = family -> family.kind() == Kind.FILES;
     Predicate<FileFamily> beside = family -> Objects.equals(family.disk(), log.disk());
     List<String> phrases = new ArrayList<>();
     part("syncs of folders", rest, f -> f.kind() == Kind.FOLDERS).ifPresent(phrases::add);
     part("syncs of file systems", rest, f -> f.kind() == Kind.FILE_SYSTEMS).ifPresent(phrases::add);
-    part("files of unknown name", rest, f -> f.kind() == Kind.UNNAMED).ifPresent(phrases::add);
     List<FileFamily> elsewhere = rest.stream().filter(files.and(beside.negate())).toList();
     part(names(elsewhere) + " on another disk", elsewhere, files).ifPresent(phrases::add);
     part("other files", rest, files.and(beside)).ifPresent(phrases::add);
-    List<FileFamily> mapped = kept.stream().filter(f -> f.mapped() || isMapping(f)).toList();
-    if (!mapped.isEmpty()) {
-      phrases.add("stores into the mapping of " + names(mapped) + ", whose size can't be seen");
-    }
+    stores(kept, family -> !mustBeDurable(family, log)).ifPresent(phrases::add);
+    return phrases;
+  }
+
+  /** A sync of all file systems has no disk, and counts for this one. */
+  private int leftOutPercent(FileFamily log, List<FileFamily> rest) {
+    List<FileFamily> here =
+        active.stream()
+            .filter(family -> family.kind() != Kind.UNNAMED)
+            .filter(family -> family.disk() == null || family.disk().equals(log.disk()))
+            .toList();
+    List<FileFamily> lacking = here.stream().filter(rest::contains).toList();
+    double share = Math.max(syncShare(lacking, here), byteShare(lacking, here));
+    return share < MIN_SHARE
+        ? 0
+        : (int) Math.min(Math.round(100 * share), WatchedWorkload.MAX_LEFT_OUT_PERCENT);
+  }
+
+  private List<String> unseen(FileFamily log, List<FileFamily> kept, List<FileFamily> rest) {
+    List<String> phrases = new ArrayList<>();
+    part("files of unknown name", rest, f -> f.kind() == Kind.UNNAMED).ifPresent(phrases::add);
+    stores(kept, family -> mustBeDurable(family, log)).ifPresent(phrases::add);
     if (watched.unseen().stream().anyMatch(spot -> spot.cause() == BlindSpot.Cause.ASYNC_IO)) {
       phrases.add("writes and syncs through io_uring or AIO");
     }
@@ -181,6 +217,19 @@ final class WatchSummary {
       phrases.add(Quantities.count(watched.lostEvents(), "lost event") + ", so rates are too low");
     }
     return phrases;
+  }
+
+  /** Stores into other mappings, such as shared memory, keep no commit waiting. */
+  private static boolean mustBeDurable(FileFamily family, FileFamily log) {
+    return family.equals(log) || family.syncs().count() > 0;
+  }
+
+  private static Optional<String> stores(List<FileFamily> kept, Predicate<FileFamily> member) {
+    List<FileFamily> mapped =
+        kept.stream().filter(member).filter(f -> f.mapped() || isMapping(f)).toList();
+    return mapped.isEmpty()
+        ? Optional.empty()
+        : Optional.of("stores into the mapping of " + names(mapped));
   }
 
   private static String names(List<FileFamily> families) {
@@ -192,8 +241,8 @@ final class WatchSummary {
     if (!matters(part)) {
       return Optional.empty();
     }
-    double ofSyncs = syncShare(part);
-    double ofBytes = share(part, FileFamily::writtenBytes);
+    double ofSyncs = syncShare(part, active);
+    double ofBytes = byteShare(part, active);
     return Optional.of(
         "%s (%s of the %s)"
             .formatted(

@@ -12,18 +12,27 @@ import org.ackmark.results.watch.WatchResult;
  * @param oneSyncAtATime whether the syncs of all entries wait for each other, as in one thread
  * @param files at least one entry; the first is the program's log
  * @param leftOut what the program also did, in phrases
+ * @param leftOutPercent the share of the program's load on this disk that the entries lack
+ * @param unseen what the watch missed, in phrases; nobody knows how much load that is
  */
 public record WatchedWorkload(
-    String program, boolean oneSyncAtATime, List<WatchedFiles> files, List<String> leftOut) {
+    String program,
+    boolean oneSyncAtATime,
+    List<WatchedFiles> files,
+    List<String> leftOut,
+    int leftOutPercent,
+    List<String> unseen) {
   public static final String FILE = "workload.yaml";
 
   static final int VERSION = 1;
+  static final int MAX_LEFT_OUT_PERCENT = 99;
 
   public WatchedWorkload {
     files = List.copyOf(files);
     leftOut = List.copyOf(leftOut);
-    if (files.isEmpty()) {
-      throw new IllegalArgumentException("files=" + files);
+    unseen = List.copyOf(unseen);
+    if (files.isEmpty() || leftOutPercent < 0 || leftOutPercent > MAX_LEFT_OUT_PERCENT) {
+      throw new IllegalArgumentException("files=" + files + " leftOutPercent=" + leftOutPercent);
     }
   }
 

@@ -22,7 +22,8 @@ final class WorkloadFileReader {
       List.of(SyncMethod.FSYNC, SyncMethod.FDATASYNC, SyncMethod.DSYNC, SyncMethod.MSYNC);
 
   static final List<String> KEYS =
-      List.of("version", "program", "oneSyncAtATime", "files", "leftOut");
+      List.of(
+          "version", "program", "oneSyncAtATime", "files", "leftOut", "leftOutPercent", "unseen");
 
   private static final List<String> SYNC_KEYS =
       List.of(
@@ -82,7 +83,9 @@ final class WorkloadFileReader {
             .map(item -> new Fields(item.mapping("an entry of 'files'"), ENTRY_KEYS))
             .map(entry -> entry(entry, oneAtATime))
             .toList(),
-        fields.many("leftOut", Rule.text(), List.of()));
+        fields.many("leftOut", Rule.text(), List.of()),
+        fields.one("leftOutPercent", Rule.count(0, WatchedWorkload.MAX_LEFT_OUT_PERCENT), 0),
+        fields.many("unseen", Rule.text(), List.of()));
   }
 
   private static WatchedFiles entry(Fields fields, boolean oneAtATime) {

@@ -26,11 +26,19 @@ final class WorkloadFileText {
     }
     commented("files:", "the first is the log, which load and tune take");
     workload.files().forEach(this::entry);
-    if (!workload.leftOut().isEmpty()) {
-      commented("leftOut:", "what the program did besides");
-      workload.leftOut().forEach(phrase -> lines.add("  - " + quoted(phrase)));
+    phrases("leftOut:", "what the program did besides", workload.leftOut());
+    if (workload.leftOutPercent() > 0) {
+      commented("leftOutPercent: " + workload.leftOutPercent(), "of its load on this disk");
     }
+    phrases("unseen:", "check won't say yes until you delete this", workload.unseen());
     return String.join("\n", lines) + "\n";
+  }
+
+  private void phrases(String key, String comment, List<String> phrases) {
+    if (!phrases.isEmpty()) {
+      commented(key, comment);
+      phrases.forEach(phrase -> lines.add("  - " + quoted(phrase)));
+    }
   }
 
   private void entry(WatchedFiles files) {

@@ -33,6 +33,9 @@ final class WorkloadCheck {
   /** A program that ran flat out has no room on its own disk, and an imitation is not exact. */
   private static final double TOLERANCE = 0.3;
 
+  /** The share of its steps that a paced entry may miss, as after a stall near the end. */
+  private static final double MAX_LAG = 0.1;
+
   private static final int ROUNDS = 6;
   private static final long ROUND_BYTES = 256L << 20;
   private static final long LONG_ROUND_NS = 2_000_000_000L;
@@ -51,7 +54,8 @@ final class WorkloadCheck {
   }
 
   /** What the probe measured. Immutable. */
-  record Measured(List<Paced> paced, Headroom headroom, Grouped grouped, boolean tooFast) {}
+  record Measured(
+      List<Paced> paced, long pacedNs, Headroom headroom, Grouped grouped, boolean tooFast) {}
 
   /** Throws a {@link UsageException} if there are bounds, but no syncs that they could bound. */
   WorkloadCheck(WatchedWorkload workload, Optional<Slo> slo) {
@@ -94,6 +98,8 @@ final class WorkloadCheck {
           List.of(),
           null,
           workload.leftOut(),
+          workload.leftOutPercent(),
+          workload.unseen(),
           syncs);
     }
   }
@@ -132,6 +138,7 @@ final class WorkloadCheck {
     Long p50Ns = paced.getFirst().commits().p50Ns();
     return new Measured(
         paced,
+        pacedNs,
         headroom,
         headroom.median() < 1 ? grouped(directory, roundNs) : null,
         p50Ns != null && streams.getFirst().usualBytes() > 0 && directory.isImplausiblyFast(p50Ns));
@@ -169,14 +176,15 @@ final class WorkloadCheck {
             slower -> slo.map(each -> each.outcome(commits.times(slower))).orElse(Outcome.MET));
     Outcome speed = Outcome.ofAll(Stream.of(often, soon));
     Optional<String> doubt =
-        DiskCheck.doubt(measured.tooFast(), syncs).filter(_ -> speed != Outcome.NOT_MET);
+        DiskCheck.doubt(measured.tooFast(), syncs)
+            .filter(_ -> speed != Outcome.NOT_MET)
+            .map(why -> why + ", so its speed proves nothing")
+            .or(() -> speed == Outcome.MET ? againstYes(measured) : Optional.empty());
     return new WorkloadResult(
         workload.program(),
         directory,
         doubt.isPresent() ? Outcome.INCONCLUSIVE : speed,
-        doubt
-            .map(why -> why + ", so its speed proves nothing")
-            .orElseGet(() -> reason(often, soon, headroom, commits)),
+        doubt.orElseGet(() -> reason(often, soon, headroom, commits)),
         headroom,
         slo.map(Slo::toString).orElse(null),
         IntStream.range(0, streams.size())
@@ -184,7 +192,31 @@ final class WorkloadCheck {
             .toList(),
         measured.grouped(),
         workload.leftOut(),
+        workload.leftOutPercent(),
+        workload.unseen(),
         syncs);
+  }
+
+  /** Returns why a disk that was fast enough flat out may still not carry the program. */
+  private Optional<String> againstYes(Measured measured) {
+    for (int i = 0; i < streams.size(); i++) {
+      WriteStream stream = streams.get(i);
+      double reached = measured.paced().get(i).stepsPerSecond() / stream.stepsPerSecond();
+      double dueSteps = stream.stepsPerSecond() * measured.pacedNs() / NS_PER_SECOND;
+      // The phase may end just before a step of each thread, which is much if steps are rare.
+      if (reached < 1 - MAX_LAG - stream.threads() / dueSteps) {
+        return Optional.of(
+            "when paced, %s reached only %s of its rate"
+                .formatted(workload.files().get(i).name(), Quantities.percent(100 * reached)));
+      }
+    }
+    if (measured.headroom().slowest() * (100 - workload.leftOutPercent()) < 100) {
+      return Optional.of("it may have no room for what is left out");
+    }
+    return workload.unseen().isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "the watch missed a part of it (to judge the rest, delete 'unseen' in the file)");
   }
 
   /** Returns null if the headroom says all. */
@@ -208,14 +240,15 @@ final class WorkloadCheck {
 
   private static Entry entry(Imitation imitation, Paced paced) {
     WatchedFiles files = imitation.files();
+    Double peak = files.peakSyncsPerSecond() == 0 ? null : files.peakSyncsPerSecond();
     if (!imitation.synced()) {
-      return new Entry(files.name(), imitation.words(), null, null, null, null, null, null, null);
+      return new Entry(files.name(), imitation.words(), null, peak, null, null, null, null, null);
     }
     return new Entry(
         files.name(),
         imitation.words(),
         files.syncsPerSecond(),
-        files.peakSyncsPerSecond() == 0 ? null : files.peakSyncsPerSecond(),
+        peak,
         files.watchedP50Ns(),
         files.watchedP99Ns(),
         paced.stepsPerSecond(),

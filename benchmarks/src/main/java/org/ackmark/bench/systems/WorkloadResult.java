@@ -15,6 +15,8 @@ import org.ackmark.results.Objective.Outcome;
  * @param files the entries at their own rates; none if the workload can't be written here
  * @param grouped the workload with larger syncs; only if the disk may be too slow without them
  * @param leftOut what the program does that the workload lacks
+ * @param leftOutPercent the share of the program's load on the disk that the workload lacks
+ * @param unseen what the watch missed, so that the outcome can't be a yes
  * @param syncs the doctor's findings about syncs
  */
 record WorkloadResult(
@@ -27,11 +29,13 @@ record WorkloadResult(
     List<Entry> files,
     Grouped grouped,
     List<String> leftOut,
+    int leftOutPercent,
+    List<String> unseen,
     List<Finding> syncs) {
 
   /**
-   * One entry of the workload. All but its first two values are absent if it was not synced at a
-   * rate. Immutable.
+   * One entry of the workload. All but its first two values and its peak are absent if it was not
+   * synced at a rate. Immutable.
    *
    * @param written how the probe wrote it
    * @param syncsPerSecond the rate that was reached
@@ -60,6 +64,7 @@ record WorkloadResult(
   WorkloadResult {
     files = List.copyOf(files);
     leftOut = List.copyOf(leftOut);
+    unseen = List.copyOf(unseen);
     syncs = List.copyOf(syncs);
   }
 }

@@ -16,6 +16,9 @@ import org.ackmark.results.text.TableStyle;
 record WorkloadText(WorkloadResult result, TableStyle style) {
   private static final double LITTLE_ROOM = 1.5;
 
+  /** A program whose busiest second is this many times its mean was idle or slow for long. */
+  private static final double BURST = 2;
+
   String line() {
     return style.printable(answer()) + System.lineSeparator();
   }
@@ -27,9 +30,6 @@ record WorkloadText(WorkloadResult result, TableStyle style) {
     field(out, "disk", result.directory());
     result.syncs().forEach(each -> field(out, "", each.title() + " (" + each.evidence() + ")"));
     result.files().forEach(entry -> entry(out, entry));
-    if (!result.leftOut().isEmpty()) {
-      field(out, "left out", String.join("; ", result.leftOut()));
-    }
     Grouped grouped = result.grouped();
     if (grouped != null && grouped.headroom() >= 1) {
       out.line("");
@@ -69,17 +69,41 @@ record WorkloadText(WorkloadResult result, TableStyle style) {
     String why = result.reason() == null ? "" : ": " + result.reason();
     String verdict =
         switch (result.outcome()) {
-          case MET ->
-              "YES, this disk carries %s%s."
-                  .formatted(
-                      program,
-                      result.headroom().median() < LITTLE_ROOM ? ", with little room" : "");
+          case MET -> "YES, this disk carries " + program + reservation() + ".";
           case NOT_MET -> "NO, this disk is too slow for " + program + why + ".";
           case INCONCLUSIVE -> "INCONCLUSIVE whether this disk carries " + program + why + ".";
         };
     return result.headroom() == null
         ? verdict
-        : Phrases.joined(" ", verdict, headroom(), peak(), bounded(), drop());
+        : Phrases.joined(" ", verdict, headroom(), peak(), bounded(), drop(), leftOut(), unseen());
+  }
+
+  private String reservation() {
+    Entry log = result.files().getFirst();
+    if (missesPeak(log) && log.watchedPeakSyncsPerSecond() >= BURST * log.watchedSyncsPerSecond()) {
+      return ", but only at its mean rate";
+    }
+    return forProgram(result.headroom().median()) < LITTLE_ROOM ? ", with little room" : "";
+  }
+
+  /** Returns a headroom of the workload as one of the whole program. */
+  private double forProgram(double headroom) {
+    return headroom * (100 - result.leftOutPercent()) / 100;
+  }
+
+  private String leftOut() {
+    if (!result.leftOut().isEmpty()) {
+      return "Left out: " + String.join("; ", result.leftOut()) + ".";
+    }
+    return result.leftOutPercent() == 0
+        ? null
+        : "Left out: " + result.leftOutPercent() + " % of its load.";
+  }
+
+  private String unseen() {
+    return result.unseen().isEmpty()
+        ? null
+        : "Not seen: " + String.join("; ", result.unseen()) + ".";
   }
 
   private String headroom() {
@@ -92,17 +116,25 @@ record WorkloadText(WorkloadResult result, TableStyle style) {
     return factor < 2 ? Quantities.ratio(factor) : Quantities.times(factor);
   }
 
-  /** Says nothing of a timer, whose second has two syncs now and then. */
+  /** Says nothing of a timer, whose second has one sync more now and then. */
   private String peak() {
     Entry log = result.files().getFirst();
     Double peak = log.watchedPeakSyncsPerSecond();
-    if (result.outcome() != Outcome.MET
-        || peak == null
-        || peak - 1 <= log.watchedSyncsPerSecond() * result.headroom().median()) {
+    if (result.outcome() == Outcome.NOT_MET || peak == null) {
       return null;
     }
-    return "That is too little for its busiest second, with %s syncs."
-        .formatted(Quantities.number(Math.round(peak)));
+    String second = "busiest second, with %s syncs".formatted(Quantities.number(Math.round(peak)));
+    if (log.sync() == null) {
+      return peak > 2 ? "Its " + second + ", was not imitated." : null;
+    }
+    return missesPeak(log) ? "That is too little for its " + second + "." : null;
+  }
+
+  private boolean missesPeak(Entry log) {
+    Double peak = log.watchedPeakSyncsPerSecond();
+    return peak != null
+        && log.sync() != null
+        && peak - 1 > log.watchedSyncsPerSecond() * forProgram(result.headroom().median());
   }
 
   private String bounded() {

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.results.Latency;
+import org.ackmark.results.watch.BlindSpot;
 import org.ackmark.results.watch.FileFamily;
 import org.ackmark.results.watch.FileFamily.Blocks;
 import org.ackmark.results.watch.FileFamily.Calls;
@@ -37,6 +38,17 @@ class WatchedWorkloadTest {
 
   /** Each write has 8 KiB. */
   private static FileFamily family(String name, Kind kind, String disk, long writes, long syncs) {
+    return family(name, kind, disk, writes, syncs, false, syncs == 0 ? 0 : 1);
+  }
+
+  private static FileFamily family(
+      String name,
+      Kind kind,
+      String disk,
+      long writes,
+      long syncs,
+      boolean mapped,
+      double concurrent) {
     Latency times = new Latency(SYNC_NS, 900_400L, 2_000_000L, 3_000_000L, null);
     return new FileFamily(
         name,
@@ -44,20 +56,25 @@ class WatchedWorkloadTest {
         kind,
         disk,
         false,
-        false,
+        mapped,
         Blocks.OVERWRITTEN,
         new Calls(writes, 0, 0, Latency.none(), 8192L, 8192L),
         new Calls(syncs, 0, syncs * SYNC_NS, times, 8192L, 8192L),
         syncs == 0 ? List.of() : List.of(new MethodCount(SyncMethod.FDATASYNC, syncs)),
         writes * 8192,
         syncs / 20,
-        syncs == 0 ? 0 : 1,
+        concurrent,
         null,
         List.of());
   }
 
   /** The watch takes 30 s, and the disk {@code shm} is memory. */
   private static Optional<WatchedWorkload> watched(long syncingNs, FileFamily... families) {
+    return watched(syncingNs, 0, List.of(), families);
+  }
+
+  private static Optional<WatchedWorkload> watched(
+      long syncingNs, long lostEvents, List<BlindSpot> unseen, FileFamily... families) {
     return WatchedWorkload.of(
         new WatchResult(
             "1.0",
@@ -69,7 +86,7 @@ class WatchedWorkloadTest {
             1,
             30 * SECOND_NS,
             WatchResult.Ending.TIME_UP,
-            0,
+            lostEvents,
             SECOND_NS,
             List.of(families),
             List.of(
@@ -78,7 +95,7 @@ class WatchedWorkloadTest {
                 new WatchedDisk("shm", "tmpfs", true, 0)),
             List.of(),
             List.of(),
-            List.of()));
+            unseen));
   }
 
   private WatchedWorkload read(String text) throws IOException {
@@ -119,7 +136,41 @@ class WatchedWorkloadTest {
             "syncs of folders (20 % of the time in syncs)",
             "other/* on another disk (20 % of the time in syncs)"),
         workload.leftOut());
+    assertEquals(25, workload.leftOutPercent()); // of this disk alone
+    assertEquals(List.of(), workload.unseen());
     assertEquals(workload, read(workload.text()));
+  }
+
+  @Test
+  void shouldKeepWhatTheWatchMissedUnderAKeyThatCanBeDeleted() throws IOException {
+    WatchedWorkload workload =
+        watched(
+                0,
+                7,
+                List.of(new BlindSpot(BlindSpot.Cause.ASYNC_IO, 1)),
+                family("log", Kind.FILES, "vda", 0, 3_000, true, 1),
+                family("shared", Kind.FILES, "vda", 9, 0, true, 0),
+                family("(unnamed)", Kind.UNNAMED, null, 0, 1_000))
+            .orElseThrow();
+    assertEquals(
+        List.of(
+            "files of unknown name (25 % of the time in syncs)",
+            "stores into the mapping of log",
+            "writes and syncs through io_uring or AIO",
+            "7 lost events, so rates are too low"),
+        workload.unseen());
+    assertEquals(List.of("stores into the mapping of shared"), workload.leftOut());
+    assertEquals(workload, read(workload.text()));
+    assertEquals(List.of(), read(workload.text().replaceFirst("(?s)unseen:.*", "")).unseen());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1.06, 1, 1", "1.4, 0.5, 1", "1.4, 1, 2", "1.6, 0.1, 2", "2.4, 1, 2", "99, 1, 64"})
+  void shouldAddAThreadOnlyIfTheWatchedDiskWouldFailWithoutIt(
+      double concurrent, double busyShare, int threads) {
+    long syncs = Math.round(concurrent * busyShare * 30 * SECOND_NS / SYNC_NS);
+    FileFamily log = family("log", Kind.FILES, "vda", syncs, syncs, false, concurrent);
+    assertEquals(threads, watched(0, log).orElseThrow().log().concurrentSyncs());
   }
 
   @Test

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.machine.probe.MixedProbe.Paced;
 import org.ackmark.bench.machine.probe.WriteStream;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class WorkloadCheckTest {
   private static final Latency SYNC = new Latency(200_000L, 900_000L, 950_000L, 990_000L, null);
+  private static final long PACED_NS = 3_000_000_000L;
   private static final List<Paced> PACED = List.of(new Paced(1_000, SYNC, SYNC.times(1.5)));
 
   private static WatchedFiles log(double syncsPerSecond, Long p50Ns) {
@@ -50,12 +52,13 @@ class WorkloadCheckTest {
 
   private static WorkloadCheck check(WatchedFiles log, String slo) {
     return new WorkloadCheck(
-        new WatchedWorkload("db", false, List.of(log), List.of("syncs of folders")),
+        new WatchedWorkload("db", false, List.of(log), List.of("syncs of folders"), 0, List.of()),
         Optional.ofNullable(slo).map(Slo::parse));
   }
 
   private static Measured measured(double slowest, double fastest, Grouped grouped) {
-    return new Measured(PACED, Headroom.of(new double[] {slowest, fastest}, 1), grouped, false);
+    return new Measured(
+        PACED, PACED_NS, Headroom.of(new double[] {slowest, fastest}, 1), grouped, false);
   }
 
   private static WorkloadText text(WorkloadResult result) {
@@ -89,6 +92,66 @@ class WorkloadCheckTest {
     assertTrue(text(result).line().contains(sentence), text(result).line());
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "3   | 0  |     | MET          | by round). Left out: folders.",
+        "3   | 0  | AIO | INCONCLUSIVE | delete 'unseen' in the file",
+        "3   | 0  | AIO | INCONCLUSIVE | Not seen: AIO.",
+        "0.5 | 50 | AIO | NOT_MET      | too slow for db.",
+        "2.1 | 50 |     | MET          | with little room",
+        "1.9 | 50 |     | INCONCLUSIVE | no room for what is left out",
+      })
+  void shouldNotSayYesForMoreThanTheWorkloadHolds(
+      double headroom, int percent, String unseen, Outcome outcome, String sentence) {
+    WatchedWorkload workload =
+        new WatchedWorkload(
+            "db",
+            false,
+            List.of(log(1_000, 1L)),
+            List.of("folders"),
+            percent,
+            Stream.ofNullable(unseen).toList());
+    WorkloadResult result =
+        new WorkloadCheck(workload, Optional.empty())
+            .judged(measured(headroom, headroom, null), "vda", List.of());
+    assertEquals(outcome, result.outcome());
+    assertTrue(text(result).line().contains(sentence), text(result).line());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "2900 | 1800 | 2   | INCONCLUSIVE whether this disk carries db: when paced, wal reached"
+            + " only 62",
+        "2900 | 2700 | 2   | YES",
+        "2900 | 1500 | 0.5 | NO",
+        "0.9  | 0.66 | 2   | YES",
+        "0.9  | 0.33 | 2   | INCONCLUSIVE",
+      })
+  void shouldNotSayYesIfThePacedPhaseFellBehind(
+      double rate, double reached, double headroom, String start) {
+    Headroom rounds = Headroom.of(new double[] {headroom}, 1);
+    Measured measured =
+        new Measured(List.of(new Paced(reached, SYNC, SYNC)), PACED_NS, rounds, null, false);
+    String line = text(check(log(rate, 1L), null).judged(measured, "vda", List.of())).line();
+    assertTrue(line.startsWith(start), line);
+  }
+
+  @Test
+  void shouldNotHideTheBusiestSecondOfAWatchThatWasMostlyIdle() {
+    WorkloadCheck check = check(log(600, 1L), null);
+    String tight = text(check.judged(measured(2, 2, null), "vda", List.of())).line();
+    assertTrue(tight.startsWith("YES, this disk carries db, but only at its mean rate."), tight);
+    assertTrue(tight.contains("too little for its busiest second"), tight);
+    String ample = text(check.judged(measured(3, 3, null), "vda", List.of())).line();
+    assertFalse(ample.contains("mean rate") || ample.contains("busiest"), ample);
+    WorkloadResult rare = check(log(0.4, 1L), null).judged(measured(9, 9, null), "vda", List.of());
+    assertTrue(text(rare).line().contains("with 1,800 syncs, was not imitated"));
+  }
+
   @Test
   void shouldNotSayYesIfSyncsMayNotReachTheDevice() {
     WorkloadCheck check = check(log(1_000, null), null);
@@ -97,7 +160,7 @@ class WorkloadCheckTest {
     Measured fast = measured(5, 6, null);
     assertEquals(Outcome.MET, check.judged(fast, "vda", List.of()).outcome());
     assertEquals(Outcome.INCONCLUSIVE, check.judged(fast, "vda", doubt).outcome());
-    Measured tooFast = new Measured(PACED, fast.headroom(), null, true);
+    Measured tooFast = new Measured(PACED, PACED_NS, fast.headroom(), null, true);
     assertEquals(Outcome.INCONCLUSIVE, check.judged(tooFast, "vda", List.of()).outcome());
     assertEquals(Outcome.NOT_MET, check.judged(measured(0.1, 0.2, null), "vda", doubt).outcome());
   }
@@ -107,7 +170,7 @@ class WorkloadCheckTest {
     WorkloadCheck check = check(log(1_000, 150_000L), null);
     Measured helps = measured(0.1, 0.2, new Grouped(16, 19_200, 1.5, SYNC));
     String all = text(check.judged(helps, "vda", List.of())).all();
-    assertTrue(all.contains("group commit") && all.contains("left out  syncs of folders"), all);
+    assertTrue(all.contains("group commit") && all.contains("Left out:"), all);
     assertTrue(all.contains("p50 150 µs\n    here    1,000 syncs/s; a sync p50 200 µs"), all);
     Measured fails = measured(0.1, 0.2, new Grouped(16, 19_200, 0.5, SYNC));
     assertFalse(text(check.judged(fails, "vda", List.of())).all().contains("group commit"));

@@ -36,6 +36,7 @@ final class MixedSlice {
     final double periodNs;
     final double firstNs;
     long steps;
+    long endNs; // before the last sync of a stream that is not synced at each step
 
     Schedule(StreamWriter writer, double phase, long durationNs) {
       this.writer = writer;
@@ -117,7 +118,7 @@ final class MixedSlice {
         .flatMap(List::stream)
         .filter(schedule -> writers.contains(schedule.writer))
         .mapToDouble(each ->
-            each.steps * SECOND_NS / Math.max((double) elapsedNs, each.steps * each.periodNs))
+            each.steps * SECOND_NS / Math.max((double) each.endNs, each.steps * each.periodNs))
         .sum();
   }
 
@@ -130,6 +131,7 @@ final class MixedSlice {
       }
       seconds.forceTermination();
       for (Schedule schedule : lane) {
+        schedule.endNs = nowNs();
         schedule.writer.settle();
       }
     } catch (IOException | UnavailableException | RuntimeException e) {
