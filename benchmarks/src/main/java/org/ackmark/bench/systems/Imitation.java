@@ -28,8 +28,7 @@ record Imitation(WatchedFiles files) {
     boolean syncsOnWrite = method().syncsOnWrite();
     long least = syncsOnWrite ? 1 : 0; // such a file can't be synced without a write
     long median = Math.max(least, files.bytesPerSync());
-    double mean = files.bytesPerSecond() / files.syncsPerSecond();
-    long rest = Math.round(WriteStream.CYCLE * mean) - (WriteStream.CYCLE - 1) * median;
+    long rest = Math.round(WriteStream.CYCLE * meanBytes()) - (WriteStream.CYCLE - 1) * median;
     return new WriteStream(
         method(),
         files.blocks(),
@@ -41,6 +40,10 @@ record Imitation(WatchedFiles files) {
             ? 1
             : Math.max(1, Math.round(files.writesPerSecond() / files.syncsPerSecond())),
         files.concurrentSyncs());
+  }
+
+  private double meanBytes() {
+    return files.bytesPerSecond() / files.syncsPerSecond();
   }
 
   private WriteStream unsyncedStream() {
@@ -87,9 +90,11 @@ record Imitation(WatchedFiles files) {
           case MAPPED -> "msync";
         };
     int threads = files.concurrentSyncs();
-    return "%s a sync, %s%s%s"
+    boolean skewed = meanBytes() > 2 * files.bytesPerSync(); // the median alone would mislead
+    return "%s a sync%s, %s%s%s"
         .formatted(
             Quantities.size(files.bytesPerSync()),
+            skewed ? " (mean " + Quantities.size(Math.round(meanBytes())) + ")" : "",
             calls,
             blocks,
             threads == 1 ? "" : ", " + threads + " threads");

@@ -47,9 +47,11 @@ record WorkloadText(WorkloadResult result, TableStyle style) {
     if (entry.sync() == null) {
       return;
     }
+    // A watch with few syncs has no percentiles.
+    boolean watched = entry.watchedP50Ns() != null || entry.watchedPeakSyncsPerSecond() != null;
     field(
         out,
-        entry.watchedP50Ns() == null ? "  asked" : "  watched",
+        watched ? "  watched" : "  asked",
         syncs(entry.watchedSyncsPerSecond(), entry.watchedP50Ns(), entry.watchedP99Ns(), null));
     Latency sync = entry.sync();
     field(out, "  here", syncs(entry.syncsPerSecond(), sync.p50Ns(), sync.p99Ns(), sync.maxNs()));
@@ -130,11 +132,11 @@ record WorkloadText(WorkloadResult result, TableStyle style) {
     return missesPeak(log) ? "That is too little for its " + second + "." : null;
   }
 
+  /** A peak that is no more than the mean adds nothing to the headroom. */
   private boolean missesPeak(Entry log) {
     Double peak = log.watchedPeakSyncsPerSecond();
-    return peak != null
-        && log.sync() != null
-        && peak - 1 > log.watchedSyncsPerSecond() * forProgram(result.headroom().median());
+    double carried = Math.max(1, forProgram(result.headroom().median()));
+    return peak != null && log.sync() != null && peak - 1 > log.watchedSyncsPerSecond() * carried;
   }
 
   private String bounded() {

@@ -148,6 +148,9 @@ class WorkloadCheckTest {
     assertTrue(tight.contains("too little for its busiest second"), tight);
     String ample = text(check.judged(measured(3, 3, null), "vda", List.of())).line();
     assertFalse(ample.contains("mean rate") || ample.contains("busiest"), ample);
+    Measured slow = measured(0.8, 0.9, null);
+    String even = text(check(log(1_800, 1L), null).judged(slow, "vda", List.of())).line();
+    assertFalse(even.contains("busiest"), even);
     WorkloadResult rare = check(log(0.4, 1L), null).judged(measured(9, 9, null), "vda", List.of());
     assertTrue(text(rare).line().contains("with 1,800 syncs, was not imitated"));
   }
@@ -190,6 +193,12 @@ class WorkloadCheckTest {
     assertEquals(
         new WriteStream(FileMethod.FSYNC, Blocks.GROWING, true, 1_000, 1_000, 1_800, 2, 1),
         new Imitation(log(1_000, null)).stream());
+  }
+
+  @Test
+  void shouldNotShowAMedianAloneThatIsFarBelowTheMean() {
+    assertEquals("1,000 B a sync, fsync, growing", new Imitation(log(1_000, null)).words());
+    assertTrue(new Imitation(log(100, null)).words().contains("a sync (mean 11.7 KiB)"));
   }
 
   @Test

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.ackmark.results.watch.FileFamily.Blocks;
 import org.ackmark.wal.io.FileMethod;
@@ -30,6 +31,8 @@ class MixedProbeTest {
   @TempDir private Path folder;
 
   private final List<Call> calls = Collections.synchronizedList(new ArrayList<>());
+
+  private volatile long syncNs; // how long a sync blocks
 
   private record Call(String file, String thread, long bytes) {}
 
@@ -53,6 +56,7 @@ class MixedProbeTest {
         @Override
         public void sync() {
           calls.add(new Call(name, Thread.currentThread().getName(), SYNC));
+          LockSupport.parkNanos(syncNs);
         }
       };
     }
@@ -111,6 +115,15 @@ class MixedProbeTest {
       assertTrue(probe.paced(50_000_000).getFirst().stepsPerSecond() <= 100.001);
     }
     assertTrue(writesOf(10) >= 1 && writesOf(10) <= 5, calls::toString);
+  }
+
+  @Test
+  void shouldNotTakeTheLastSyncOfAPacedSliceForALag() throws Exception {
+    try (MixedProbe probe =
+        open(false, new WriteStream(FileMethod.FSYNC, Blocks.GROWING, false, 2, 7, 7, 1, 1))) {
+      syncNs = 600_000_000; // longer than the period of its only step
+      assertEquals(2, probe.paced(1_000_000).getFirst().stepsPerSecond());
+    }
   }
 
   @Test
