@@ -134,18 +134,11 @@ class WatchIT {
 
   private Process watchSleeper(String name) throws IOException {
     String out = folder.resolve(name).toString();
-    String script = "exec 3>'%s.txt'; echo %s >&3; sleep 0.3; echo ready; exec sleep 100";
+    String script =
+        "exec 3>'%s.txt'; echo %s >&3; sleep 0.3; echo ready; exec sleep 100"
+            .formatted(out, SECRET);
     Process watch =
-        Program.start(
-            "watch",
-            "--time",
-            "100s",
-            "--out",
-            out,
-            "--",
-            "sh",
-            "-c",
-            script.formatted(out, SECRET));
+        Program.start("watch", "--time", "100s", "--out", out, "--", "sh", "-c", script);
     Program.awaitLine(watch, "ready");
     left =
         watch
@@ -159,10 +152,11 @@ class WatchIT {
   @Test
   void shouldKeepWhatItSawButFailIfTheCommandFails() throws IOException {
     Path out = folder.resolve("out");
-    String script = "cd '%s'; { sleep 0.2; echo a; } | dd of=log conv=fsync status=none; exit 7";
+    String script =
+        "cd '%s'; { sleep 0.2; echo a; } | dd of=log conv=fsync status=none; exit 7"
+            .formatted(folder);
     Invocation watch =
-        Invocation.of(
-            "watch", "--json", "--out", "" + out, "--", "sh", "-c", script.formatted(folder));
+        Invocation.of("watch", "--json", "--out", "" + out, "--", "sh", "-c", script);
 
     assertEquals(5, watch.code(), watch.err());
     assertTrue(watch.err().contains("sh ended with exit code 7"), watch.err());

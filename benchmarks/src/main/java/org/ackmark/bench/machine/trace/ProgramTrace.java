@@ -19,6 +19,7 @@ public final class ProgramTrace implements AutoCloseable {
   public static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
   private static final Path PROC = Path.of("/proc");
+  private static final String HOST_PIDS = "pid:[4026531836]"; // PROC_PID_INIT_INO is fixed
   private static final int MAX_NAMES = 50_000;
 
   /** A busy parent starts children for ever, but the kernel adds those by itself. */
@@ -52,6 +53,10 @@ public final class ProgramTrace implements AutoCloseable {
   /** Throws a {@link NoTraceException} if this process can't trace any other. Changes nothing. */
   public static void requirePossible() throws IOException {
     Tracefs.find();
+    if (!Files.readSymbolicLink(PROC.resolve("self/ns/pid")).toString().equals(HOST_PIDS)) {
+      throw new NoTraceException(
+          "a container has other process IDs than the kernel's trace; run this on its host");
+    }
   }
 
   /**
@@ -61,14 +66,14 @@ public final class ProgramTrace implements AutoCloseable {
    * @throws NoTraceException if this machine or user can't trace it
    */
   public static ProgramTrace attach(int pid, ProgramListener listener) throws IOException {
-    Tracefs tracefs = Tracefs.find();
+    requirePossible();
     Path descriptors = PROC.resolve(pid + "/fd");
     if (Files.exists(descriptors) && !Files.isReadable(descriptors)) {
       throw new NoTraceException("tracing it needs root, or the right to read " + descriptors);
     }
     Set<String> traced = new HashSet<>(CallResolver.calls());
     traced.removeAll(UNTRACED);
-    OwnedInstance owned = new OwnedInstance(tracefs, traced);
+    OwnedInstance owned = new OwnedInstance(Tracefs.find(), traced);
     boolean started = false;
     try {
       ProgramTrace trace = new ProgramTrace(RunningProcess.of(PROC, pid), owned, listener);
@@ -83,11 +88,7 @@ public final class ProgramTrace implements AutoCloseable {
   }
 
   private void start() throws IOException {
-    String self = Files.readSymbolicLink(PROC.resolve("thread-self")).getFileName().toString();
-    if (instance.prepare() != Integer.parseInt(self)) {
-      throw new NoTraceException(
-          "a container has other process IDs than the kernel's trace; run this on its host");
-    }
+    instance.prepare();
     if (followThreads()) { // an instance that follows none would trace the whole machine
       instance.enable();
       adoptProcesses();
