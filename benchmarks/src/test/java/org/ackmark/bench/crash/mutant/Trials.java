@@ -36,6 +36,9 @@ final class Trials {
   /** Thread scheduling varies, so the same seed may need several tries to show a bug. */
   private static final int TRIES = 3;
 
+  /** A light lifetime is short enough to be repeated until its threads run in a rare order. */
+  private static final int LIGHT_TRIES = 30;
+
   /**
    * The time limit for all mutants of a JVM, several times what they need. No lifetime begins after
    * it.
@@ -55,6 +58,7 @@ final class Trials {
           Mutant.FAILED_SYNC_RETRIED, new Aim(Operation.Kind.SYNC, "LogCore.syncInOrder"),
           Mutant.FAILED_SYNC_IGNORED, new Aim(Operation.Kind.SYNC, "LogCore.syncInOrder"),
           Mutant.FAILURE_FORGOTTEN, new Aim(Operation.Kind.SYNC, "LogCore.syncInOrder"),
+          Mutant.SERVED_UNSYNCED, new Aim(Operation.Kind.SYNC, "LogCore.syncInOrder"),
           Mutant.REWRITE_UNSYNCED, new Aim(Operation.Kind.SYNC, "LogCore.syncInOrder"),
           Mutant.MARK_FAILURE_FORGOTTEN, new Aim(Operation.Kind.SYNC, "Truncations.raiseMark"),
           Mutant.FAILED_WRITE_IGNORED, new Aim(Operation.Kind.WRITE, "EntryWriter.writeRun"),
@@ -148,7 +152,7 @@ final class Trials {
       long startNs = System.nanoTime();
       Optional<Caught> caught = seed == KNOWN_FIRST ? shortcut(mutant) : Optional.empty();
       if (!byCrash(caught)) {
-        LongStream known = seed == KNOWN_FIRST ? known(mutant) : LongStream.empty();
+        LongStream known = seed == KNOWN_FIRST ? known(mutant.name(), TRIES) : LongStream.empty();
         caught = unaimed(mutant).run(inTime(LongStream.concat(known, search())));
       }
       long tookNs = System.nanoTime() - startNs;
@@ -163,16 +167,30 @@ final class Trials {
   }
 
   /** Tries the light and the aimed lifetimes, which find a bug sooner than the usual ones. */
-  private Optional<Caught> shortcut(Mutant mutant) throws InterruptedException {
-    Optional<Caught> caught = Optional.empty();
-    if (!HEAVY.contains(mutant)) {
-      SeededLifetimes lifetimes = aimed(mutant).orElseGet(() -> unaimed(mutant));
-      caught = lifetimes.light().run(inTime(LongStream.range(0, LIGHT_LIFETIMES)));
+  private Optional<Caught> shortcut(Mutant mutant) throws IOException, InterruptedException {
+    Optional<Caught> caught = knownLight(mutant);
+    if (!byCrash(caught) && !HEAVY.contains(mutant)) {
+      caught = light(mutant).run(inTime(LongStream.range(0, LIGHT_LIFETIMES)));
     }
     Optional<SeededLifetimes> aimed = aimed(mutant);
     return byCrash(caught) || aimed.isEmpty()
         ? caught
         : aimed.get().run(inTime(LongStream.range(0, AIMED_LIFETIMES)));
+  }
+
+  /** Each try starts afresh, because earlier lifetimes would move the failure of the device. */
+  private Optional<Caught> knownLight(Mutant mutant) throws IOException, InterruptedException {
+    for (long known : known(mutant.name() + ".light", LIGHT_TRIES).toArray()) {
+      Optional<Caught> caught = light(mutant).run(inTime(LongStream.of(known)));
+      if (byCrash(caught)) {
+        return caught;
+      }
+    }
+    return Optional.empty();
+  }
+
+  private SeededLifetimes light(Mutant mutant) {
+    return aimed(mutant).orElseGet(() -> unaimed(mutant)).light();
   }
 
   private Optional<SeededLifetimes> aimed(Mutant mutant) {
@@ -195,17 +213,17 @@ final class Trials {
     return LongStream.range(seed, seed + maxLifetimes);
   }
 
-  static LongStream known(Mutant mutant) throws IOException {
+  private static LongStream known(String key, int tries) throws IOException {
     Properties seeds = new Properties();
     try (InputStream in = Trials.class.getResourceAsStream("seeds.properties")) {
       seeds.load(in);
     }
     long[] known =
-        Stream.of(seeds.getProperty(mutant.name(), "").split(" "))
+        Stream.of(seeds.getProperty(key, "").split(" "))
             .filter(seed -> !seed.isEmpty())
             .mapToLong(Long::parseLong)
             .toArray();
-    return IntStream.range(0, TRIES).boxed().flatMapToLong(i -> LongStream.of(known));
+    return IntStream.range(0, tries).boxed().flatMapToLong(i -> LongStream.of(known));
   }
 
   private static void redefine(Map<String, byte[]> classes)
