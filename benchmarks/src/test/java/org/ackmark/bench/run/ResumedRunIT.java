@@ -30,11 +30,17 @@ class ResumedRunIT {
         recordBytes: 1KiB
       """;
 
+  /**
+   * Each thread of the simulated lab ends a whole lifetime, whatever its budget. The first ones of
+   * this seed are short; SimulatedLabIT tries long ones.
+   */
+  private static final String POWER_CUTS = "powerCuts: 1ms\nseed: 27124\n";
+
   @Test
   void shouldResumeAKilledRunWithItsResultsAndItsPlan() throws Exception {
     try (DiskFolder folder = new DiskFolder()) {
       String profile = folder.profile("group", WORKLOAD);
-      Files.writeString(Path.of(profile), "powerCuts: 1ms\n", StandardOpenOption.APPEND);
+      Files.writeString(Path.of(profile), POWER_CUTS, StandardOpenOption.APPEND);
       Path data = Files.createDirectory(folder.path().resolve("data"));
       Path out;
       List<Observation> kept;
