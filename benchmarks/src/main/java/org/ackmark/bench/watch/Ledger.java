@@ -82,7 +82,7 @@ final class Ledger implements ProgramListener {
     SyncMethod method = method(call);
     synced(call, family, method, unsynced.synced(call, family, method));
     if (!call.failed()) {
-      renames.synced(call);
+      renames.settled(call);
     }
   }
 
@@ -135,6 +135,7 @@ final class Ledger implements ProgramListener {
             renames.renamed(call, disk, unsynced.isUnsynced(call.file()));
           }
         }
+        case RMDIR -> renames.settled(call);
         case LINK -> unsynced.linked(call);
         case UNLINK -> unsynced.unlinked(call.file(), call.endNs());
         case TRUNCATE -> {

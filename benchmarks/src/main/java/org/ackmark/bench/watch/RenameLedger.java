@@ -96,8 +96,8 @@ final class RenameLedger {
     return tally;
   }
 
-  /** Adds a successful sync of one file or folder. */
-  void synced(FileCall call) {
+  /** Notes that no rename waits for the call's path any more: it was synced, or removed. */
+  void settled(FileCall call) {
     Folder folder = folders.get(call.path());
     if (folder != null) {
       folder.synced(call.startNs());

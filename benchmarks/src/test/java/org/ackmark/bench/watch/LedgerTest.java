@@ -235,6 +235,13 @@ class LedgerTest {
   }
 
   @Test
+  void shouldNotWaitForTheSyncOfAFolderThatIsGone() {
+    rename("/d/tmp", "/d/conf", 1);
+    call(Kind.RMDIR, "rmdir", "/d", "", 2, 2, 0);
+    assertEquals(0, end(5000).renames().getFirst().folderUnsynced());
+  }
+
+  @Test
   void shouldBlameTheLastRenameOfAProgramThatHasEnded() {
     rename("/d/tmp", "/d/conf", 900);
     assertEquals(1, end(1000, Ending.PROGRAM_ENDED).renames().getFirst().folderUnsynced());
