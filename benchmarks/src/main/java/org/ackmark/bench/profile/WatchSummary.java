@@ -149,7 +149,7 @@ final class WatchSummary {
         rate(writes),
         Math.clamp(bytesPerWrite, 1, WatchedFiles.MAX_BYTES),
         sync == null ? 0 : rate(family.syncs().count()),
-        sync == null ? 0 : Math.min(family.peakSyncsPerSecond(), WatchedFiles.MAX_PER_SECOND),
+        sync == null ? 0 : peak(family),
         sync == null ? 0 : Math.min(bytesPerSync, WatchedFiles.MAX_BYTES),
         threads(family),
         sync == null ? null : rounded(family.syncs().latency().p50Ns()),
@@ -163,6 +163,14 @@ final class WatchSummary {
     }
     SyncMethod usual = family.methods().getFirst().method();
     return WorkloadFileReader.METHODS.contains(usual) ? usual : SyncMethod.FSYNC;
+  }
+
+  /** In a watch of less than a second, no second has as many syncs as the mean. */
+  private double peak(FileFamily family) {
+    return Math.clamp(
+        (double) family.peakSyncsPerSecond(),
+        rate(family.syncs().count()),
+        WatchedFiles.MAX_PER_SECOND);
   }
 
   private double rate(long count) {

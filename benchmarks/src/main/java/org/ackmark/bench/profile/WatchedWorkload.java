@@ -1,5 +1,6 @@
 package org.ackmark.bench.profile;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -42,12 +43,12 @@ public record WatchedWorkload(
   }
 
   /**
-   * Reads a file. Blocks while it reads.
+   * Reads a file, or the one in the folder of a watch. Blocks while it reads.
    *
    * @throws org.ackmark.bench.input.UsageException if it is missing or wrong; names the place
    */
   public static WatchedWorkload read(Path file) {
-    return WorkloadFileReader.read(file);
+    return WorkloadFileReader.read(Files.isDirectory(file) ? file.resolve(FILE) : file);
   }
 
   /** Returns the content of the file, which {@link #read} takes. */

@@ -229,7 +229,8 @@ final class WorkloadCheck {
     }
     if (often == Outcome.INCONCLUSIVE) {
       return headroom.fastest() < 1 || headroom.median() < 1 + TOLERANCE
-          ? "it has about no room, as is usual if the program ran flat out on such a disk"
+          ? "it has about no room, which is too little unless the program ran flat out when it was"
+              + " watched"
           : "some rounds were too slow";
     }
     return slo.orElseThrow().statistics().stream().anyMatch(each -> each.of(commits) == null)

@@ -28,6 +28,8 @@ import org.ackmark.results.report.Report;
 import org.ackmark.results.watch.WatchResult;
 import org.ackmark.results.watch.WatchText;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.IModelTransformer;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -39,6 +41,7 @@ import picocli.CommandLine.Parameters;
       "Follows all its threads and children. It never stops or changes the program, and never sees"
           + " what is written. Needs root."
     },
+    modelTransformer = WatchCommand.OptionsFirst.class,
     exitCodeList = {
       "0:watched",
       "2:a wrong option, process or directory, or no right to trace",
@@ -78,6 +81,15 @@ public final class WatchCommand extends ResultCommand {
   private Path out;
 
   private final Redactor redactor = Redactor.standard();
+
+  /** Leaves all words from the program's name on to the program, also without {@code --}. */
+  static final class OptionsFirst implements IModelTransformer {
+    @Override
+    public CommandSpec transform(CommandSpec command) {
+      command.parser().stopAtPositional(true);
+      return command;
+    }
+  }
 
   @Override
   protected ExitCode run() throws IOException, InterruptedException {

@@ -164,8 +164,7 @@ class WatchIT {
     assertTrue(Files.readString(out.resolve("report.html")).contains("</html>"));
     WatchResult result = WatchResult.read(out);
     if (!result.inMemory(family(result, "log"))) {
-      assertEquals(
-          SyncMethod.FSYNC, WatchedWorkload.read(out.resolve(WatchedWorkload.FILE)).log().sync());
+      assertEquals(SyncMethod.FSYNC, WatchedWorkload.read(out).log().sync());
     }
   }
 
@@ -176,7 +175,7 @@ class WatchIT {
     assertRefused("name one program", "watch");
     assertRefused("name one program", "watch", "--pid", "1", "--", "true");
     assertRefused("no such process", "watch", "--pid", "99999999");
-    assertRefused("no program 'no-such-program'", "watch", "--", "no-such-program");
+    assertRefused("no program 'no-such-program'", "watch", "no-such-program", "-its-option");
     assertRefused("not empty", "watch", "--out", "" + folder, "--", "touch", "" + touched);
     assertFalse(Files.exists(touched));
   }

@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.ackmark.results.Quantities;
+import org.ackmark.results.text.Phrases;
 import org.ackmark.results.watch.FileFamily.Kind;
 
 /**
@@ -60,6 +61,7 @@ public final class Conclusions {
         .limit(MAX_SYNCED)
         .forEach(family -> sentences.add(synced(family, synced) + failures(family) + "."));
     neverSynced();
+    renamedUnsynced();
     if (warnedOfLoss && result.mayHaveMissedSyncs()) {
       long unnamed = result.unnamedSyncs();
       String doubt =
@@ -133,10 +135,10 @@ public final class Conclusions {
       return "is synced only by " + family.methods().getFirst().method().call();
     } else if (!steady(family)) {
       return "was synced %s %s".formatted(times(count), during);
-    } else if (rate < NEARLY_ONE) {
+    } else if (rate < NEARLY_ONE && result.perSecond(count + 1) < NEARLY_ONE) { // it may miss one
       return "is synced " + every(rate);
     }
-    return "is synced " + times(Math.round(rate)) + " a second";
+    return "is synced " + times(Math.max(1, Math.round(rate))) + " a second";
   }
 
   static String every(double perSecond) {
@@ -190,12 +192,29 @@ public final class Conclusions {
                   Quantities.size(bytes),
                   left.stream().anyMatch(FileFamily::direct)
                       ? "O_DIRECT does not help: data may stay in the device's cache."
-                      : "That is fine for a text log, and for data that a synced log covers."));
+                      : unsafeRenames().isEmpty()
+                          ? "That is fine for a text log, and for data that a synced log covers."
+                          : "")
+              .strip());
     }
     // Beside a durable file, an unsynced mapping is mostly shared memory, such as SQLite's -shm.
     List<FileFamily> mapped = onDisk(family -> family.methods().isEmpty() && family.mapped());
     if (sentences.isEmpty() && !mapped.isEmpty()) {
       sentences.add(notSynced(mapped) + "; what was stored through a mapping can't be seen.");
+    }
+  }
+
+  private List<Renames> unsafeRenames() {
+    return result.renames().stream().filter(renames -> renames.fileUnsynced() > 0).toList();
+  }
+
+  private void renamedUnsynced() {
+    List<String> names = unsafeRenames().stream().map(each -> Names.shown(each.to())).toList();
+    if (!names.isEmpty()) {
+      warnedOfLoss = true;
+      sentences.add(
+          "A file was renamed to %s before it was synced: a loss of power may leave it empty or torn."
+              .formatted(Phrases.first(MAX_NAMES, ", ", names)));
     }
   }
 

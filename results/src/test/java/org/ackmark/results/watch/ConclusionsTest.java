@@ -138,6 +138,18 @@ class ConclusionsTest {
   }
 
   @Test
+  void shouldNotCallASaveWithoutASyncFine() {
+    watch.add("conf.tmp", 1, 0, MS);
+    watch.renames.add(new Renames("conf.tmp", "conf", 1, 1, 1));
+    assertEquals(
+        """
+        conf.tmp was not synced in these 30 s: a loss of power can take the 8 KiB written.
+        A file was renamed to conf before it was synced: a loss of power may leave it empty or torn.\
+        """,
+        said(watch));
+  }
+
+  @Test
   void shouldNotPassOverFailedSyncs() {
     watch.add("wal", 600, 600, MS).failedSyncs = 2;
     assertEquals("wal: 20.0 syncs/s of 8 KiB; 2 syncs failed.", said(watch));

@@ -123,7 +123,7 @@ public final class SampleWatch {
             slow(12_500, 21, "base/5/*", Waited.WRITE, "pwrite64", true),
             slow(12_600, 9, "pg_wal/*", Waited.SYNC, "fdatasync", false),
             new SlowCall(2_000 * MS, 7 * MS, "old.tmp", Waited.OTHER, "unlink", 0, false, false)));
-    watch.renames.add(new Renames("stat.tmp", "pg_stat/stat", 3, 3, 2));
+    watch.renames.add(new Renames("stat.tmp", "pg_stat/stat", 3, 0, 2));
     watch.unseen.add(new BlindSpot(BlindSpot.Cause.NAMES, 4));
     return watch;
   }

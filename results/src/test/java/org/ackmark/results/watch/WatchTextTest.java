@@ -37,8 +37,7 @@ class WatchTextTest {
         never: not while watched; n/a: too few calls
 
         Renames without a sync
-        - stat.tmp to pg_stat/stat, 3 times: the file was not synced first, so a loss of
-          power may leave it empty or torn; the folder was not synced afterwards
+        - stat.tmp to pg_stat/stat, 3 times: the folder was not synced afterwards
           (twice), so a loss of power may undo the rename.
 
         Slowest moments
