@@ -22,8 +22,8 @@ class WorkloadOptionTest {
         Files.writeString(
             folder.resolve("w.yaml"),
             ("version: 1\n"
-                 + "files: {name: aof, sync: fsync, syncRate: 1/s, writeRate: %s, bytesPerSync:"
-                 + " %s}")
+                    + "files: {name: aof, sync: fsync, syncRate: 1/s, writeRate: %s, bytesPerSync:"
+                    + " %s}")
                 .formatted(writeRate, bytesPerSync));
     List<String> words = new ArrayList<>(List.of(command.split(" ")));
     words.addAll(List.of("--workload", file.toString(), "--dir", folder.resolve("d").toString()));
