@@ -81,6 +81,7 @@ public final class WatchCommand extends ResultCommand {
   private Path out;
 
   private final Redactor redactor = Redactor.standard();
+  private RunDirectory claimed; // null unless --out was given
 
   /** Leaves all words from the program's name on to the program, also without {@code --}. */
   static final class OptionsFirst implements IModelTransformer {
@@ -113,7 +114,7 @@ public final class WatchCommand extends ResultCommand {
     }
     String whole = process.group(1); // the number may be that of one of its threads
     String program = kernel.proc(whole + "/comm").orElse("process " + whole);
-    Checkout.requireRoomForResults(Optional.ofNullable(out));
+    claimFolder();
     String what = "watching " + whole + ": %s of " + Quantities.duration(time);
     Watch watch =
         new Watch(
@@ -131,7 +132,7 @@ public final class WatchCommand extends ResultCommand {
       throws IOException, InterruptedException {
     HeldCommand.requireProgram(command.getFirst());
     ProgramTrace.requirePossible();
-    Checkout.requireRoomForResults(Optional.ofNullable(out));
+    claimFolder();
     String program = NamePattern.fileName(command.getFirst());
     try (HeldCommand held = HeldCommand.start(command)) {
       // No progress is shown: the terminal is the command's.
@@ -149,6 +150,12 @@ public final class WatchCommand extends ResultCommand {
     }
   }
 
+  /** Takes the folder of {@code --out} beforehand, because the program may write into it too. */
+  private void claimFolder() {
+    Checkout.requireRoomForResults(Optional.ofNullable(out));
+    claimed = out == null ? null : RunDirectory.createAt(out, redactor);
+  }
+
   /** Prints the result before it is stored, so that a full disk does not take it. */
   private ExitCode show(WatchResult result) {
     print(json ? JsonText.pretty(result, redactor) : WatchText.render(result, terminal.style()));
@@ -161,9 +168,9 @@ public final class WatchCommand extends ResultCommand {
 
   private void store(WatchResult result) {
     RunDirectory folder =
-        out == null
+        claimed == null
             ? RunDirectory.create(Checkout.runs(), result.startedAt(), "watch", redactor)
-            : RunDirectory.createAt(out, redactor);
+            : claimed;
     folder.write(WatchResult.FILE, result);
     Report.write(List.of(folder.path()), folder.file(Report.FILE));
     notes().println();

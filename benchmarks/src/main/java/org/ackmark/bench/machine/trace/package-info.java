@@ -1,6 +1,6 @@
 /**
  * The file calls of a process with all its threads and children, from a private instance of
- * tracefs. It needs root and no native code, and never stops or changes the process.
+ * tracefs. It needs root, and never stops or changes the process.
  *
  * <pre>
  *   TraceInstance ─▶ CpuBuffers ─▶ PageDecoder ─▶ CallResolver ─────────▶ listener
