@@ -153,8 +153,7 @@ class WatchIT {
   void shouldKeepWhatItSawButFailIfTheCommandFails() throws IOException {
     Path out = Files.createDirectory(folder.resolve("out")); // the command writes there too
     String script =
-        "cd '%s'; { sleep 0.2; echo a; } | dd of=log conv=fsync status=none; exit 7"
-            .formatted(out);
+        "cd '%s'; { sleep 0.2; echo a; } | dd of=log conv=fsync status=none; exit 7".formatted(out);
     Invocation watch =
         Invocation.of("watch", "--json", "--out", "" + out, "--", "sh", "-c", script);
 

@@ -22,8 +22,11 @@ import org.ackmark.wal.io.ForwardingFile;
 import org.ackmark.wal.io.LogFile;
 import org.ackmark.wal.io.PosixDisk;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+// A slice of an hour ends only by what is tested, and an interrupt looks like a failed sync.
+@Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class MixedProbeTest {
   private static final long HOUR_NS = 3_600_000_000_000L;
   private static final long SYNC = -1;
