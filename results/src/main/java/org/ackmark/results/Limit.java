@@ -23,6 +23,7 @@ public record Limit(Cause cause, String evidence, String advice) {
     CPU_QUOTA("a CPU quota"),
     PAUSED_MACHINE("a paused machine"),
     JVM_PAUSE("pauses of the JVM"),
+    COMPILER("the JIT compiler"),
     NETWORK("the network"),
     SENDER("the sender"),
     QUEUE("the log's queue"),
