@@ -3,7 +3,6 @@ blocks: 2
 observation:
   time: 1500ms
   bytes: 448MiB
-  warmUp: 4s # the others have more code to compile; on two processors H2 needs even longer
   warmUpBytes: 576MiB
 finalists: 3
 openLoadPercent: 50

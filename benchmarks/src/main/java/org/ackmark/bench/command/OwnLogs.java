@@ -1,5 +1,10 @@
 package org.ackmark.bench.command;
 
+import org.ackmark.bench.measure.Watchdog;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.ExecutionException;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URL;
@@ -65,21 +70,31 @@ final class OwnLogs {
    *
    * @throws UsageException if a log throws anything
    */
-  static void requireOpening(Collection<LogProvider> logs, Path directory) throws IOException {
-    if (logs.isEmpty()) {
+  static void requireOpening(Collection<LogProvider> logs, Path directory) throws IOException, InterruptedException {
+ if (logs.isEmpty()) {
       return;
     }
     try (WorkDirectory work = WorkDirectory.claim(directory)) {
       int count = 0;
       for (LogProvider log : logs) {
         Path folder = work.folder("trial-" + ++count);
-        try {
-          log.open(folder).close();
-        } catch (Exception | Error e) {
-          throw new UsageException(
-              "log '%s' can't be opened in a new folder: %s".formatted(log.name(), why(e)), e);
-        }
+        tryOpening(log, folder);
       }
+    }
+  }
+
+  private static void tryOpening(LogProvider log, Path folder) throws InterruptedException {
+    FutureTask<Void> attempt = new FutureTask<>(() -> {
+      log.open(folder).close();
+      return null;
+    });
+    Thread.ofPlatform().daemon().name("ackmark-opening").start(attempt);
+    try {
+      attempt.get(Watchdog.timeoutNs(), TimeUnit.NANOSECONDS);
+    } catch (TimeoutException e) {
+      attempt.cancel(true); // its trials will fail with a thread dump, and the others can go on
+    } catch (ExecutionException e) {
+      throw new UsageException("log '%s' can't be opened in a new folder: %s".formatted(log.name(), why(e.getCause())), e);
     }
   }
 

@@ -18,8 +18,7 @@ import picocli.CommandLine.Option;
 
 /** The options that replicate the logs and stores of a profile, or the log of a load. */
 public final class ReplicationOptions {
-  /** Longer than usual: each process compiles its own code, and all share the same processors. */
-  private static final String WARM_UP = "15s";
+  
 
   @Option(
       names = "--quorum",
@@ -127,9 +126,7 @@ public final class ReplicationOptions {
     Optional<Zones> zoned = zones.zones(places.hostsFile);
     if (replicas.isPresent()) {
       maxReplicas().ifPresent(n -> places.require(n, "--quorum " + String.join(",", quorums)));
-      if (zoned.isEmpty()) {
-        overrides.add("observation.warmUp=" + WARM_UP);
-      }
+      
       add(overrides, "placement", List.of(places.placement().label()));
     }
     add(overrides, "quorum", quorums.isEmpty() ? impliedQuorums(replicas, zoned) : quorums);
@@ -149,12 +146,7 @@ public final class ReplicationOptions {
     return overrides;
   }
 
-  /** Returns the warm-up for replicas in new processes; empty if they run in this one. */
-  public Optional<String> warmUp() {
-    return places.placement() == Placement.ONE_PROCESS && !hasZones()
-        ? Optional.empty()
-        : Optional.of(WARM_UP);
-  }
+
 
   private boolean hasZones() {
     return zones.source(places.hostsFile).isPresent();

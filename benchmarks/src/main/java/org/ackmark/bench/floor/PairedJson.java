@@ -23,7 +23,8 @@ final class PairedJson {
     tree.put("floorNs", pairing.floorNs());
     tree.put("syncsPerCommit", pairing.syncsPerCommit());
     tree.put(load.fair() ? "efficiency" : "ratio", pairing.efficiency());
-    tree.put("pairs", pairing.pairs());
+    tree.put("compilerCores", pairing.compilerCores());
+tree.put("pairs", pairing.pairs());
     if (!pairing.parts().isEmpty()) {
       tree.put("p50Ns", pairing.part(CommitParts::manyNs));
       tree.put("networkNs", pairing.part(CommitParts::networkNs));

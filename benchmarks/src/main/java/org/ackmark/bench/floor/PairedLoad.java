@@ -1,5 +1,6 @@
 package org.ackmark.bench.floor;
 
+import org.ackmark.bench.measure.ClosedLoop;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.ThreadKind;
@@ -20,7 +21,11 @@ record PairedLoad(LogSpec log, ThreadKind kind, int writers, int recordBytes) {
     return log.replication().isPresent() && log.level() == Level.SYNCED;
   }
 
-  Variant variant() {
+  ClosedLoop loop(int inFlight) {
+ return new ClosedLoop(kind, inFlight, ClosedLoop.COMMIT);
+}
+
+Variant variant() {
     return log.options().orElseThrow().variant();
   }
 

@@ -1,5 +1,6 @@
 package org.ackmark.bench.floor;
 
+import org.ackmark.bench.measure.WarmUp;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.EnumSet;
@@ -128,13 +129,12 @@ final class PairedOptions {
   }
 
   ProbeEstimate estimate(PairedLoad load) {
-    int replicas = load.log().replicas();
-    int logs = load.hasParts() ? 2 * replicas : replicas;
+    
     return new ProbeEstimate(
         "%s against the floor, in %s pairs".formatted(load.variant().label(), pairs),
         PairedRun.durationNs(load, pairs, SLICE_NS),
         null,
-        logs * SingleLog.occupiedBytes(load));
+        Sides.occupiedBytes(load));
   }
 
   void run(PairedLoad load, WorkDirectory work, Terminal terminal, boolean json)
@@ -145,23 +145,20 @@ final class PairedOptions {
     requireDirect(load.variant(), folder);
     long seconds = estimate.timeNs() / 1_000_000_000 + 1;
     terminal.err().println("warming up, then " + pairs + " pairs: about " + seconds + " s");
-    Pairing pairing =
-        new PairedRun(load, each -> sides(folder, each))
+    Pairing pairing;
+ try (Sides sides = Sides.open(folder, load, WarmUp.AUTO, PosixDisk::new)) {
+ pairing = new PairedRun(load, sides)
             .run(
                 pairs,
                 SLICE_NS,
                 done -> terminal.overwrite(done > 0 ? "pair " + done + "/" + pairs : "warming up"));
+}
     terminal.overwrite("");
     String text = PairedText.render(load, pairing, terminal.style());
     terminal.out().print(json ? PairedJson.render(load, pairing) : text);
   }
 
-  private static Sides sides(Path folder, PairedLoad load)
-      throws IOException, InterruptedException {
-    return load.log().replication().isPresent()
-        ? ReplicatedLog.open(folder, load)
-        : SingleLog.open(new PosixDisk(folder), new PosixDisk(folder.resolve("log")), load);
-  }
+
 
   private static void requireDirect(Variant variant, Path folder) throws IOException {
     if (variant.fileMethod() == null || !variant.fileMethod().direct()) {

@@ -1,132 +1,91 @@
 package org.ackmark.bench.floor;
 
+import org.ackmark.bench.measure.Load;
+import org.ackmark.results.latency.Timing;
+import org.ackmark.bench.measure.Sample;
 import java.io.IOException;
+import org.ackmark.bench.measure.WarmUp;
 import java.util.ArrayList;
+import org.ackmark.bench.machine.probe.Slice;
+import org.ackmark.bench.measure.Trial;
 import java.util.List;
 import java.util.function.IntConsumer;
-import org.ackmark.bench.floor.Pairing.CommitParts;
-import org.ackmark.bench.machine.probe.Slice;
-import org.ackmark.bench.subject.Recycler;
-import org.ackmark.wal.Level;
-import org.ackmark.wal.Variant;
-import org.ackmark.wal.Wal;
-import org.ackmark.wal.WalCounters;
-
 /**
  * Alternates slices of a log and of its floor in one process. For a replicated log, adds slices of
  * the same log without syncs.
  */
 final class PairedRun {
-  /** The first pairs are not measured, because the JIT compiler competes with the log. */
-  private static final int WARM_UP_PAIRS = 10;
-
-  /**
-   * Additional unmeasured slices for a replicated log: each replica is a process that compiles its
-   * own code on the same processors, and most of that code runs only once per group.
-   */
-  private static final int WARM_UP_SLICES_REPLICATED = 100;
+  /** These are the warm-up's last iteration, and warm the code of the floor. */
+  private static final int UNCOUNTED_PAIRS = 3;
 
   private static final long SLICES_OF_PAIR = 2;
   private static final long SLICES_OF_PARTS = 2;
 
   private final PairedLoad load;
-  private final Sides.Opener opener;
+  private final Sides sides;
+  private final Trial trial;
+  private final Load alone;
 
-  PairedRun(PairedLoad load, Sides.Opener opener) {
+  PairedRun(PairedLoad load, Sides sides) {
     this.load = load;
-    this.opener = opener;
+    this.sides = sides;
+    this.trial = sides.trial();
+    this.alone = load.loop(1).on(trial.target(), trial.group(), false);
   }
 
-  /**
-   * Returns the time for this many pairs and the warm-up; preparing the files takes additional
-   * time.
-   */
+  /** Returns the time for this many pairs and the warm-up, without preparing the files. */
   static long durationNs(PairedLoad load, int pairs, long sliceNs) {
     long slicesOfEach = SLICES_OF_PAIR + (load.hasParts() ? SLICES_OF_PARTS : 0);
-    return (warmUpSlices(load) + (WARM_UP_PAIRS + pairs) * slicesOfEach) * sliceNs;
-  }
-
-  private static int warmUpSlices(PairedLoad load) {
-    return load.log().replication().isPresent() ? WARM_UP_SLICES_REPLICATED : 0;
+    long warmUpNs = (load.hasParts() ? 2 : 1) * WarmUp.AUTO.expectedNs(load.log(), true);
+    return warmUpNs + (UNCOUNTED_PAIRS + pairs) * slicesOfEach * sliceNs;
   }
 
   /**
    * Measures {@code pairs} pairs of slices of {@code sliceNs} each.
    *
    * @param progress receives the number of completed pairs; 0 or less during the warm-up
-   * @throws InterruptedException if the calling thread was interrupted, between two slices
+   * @throws InterruptedException if the calling thread was interrupted
    */
-  Pairing run(int pairs, long sliceNs, IntConsumer progress)
-      throws IOException, InterruptedException {
-    try (Sides sides = opener.open(load);
-        Recycler _ = new Recycler(sides.log())) {
-      ClosedLoop loop = new ClosedLoop(sides.log(), load, load.writers());
-      ClosedLoop alone = new ClosedLoop(sides.log(), load, 1);
-      List<Pairing.Pair> measured = new ArrayList<>();
-      List<CommitParts> parts = new ArrayList<>();
-      for (int i = 0; i < warmUpSlices(load); i++) {
-        loop.slice(sliceNs);
-        cleanIfUnsynced(sides.log());
-        throwIfStopped();
+  Pairing run(int pairs, long sliceNs, IntConsumer progress) throws IOException, InterruptedException {
+    List<Pairing.Pair> measured = new ArrayList<>();
+    List<Pairing.CommitParts> parts = new ArrayList<>();
+    for (int i = -UNCOUNTED_PAIRS; i < pairs; i++) {
+      if (Thread.interrupted()) {
+        throw new InterruptedException("the pairs were interrupted");
       }
-      for (int i = -WARM_UP_PAIRS; i < pairs; i++) {
-        Beside beside = pair(sides, loop, sliceNs);
-        if (load.hasParts()) {
-          CommitParts part = parts(sides.unsyncedLog(), alone, beside.work, sliceNs, i % 2 == 0);
-          if (i >= 0) {
-            parts.add(part);
-          }
-        }
-        cleanIfUnsynced(sides.log());
-        throwIfStopped();
-        if (i >= 0) {
-          measured.add(beside.pair);
-        }
-        progress.accept(i + 1);
+      if (i == 0) {
+        measured.clear();
+        parts.clear();
       }
-      return new Pairing(measured, parts);
+      Slice before = sides.floor(sliceNs / 2);
+      Sample many = slice(trial, trial.load(), sliceNs);
+      double floorNs = before.plus(sides.floor(sliceNs / 2)).meanNs();
+      measured.add(Pairing.Pair.of(many.work().commits(), many.work().activeNs(), many.counters().syncs(), floorNs, load.writers(), many.warmth().compilerCores()));
+      if (load.hasParts()) {
+        parts.add(parts(many, sliceNs, i % 2 == 0));
+      }
+      progress.accept(i + 1);
     }
-  }
-
-  /**
-   * Syncs and empties a log that never syncs by itself, between slices. The recycler frees only
-   * what is durable, so the log would fill the disk, and its write-back would slow the floor.
-   */
-  private void cleanIfUnsynced(Wal log) throws IOException, InterruptedException {
-    long lastLsn = log.appendedLsn();
-    if (load.variant().policy() == Variant.Policy.NEVER && log.durableLsn() < lastLsn) {
-      log.await(lastLsn, Level.SYNCED);
-      log.truncateBefore(lastLsn + 1);
-    }
-  }
-
-  private static void throwIfStopped() throws InterruptedException {
-    if (Thread.interrupted()) {
-      throw new InterruptedException("the pairs were interrupted");
-    }
+    return new Pairing(measured, parts);
   }
 
   /** Measures the parts of a commit. The order of the slices alternates from pair to pair. */
-  private CommitParts parts(
-      UnsyncedLog without, ClosedLoop alone, ClosedLoop.Work many, long sliceNs, boolean aloneFirst)
-      throws IOException, InterruptedException {
-    ClosedLoop.Work first = aloneFirst ? alone.slice(sliceNs) : null;
-    UnsyncedLog.Slice unsynced = without.slice(load, sliceNs);
-    ClosedLoop.Work synced = aloneFirst ? first : alone.slice(sliceNs);
-    return new CommitParts(
-        many.p50Ns(), synced.p50Ns(), unsynced.work().p50Ns(), unsynced.syncsPerCommit());
+  private Pairing.CommitParts parts(Sample many, long sliceNs, boolean aloneFirst) throws IOException, InterruptedException {
+    Sample first = aloneFirst ? slice(trial, alone, sliceNs) : null;
+    Sample unsynced = slice(sides.unsynced(), sides.unsynced().load(), sliceNs);
+    Sample synced = aloneFirst ? first : slice(trial, alone, sliceNs);
+    return new Pairing.CommitParts(p50Ns(many), p50Ns(synced), p50Ns(unsynced), (double) unsynced.counters().syncs() / unsynced.work().commits());
   }
 
-  private record Beside(ClosedLoop.Work work, Pairing.Pair pair) {}
+  private static Sample slice(Trial of, Load writers, long sliceNs) throws IOException, InterruptedException {
+    Sample sample = of.measure(writers, sliceNs, false);
+    if (sample.counters() == null || sample.warmth().compilerCores() == null) {
+      throw new IOException("a replica has stopped answering");
+    }
+    return sample;
+  }
 
-  private Beside pair(Sides sides, ClosedLoop loop, long sliceNs)
-      throws IOException, InterruptedException {
-    Slice before = sides.floor(sliceNs / 2);
-    WalCounters counters = sides.counters();
-    ClosedLoop.Work work = loop.slice(sliceNs);
-    long syncs = sides.counters().since(counters).syncs();
-    double floorNs = before.plus(sides.floor(sliceNs / 2)).meanNs();
-    return new Beside(
-        work, Pairing.Pair.of(work.commits(), work.elapsedNs(), syncs, floorNs, load.writers()));
+  private static double p50Ns(Sample sample) {
+    return (double) sample.times(Timing.SERVICE).nsOfShare(0.5);
   }
 }

@@ -1,5 +1,6 @@
 package org.ackmark.bench.floor;
 
+import org.ackmark.bench.measure.Warmth;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.DoubleFunction;
@@ -52,6 +53,10 @@ final class PairedText {
             .sentence("", Line::meaning));
     text.line("");
     notes(load, pairing).forEach(text::paragraph);
+    double compilerCores = pairing.compilerCores().median();
+    if (compilerCores > Warmth.MAX_COMPILER_CORES) {
+      text.paragraph("~ The JIT compiler used %s of a core beside the log; more --pairs outlast it.".formatted(Quantities.percent(100 * compilerCores)));
+    }
     return text.shown();
   }
 

@@ -27,12 +27,13 @@ record Pairing(List<Pair> pairs, List<CommitParts> parts) {
    *
    * @param floorNs mean time of one write and sync, in the slices before and after it
    * @param efficiency commits/s × floor ÷ writers
+   * @param compilerCores cores that the JIT compilers used during the slice of the log
    */
-  record Pair(double commitsPerSecond, double floorNs, double syncsPerCommit, double efficiency) {
+  record Pair(double commitsPerSecond, double floorNs, double syncsPerCommit, double efficiency, double compilerCores) {
 
-    static Pair of(long commits, long elapsedNs, long syncs, double floorNs, int writers) {
+    static Pair of(long commits, long elapsedNs, long syncs, double floorNs, int writers, double compilerCores) {
       double rate = commits * 1e9 / elapsedNs;
-      return new Pair(rate, floorNs, (double) syncs / commits, rate * floorNs / 1e9 / writers);
+      return new Pair(rate, floorNs, (double) syncs / commits, rate * floorNs / 1e9 / writers, compilerCores);
     }
   }
 
@@ -56,7 +57,11 @@ record Pairing(List<Pair> pairs, List<CommitParts> parts) {
     return quartiles(Pair::syncsPerCommit);
   }
 
-  Quartiles part(ToDoubleFunction<CommitParts> metric) {
+  Quartiles compilerCores() {
+ return quartiles(Pair::compilerCores);
+}
+
+Quartiles part(ToDoubleFunction<CommitParts> metric) {
     return Quartiles.of(parts.stream().mapToDouble(metric).toArray());
   }
 

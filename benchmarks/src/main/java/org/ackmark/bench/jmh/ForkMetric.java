@@ -43,6 +43,13 @@ public enum ForkMetric {
   LOST_CPU_PERCENT("lostCpuPercent", "percent"),
   /** Processor time that a quota of the control group withheld. */
   THROTTLED_NS("throttledNs", "ns"),
+  /** Cores that the JIT compilers of all JVMs used. */
+  COMPILER_CORES("compilerCores", "cores"),
+  WARM_UP_NS("warmUpNs", "ns"),
+  /** Operations of this kind that the JVM had completed before. */
+  WARM_UP_COMMITS("warmUpCommits", "commits"),
+  /** 1 if the limit on bytes made the warm-up idle or end early. */
+  WARM_UP_CUT_SHORT("warmUpCutShort", "flag"),
   /** Requests to replicas of registers for each operation. */
   REQUESTS_PER_OPERATION("requestsPerOperation", "requests/op"),
   /** Bytes between all replicas in both directions, without the headers of TCP and IP. */

@@ -1,20 +1,30 @@
 package org.ackmark.bench.jmh;
 
+import org.openjdk.jmh.infra.IterationParams;
+import org.ackmark.bench.subject.OpenedLog;
+import org.ackmark.bench.measure.Load;
+import org.ackmark.bench.measure.ClosedLoop;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Optional;
+import org.ackmark.bench.measure.WarmUp;
+import org.ackmark.bench.subject.LogSpec;
 import java.util.function.Function;
-import org.ackmark.bench.jmh.TurnTaker.Slices;
-import org.ackmark.bench.process.Folders;
-import org.ackmark.bench.process.JvmAssignment;
-import org.openjdk.jmh.infra.IterationParams;
+import java.util.Optional;
 import org.openjdk.jmh.runner.IterationType;
-
+import org.ackmark.bench.replicas.Disks;
+import org.ackmark.bench.measure.TrialRules;
+import org.ackmark.bench.measure.Trial;
+import org.ackmark.bench.subject.Handicap;
+import org.openjdk.jmh.infra.BenchmarkParams;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import org.ackmark.bench.measure.Assignment;
+import org.ackmark.bench.process.JvmAssignment;
+import org.ackmark.bench.process.Folders;
 /**
- * The common part of the benchmarks' states. Opens the harness from the JVM's assignment, or from
- * the state's own parameters if started by hand. Runs each iteration as a whole, or in turns with
- * the logs of other JVMs.
+ * The common part of the benchmarks' states: lets JMH's iterations drive a {@link Trial}. Takes the
+ * JVM's assignment, or the state's own parameters if started by hand. Runs each iteration as a
+ * whole, or in turns with the logs of other JVMs.
  */
 class HarnessState {
   /** The folder for benchmarks that are started by hand; default is the current directory. */
@@ -22,15 +32,11 @@ class HarnessState {
 
   private Path workspace; // null unless started by hand
   private Path table; // socket of the turn table; null if there are no turns
-  private Harness harness;
+  private Trial trial;
   private TurnTaker turns; // null unless the next or current iteration runs in turns
   private boolean warmingUp;
 
-  interface Opener {
-    Harness open(Assignment assignment) throws Exception;
-  }
-
-  final Assignment assignment(Function<String, Assignment> byHand) throws Exception {
+  final Assignment assignment(Function<String, Assignment> byHand) throws IOException {
     Optional<Assignment> given = JvmAssignment.given(Assignment.class);
     if (given.isPresent()) {
       return given.get();
@@ -40,19 +46,30 @@ class HarnessState {
     return byHand.apply(workspace.toString());
   }
 
-  final void openHarness(Function<String, Assignment> byHand, Opener opener) throws Exception {
+  /** An assignment without rules comes from an older build, which compares itself with this one. */
+  final TrialRules rules(LogSpec log, BenchmarkParams params, boolean store) {
+    if (workspace != null) {
+      return TrialRules.of(params.getWarmup().getCount() == 0 ? WarmUp.NONE : WarmUp.AUTO, !store);
+    }
+    return JvmAssignment.given(TrialRules.PROPERTY, TrialRules.class).orElseGet(() -> TrialRules.compatibleFor(log));
+  }
+
+  /** Opens the log or the store that the loop works on, and blocks while it warms up. */
+  final void openTrial(BenchmarkParams params, Function<String, Assignment> byHand, ClosedLoop loop) throws IOException, InterruptedException {
     Assignment assignment = assignment(byHand);
+    boolean store = loop.work().startsWith("store-");
+    Disks disks = Handicap.GIVEN::disk;
     table = assignment.turns() == null ? null : Path.of(assignment.turns());
-    harness = opener.open(assignment);
+    trial = Trial.open(assignment, rules(assignment.log().spec(), params, store), log -> store ? OpenedLog.store(log, disks) : OpenedLog.log(log, disks), loop);
   }
 
-  final Harness harness() {
-    return harness;
+  final Trial trial() {
+    return trial;
   }
 
-  final void closeHarness() throws Exception {
-    try (Harness _ = harness) {
-      harness = null;
+  final void closeTrial() throws IOException {
+    try (Trial _ = trial) {
+      trial = null;
     } finally {
       if (workspace != null) {
         Folders.delete(workspace);
@@ -60,32 +77,27 @@ class HarnessState {
     }
   }
 
-  final void begin(IterationParams params, ClosedLoad load) throws IOException {
-    harness.begin(params);
+  final void begin(IterationParams params, Load load) throws IOException, InterruptedException {
+    long durationNs = params.getTime().convertTo(TimeUnit.NANOSECONDS);
     warmingUp = params.getType() == IterationType.WARMUP;
+    trial.begin(durationNs, warmingUp);
     if (turns == null) {
-      harness.meter().resume();
-      load.start();
+      trial.resume(load, durationNs);
     } else {
       turns.start(slicesOf(load));
     }
   }
 
-  private Slices slicesOf(ClosedLoad load) {
-    Meter meter = harness.meter();
-    return new Slices() {
+  private TurnTaker.Slices slicesOf(Load load) {
+    return new TurnTaker.Slices() {
       @Override
-      public void begin() throws IOException {
-        if (meter.resume()) {
-          load.start();
-        }
+      public void begin() throws IOException, InterruptedException {
+        trial.resume(load, TurnTable.SLICE_NS);
       }
 
       @Override
-      public void end() throws InterruptedException {
-        meter.close();
-        load.drain();
-        meter.rested();
+      public void end() throws IOException, InterruptedException {
+        trial.pause(load);
       }
     };
   }
@@ -95,19 +107,16 @@ class HarnessState {
    * waits for the other JVMs that take turns. It does so here because JMH's clock for an iteration
    * already runs during the next set-up.
    */
-  final void end(ClosedLoad load) throws IOException, InterruptedException {
-    load.leave();
+  final void end(Load load) throws IOException, InterruptedException {
     if (turns == null) {
-      harness.meter().close();
-      harness.restore();
-      load.drain();
+      trial.pause(load);
     } else {
       turns.close();
       turns = null;
     }
-    harness.meter().finish();
+    MeterProfiler.offer(trial.finish());
     if (warmingUp) {
-      harness.forecast();
+      trial.forecast();
     }
     if (warmingUp && table != null) {
       turns = TurnTaker.join(table);

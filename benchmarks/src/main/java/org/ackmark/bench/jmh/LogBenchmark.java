@@ -1,5 +1,6 @@
 package org.ackmark.bench.jmh;
 
+import org.ackmark.bench.measure.Writer;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -14,6 +15,7 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.infra.Control;
+import org.openjdk.jmh.infra.ThreadParams;
 
 /**
  * Measures the cost of an acknowledged record if each writer is a thread that blocks. JMH's threads
@@ -30,14 +32,11 @@ import org.openjdk.jmh.infra.Control;
 @Measurement(iterations = 3, time = 2)
 public class LogBenchmark {
   public static class Log extends WritersState {
-    private WriterOperation commit;
-    private WriterOperation append;
+    
 
     @Setup(Level.Trial)
     public void open(BenchmarkParams params) throws Exception {
-      openHarness(params, 0, 0, Harness::ofLog);
-      commit = WriterOperation.commit(harness().log());
-      append = WriterOperation.append(harness().log());
+      openTrial(params, "", 0, 0);
     }
   }
 
@@ -46,15 +45,15 @@ public class LogBenchmark {
     private Writer writer;
 
     @Setup(Level.Trial)
-    public void join(Log log) {
-      writer = log.harness().meter().writer();
+    public void join(Log log, ThreadParams thread) {
+      writer = log.writer(thread);
     }
   }
 
   /** Appends a record and waits until it is acknowledged. */
   @Benchmark
   public void commit(Log log, Caller caller, Control control) throws Exception {
-    log.once(log.commit, caller.writer, control);
+    log.once( caller.writer, control);
   }
 
   /**
@@ -63,6 +62,6 @@ public class LogBenchmark {
    */
   @Benchmark
   public void append(Log log, Caller caller, Control control) throws Exception {
-    log.once(log.append, caller.writer, control);
+    log.once( caller.writer, control);
   }
 }

@@ -1,5 +1,12 @@
 package org.ackmark.bench.jmh;
 
+import java.util.stream.Stream;
+import org.ackmark.results.ThreadKind;
+import java.util.concurrent.locks.LockSupport;
+import org.openjdk.jmh.infra.BenchmarkParams;
+import java.io.IOException;
+import org.ackmark.bench.measure.Assignment;
+import org.ackmark.bench.measure.ClosedLoop;
 import java.util.List;
 import org.ackmark.bench.replicas.Replication;
 import org.openjdk.jmh.annotations.Level;
@@ -17,11 +24,8 @@ public class LoopState extends HarnessState {
   /** Number of operations that JMH's thread claims at once. */
   static final int BATCH = 64;
 
-  private static final String COMMIT = "commit";
-  private static final String CALLBACKS = "callbacks";
-  private static final String EVENT_LOOP = "event-loop";
-  private static final String VIRTUAL = "virtual";
-  private static final List<String> ON_LOG = List.of(COMMIT, "append");
+  /** The load never wakes JMH's thread: that would cost a fast log half a sync for each group. */
+ private static final long POLL_INTERVAL_NS = 5_000_000;
 
   @Param({"memory", "sync", "group"})
   public String variant;
@@ -31,11 +35,11 @@ public class LoopState extends HarnessState {
   public int recordBytes;
 
   /** The operation: commit, append, store-put, store-get, store-mix. */
-  @Param(COMMIT)
+  @Param(ClosedLoop.COMMIT)
   public String work;
 
   /** How writers wait: virtual, or only for commit callbacks and event-loop. */
-  @Param(CALLBACKS)
+  @Param("callbacks")
   public String threadKind;
 
   @Param("64")
@@ -51,59 +55,39 @@ public class LoopState extends HarnessState {
   @Param(Replication.NONE)
   public String replication;
 
-  private final LoadBatch batch = new LoadBatch(BATCH);
-  private ClosedLoad load;
+  private long claimed;
+  private long completed;
 
   @Setup(Level.Trial)
-  public void open() throws Exception {
-    if (!threadKind.equals(VIRTUAL) && !work.equals(COMMIT)) {
-      throw new IllegalArgumentException(
-          "work=%s with threadKind=%s, which only commits; use threadKind=virtual"
-              .formatted(work, threadKind));
-    }
-    openHarness(
-        directory ->
-            Assignment.byHand(
-                variant, replication, directory, recordBytes, writers, keys, getPercent, 0),
-        ON_LOG.contains(work) ? Harness::ofLog : Harness::ofStore);
-    load =
-        switch (threadKind) {
-          case CALLBACKS -> new CallbackLoad(harness(), writers, batch);
-          case EVENT_LOOP -> new EventLoopLoad(harness().meter(), harness().log(), writers, batch);
-          case VIRTUAL -> new VirtualLoad(harness().meter(), chosenWork(), writers, batch);
-          default -> throw new IllegalArgumentException("threadKind=" + threadKind);
-        };
-  }
-
-  private WriterOperation chosenWork() {
-    return switch (work) {
-      case COMMIT -> WriterOperation.commit(harness().log());
-      case "append" -> WriterOperation.append(harness().log());
-      case "store-put" -> harness().put();
-      case "store-get" -> harness().get();
-      case "store-mix" -> harness().mix();
-      default -> throw new IllegalArgumentException("work=" + work);
-    };
+  public void open(BenchmarkParams params) throws Exception {
+    ThreadKind threads = Stream.of(ThreadKind.values()).filter(kind -> kind.label().equals(threadKind)).findFirst().orElseThrow(() -> new IllegalArgumentException("threadKind=" + threadKind));
+    openTrial(params, directory -> Assignment.byHand(variant, replication, directory, recordBytes, writers, keys, getPercent, 0), new ClosedLoop(threads, writers, work));
   }
 
   @Setup(Level.Iteration)
   public void begin(IterationParams params) throws Exception {
-    batch.begin();
-    begin(params, load);
+    completed = trial().group().completed();
+    claimed = completed;
+    begin(params, trial().load());
   }
 
-  void awaitBatch(Control control) throws Exception {
-    batch.await(control);
+  /** Waits for another batch of completed operations, or for the end of the iteration. */
+  void awaitBatch(Control control) throws IOException {
+    claimed += BATCH;
+    while (completed < claimed && !control.stopMeasurement) {
+      trial().group().throwIfFailed();
+      LockSupport.parkNanos(POLL_INTERVAL_NS);
+      completed = trial().group().completed();
+    }
   }
 
   @TearDown(Level.Iteration)
   public void stop() throws Exception {
-    end(load);
-    batch.throwIfFailed();
+    end(trial().load());
   }
 
   @TearDown(Level.Trial)
   public void close() throws Exception {
-    closeHarness();
+    closeTrial();
   }
 }

@@ -1,5 +1,8 @@
 package org.ackmark.bench.jmh;
 
+import java.util.concurrent.atomic.AtomicReference;
+import org.ackmark.bench.measure.Sample;
+import org.ackmark.bench.measure.Assignment;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +21,13 @@ import org.openjdk.jmh.runner.IterationType;
  * by hand: {@code ackmark jmh LogBenchmark -prof org.ackmark.bench.jmh.MeterProfiler}.
  */
 public final class MeterProfiler implements InternalProfiler {
+  /** Static because JMH's profilers can't access a benchmark's state. */
+  private static final AtomicReference<Sample> LAST = new AtomicReference<>();
+
+  static void offer(Sample sample) {
+    LAST.set(sample);
+  }
+
   @Override
   public String getDescription() {
     return "What Ackmark's logs cost beside time: syncs, writes, bytes, and percentiles of latency";
@@ -31,15 +41,14 @@ public final class MeterProfiler implements InternalProfiler {
   @Override
   public Collection<? extends Result<?>> afterIteration(
       BenchmarkParams benchmark, IterationParams params, IterationResult result) {
-    Meter meter = Meter.current();
-    MeasuredIteration measured = meter == null ? null : meter.take();
+    Sample measured = LAST.getAndSet(null);
     if (measured == null) {
       return List.of();
     }
     if (params.getType() == IterationType.MEASUREMENT) {
       writeHistograms(measured);
     }
-    return measured.metrics().entrySet().stream().map(MeterProfiler::result).toList();
+    return new SampleMetrics(measured).metrics().entrySet().stream().map(MeterProfiler::result).toList();
   }
 
   private static ScalarResult result(Map.Entry<ForkMetric, Double> entry) {
@@ -47,7 +56,7 @@ public final class MeterProfiler implements InternalProfiler {
     return new ScalarResult(metric.label(), entry.getValue(), metric.unit(), AggregationPolicy.AVG);
   }
 
-  private static void writeHistograms(MeasuredIteration measured) {
+  private static void writeHistograms(Sample measured) {
     JvmAssignment.given(Assignment.class)
         .ifPresent(assignment -> assignment.log().writeHistograms(measured.intervals()));
   }

@@ -1,5 +1,7 @@
 package org.ackmark.bench.jmh;
 
+import org.ackmark.bench.measure.Records;
+import org.ackmark.bench.measure.Assignment;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -73,7 +75,7 @@ public class RecoveryBenchmark {
       if (opened != null) {
         opened.close();
       }
-      closeHarness();
+      closeTrial();
     }
   }
 
@@ -100,11 +102,11 @@ public class RecoveryBenchmark {
   }
 
   private static void fill(Wal log, Assignment assignment) throws Exception {
-    Writer writer = new Writer(assignment.log().recordBytes(), 0);
+    Records source = new Records(assignment.log().recordBytes(), false);
     long records = Math.max(1, assignment.logBytes() / assignment.log().recordBytes());
     long lsn = 0;
     for (long i = 0; i < records; i++) {
-      lsn = log.append(writer.record());
+      lsn = log.append(source.next());
     }
     log.commit(lsn);
   }

@@ -1,5 +1,10 @@
 package org.ackmark.bench.jmh;
 
+import org.ackmark.wal.store.LogStore;
+import org.ackmark.results.ThreadKind;
+import org.openjdk.jmh.infra.BenchmarkParams;
+import org.ackmark.bench.measure.Assignment;
+import org.ackmark.bench.measure.ClosedLoop;
 import java.util.concurrent.TimeUnit;
 import org.ackmark.bench.replicas.Replication;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -43,22 +48,22 @@ public class SnapshotBenchmark {
     public int keys;
 
     @Setup(Level.Trial)
-    public void open() throws Exception {
-      openHarness(
+    public void open(BenchmarkParams params) throws Exception {
+      openTrial(params,
           directory ->
               Assignment.byHand(variant, Replication.NONE, directory, recordBytes, 1, keys, 0, 0),
-          Harness::ofStore);
+          new ClosedLoop(ThreadKind.PLATFORM, 1, "store-put"));
     }
 
     @TearDown(Level.Trial)
     public void close() throws Exception {
-      closeHarness();
+      closeTrial();
     }
   }
 
   /** Writes and syncs the snapshot, and truncates the log. */
   @Benchmark
   public long snapshot(Store store) throws Exception {
-    return store.harness().store().snapshot();
+    return ((LogStore) store.trial().target().opened().store()).snapshot();
   }
 }

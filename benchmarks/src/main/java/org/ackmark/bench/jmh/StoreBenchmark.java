@@ -1,5 +1,6 @@
 package org.ackmark.bench.jmh;
 
+import org.ackmark.bench.measure.Writer;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -15,6 +16,7 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.infra.Control;
+import org.openjdk.jmh.infra.ThreadParams;
 
 /**
  * Measures what the log's guarantee costs a key-value store. JMH's threads are the writers.
@@ -37,16 +39,11 @@ public class StoreBenchmark {
     @Param("50")
     public int getPercent;
 
-    private WriterOperation put;
-    private WriterOperation get;
-    private WriterOperation mix;
+    
 
     @Setup(Level.Trial)
     public void open(BenchmarkParams params) throws Exception {
-      openHarness(params, keys, getPercent, Harness::ofStore);
-      put = harness().put();
-      get = harness().get();
-      mix = harness().mix();
+      openTrial(params, "store-", keys, getPercent);
     }
   }
 
@@ -55,24 +52,24 @@ public class StoreBenchmark {
     private Writer writer;
 
     @Setup(Level.Trial)
-    public void join(Store store) {
-      writer = store.harness().meter().writer();
+    public void join(Store store, ThreadParams thread) {
+      writer = store.writer(thread);
     }
   }
 
   @Benchmark
   public void put(Store store, Caller caller, Control control) throws Exception {
-    store.once(store.put, caller.writer, control);
+    store.once( caller.writer, control);
   }
 
   @Benchmark
   public void get(Store store, Caller caller, Control control) throws Exception {
-    store.once(store.get, caller.writer, control);
+    store.once( caller.writer, control);
   }
 
   /** Gets and puts in a fixed proportion. */
   @Benchmark
   public void mix(Store store, Caller caller, Control control) throws Exception {
-    store.once(store.mix, caller.writer, control);
+    store.once( caller.writer, control);
   }
 }

@@ -1,5 +1,12 @@
 package org.ackmark.bench.jmh;
 
+import org.ackmark.bench.measure.WriterGroup;
+import org.ackmark.bench.measure.Load;
+import org.ackmark.bench.measure.WriterOperation;
+import org.ackmark.bench.measure.Writer;
+import org.ackmark.results.ThreadKind;
+import org.ackmark.bench.measure.Assignment;
+import org.ackmark.bench.measure.ClosedLoop;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import org.ackmark.bench.replicas.Replication;
@@ -11,6 +18,7 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.infra.Control;
+import org.openjdk.jmh.infra.ThreadParams;
 import org.openjdk.jmh.infra.IterationParams;
 
 /** A log or store that all writers share. JMH's threads are the writers. */
@@ -29,10 +37,13 @@ public abstract class WritersState extends HarnessState {
   public String replication;
 
   private IdleThreads rest;
+ private WriterGroup group;
+ private WriterOperation work;
 
-  final void openHarness(BenchmarkParams params, int keys, int getPercent, Opener opener)
-      throws Exception {
-    openHarness(
+  /** Opens the trial for the benchmark method's operation, whose name follows the prefix. */
+  final void openTrial(BenchmarkParams params, String prefix, int keys, int getPercent) throws Exception {
+    String name = prefix + params.getBenchmark().substring(params.getBenchmark().lastIndexOf('.') + 1);
+    openTrial(params,
         directory ->
             Assignment.byHand(
                 variant,
@@ -43,8 +54,15 @@ public abstract class WritersState extends HarnessState {
                 keys,
                 getPercent,
                 0),
-        opener);
-    rest = new IdleThreads(harness().meter());
+        new ClosedLoop(ThreadKind.PLATFORM, params.getThreads(), name));
+    group = trial().group();
+    work = WriterOperation.named(name, trial().target());
+    rest = new IdleThreads(group, params.getThreads());
+  }
+
+  /** Returns the writer of one of JMH's threads, which take the place of the warm-up's threads. */
+  final Writer writer(ThreadParams thread) {
+    return group.writers().get(thread.getThreadIndex());
   }
 
   @Setup(Level.Iteration)
@@ -52,9 +70,9 @@ public abstract class WritersState extends HarnessState {
     begin(params, rest);
   }
 
-  /** Performs the operation once, or rests if the meter is closed. */
-  final void once(WriterOperation work, Writer writer, Control control) throws Exception {
-    if (harness().meter().open()) {
+  /** Performs the operation once, or rests if the group is closed. */
+  final void once( Writer writer, Control control) throws Exception {
+    if (group.isOpen()) {
       work.once(writer);
     } else {
       rest.take(control);
@@ -63,57 +81,60 @@ public abstract class WritersState extends HarnessState {
 
   @TearDown(Level.Iteration)
   public void end() throws Exception {
-    end(rest);
+    rest.leave();
+end(rest);
   }
 
   @TearDown(Level.Trial)
   public void close() throws Exception {
-    closeHarness();
+    closeTrial();
   }
 
   /**
-   * Lets JMH's threads rest while the meter is closed: because the iteration has reached its size
+   * Lets JMH's threads rest while the group is closed: because the iteration has reached its size
    * limit before JMH's time is over, or because it is another log's turn.
    */
-  private static final class IdleThreads implements ClosedLoad {
+  private static final class IdleThreads implements Load {
     private static final long POLL_INTERVAL_MS =
         50; // many threads must not disturb another log's turn
     private static final long DRAIN_POLL_INTERVAL_NS = 100_000;
 
-    private final Meter meter;
+    private final WriterGroup group;
+ private final int threads;
     private final AtomicInteger resting = new AtomicInteger();
     private volatile boolean over;
 
-    IdleThreads(Meter meter) {
-      this.meter = meter;
+    IdleThreads(WriterGroup group, int threads) {
+ this.group = group;
+ this.threads = threads;
     }
 
-    /** Blocks until the meter is open, or the iteration is over. */
+    /** Blocks until the group is open, or the iteration is over. */
     synchronized void take(Control control) throws InterruptedException {
       over = false;
       resting.incrementAndGet();
-      while (!control.stopMeasurement && !meter.open()) {
+      while (!control.stopMeasurement && !group.isOpen()) {
         wait(POLL_INTERVAL_MS);
       }
       resting.decrementAndGet();
     }
 
-    /** Wakes the threads after the meter was opened. */
+    /** Wakes the threads after the group was opened. */
     @Override
-    public synchronized void start() {
+    public synchronized void start(long durationNs) {
       notifyAll();
     }
 
     /** Waits until all threads rest, or have left because JMH's time is over. */
     @Override
     public void drain() {
-      while (resting.get() < meter.writerCount() && !over) {
+      while (resting.get() < threads && !over) {
         LockSupport.parkNanos(DRAIN_POLL_INTERVAL_NS);
       }
     }
 
-    @Override
-    public void leave() {
+    /** Called when JMH's threads have left the iteration. */
+ void leave() {
       over = true;
     }
   }

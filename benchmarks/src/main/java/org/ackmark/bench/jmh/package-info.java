@@ -3,14 +3,14 @@
  *
  * <pre>
  *   LogBenchmark    one JMH thread per writer        ─┐
- *   StoreBenchmark  the same over the store          ─┼─ Harness ── Wal | LogStore
- *   LoopBenchmark   all other kinds of writers       ─┘   ├──── Meter ── Writer (one per thread)
- *   RecoveryBenchmark, SnapshotBenchmark (single shot)    └──── Recycler, BackgroundWriter
+ *   StoreBenchmark  the same over the store          ─┼─ HarnessState ── Trial
+ *   LoopBenchmark   all other kinds of writers       ─┘
+ *   RecoveryBenchmark, SnapshotBenchmark (single shot)
  * </pre>
  *
- * <p>The JVM receives its task as an {@link org.ackmark.bench.jmh.Assignment}. It returns the
+ * <p>The JVM receives its task as an {@link org.ackmark.bench.measure.Assignment}. It returns the
  * metrics as JMH's secondary results ({@link org.ackmark.bench.jmh.MeterProfiler}) and as histogram
- * files. Latency is never taken from JMH's own samples. Benchmarks run in JMH's forks.
+ * files. Latency is never taken from JMH's own samples. The trial warms up in JMH's set-up, and one short warm-up iteration of JMH follows.
  *
  * <h2>Turns</h2>
  *

@@ -1,5 +1,8 @@
 package org.ackmark.bench.load;
 
+import org.ackmark.bench.measure.WriterGroup;
+import org.ackmark.bench.measure.Target;
+import org.ackmark.bench.measure.Records;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -17,7 +20,7 @@ import org.ackmark.wal.Wal;
 final class BlockedCallers implements InFlight.Callers {
   private static final long NOTHING = Long.MIN_VALUE;
 
-  private final Wal log;
+  private final Target target;
   private final Ticker ticker;
   private final InFlight inFlight;
   private final BlockingQueue<Caller> idle;
@@ -25,18 +28,17 @@ final class BlockedCallers implements InFlight.Callers {
   private volatile boolean closed;
 
   BlockedCallers(
-      Wal log,
+      Target target,
       Ticker ticker,
-      ByteBuffer record,
-      int count,
+      WriterGroup group, int count,
       Thread.Builder threads,
       InFlight inFlight) {
-    this.log = log;
+    this.target = target;
     this.ticker = ticker;
     this.inFlight = inFlight;
     this.idle = new ArrayBlockingQueue<>(count);
     for (int i = 0; i < count; i++) {
-      Caller caller = new Caller(record.duplicate());
+      Caller caller = new Caller(group.records());
       caller.thread = threads.unstarted(caller::work);
       all.add(caller);
       idle.add(caller);
@@ -46,13 +48,13 @@ final class BlockedCallers implements InFlight.Callers {
 
   /** One thread. The sender sets {@code intendedNs} to start a commit; the thread resets it. */
   private final class Caller {
-    private final ByteBuffer record;
+    private final Records records;
     private Thread thread;
     private int inFront;
     private volatile long intendedNs = NOTHING;
 
-    Caller(ByteBuffer record) {
-      this.record = record;
+    Caller(Records records) {
+      this.records = records;
     }
 
     void give(long intended, int front) {
@@ -79,11 +81,13 @@ final class BlockedCallers implements InFlight.Callers {
 
     private IOException committed() {
       try {
-        log.commit(log.append(record));
+        target.log().commit(target.append(records.next()));
         return null;
       } catch (IOException e) {
         return e;
-      } catch (InterruptedException e) {
+      } catch (RuntimeException e) {
+ return new IOException(e.toString(), e);
+} catch (InterruptedException e) {
         return new IOException("a caller was interrupted", e);
       }
     }

@@ -1,5 +1,9 @@
 package org.ackmark.bench.load;
 
+import org.ackmark.bench.measure.WriterGroup;
+import org.ackmark.bench.measure.Records;
+import org.ackmark.bench.measure.Writer;
+import org.ackmark.bench.measure.Target;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.SplittableRandom;
@@ -17,12 +21,11 @@ import org.ackmark.wal.Wal;
  * late, and timed from when they were due.
  *
  * <p>Only the sender calls {@link #send}, {@link #giveUp} and {@link #drain}. The threads that
- * learn of acknowledgements call {@link #completed}, and any thread may read {@link #acknowledged}.
+ * learn of acknowledgements call {@link #completed}.
  * Allocates nothing per record.
  */
-final class InFlight implements OpenLoop.Target, AutoCloseable {
-  /** The sender fails if it has waited this long for an acknowledgement. */
-  static final long ACK_TIMEOUT_NS = 60_000_000_000L;
+final class InFlight implements OpenLoop.Sender, AutoCloseable {
+  
 
   private static final long POLL_INTERVAL_NS = 50_000;
   private static final int MAX_SLOW = 20_000;
@@ -35,11 +38,12 @@ final class InFlight implements OpenLoop.Target, AutoCloseable {
   private long sent;
   private long blockedSends;
   private long blockedNs;
-  private final LatencyHistogram givenUp = new LatencyHistogram();
+  private long givenUp;
+ private final LatencyRecorder givenUpTimes;
 
   // guarded by this; read without the lock only while no record is in flight
-  private final LatencyRecorder service = new LatencyRecorder();
-  private final LatencyRecorder response = new LatencyRecorder();
+  private final Writer service;
+ private final LatencyRecorder response;
   private final LongestSpans slowest = new LongestSpans(MAX_SLOW);
   private long acknowledgedInTime;
 
@@ -48,31 +52,30 @@ final class InFlight implements OpenLoop.Target, AutoCloseable {
   private volatile long endNs;
 
   /** At most {@code bound} records are in flight at the same time. */
-  InFlight(Wal log, Ticker ticker, int recordBytes, ThreadKind threads, int bound) {
+  InFlight(Target target, WriterGroup group, Ticker ticker, ThreadKind threads, int bound) {
     this.ticker = ticker;
     this.bound = bound;
-    byte[] bytes = new byte[recordBytes];
-    new SplittableRandom(recordBytes).nextBytes(bytes); // random: must not be compressible
-    ByteBuffer record = ByteBuffer.allocateDirect(recordBytes).put(bytes).flip();
+    this.service = group.add();
+ this.response = group.addResponses();
+ this.givenUpTimes = group.addResponses();
     this.callers =
         switch (threads) {
-          case CALLBACKS -> new CallbackCaller(log, ticker, record, bound, this);
+          case CALLBACKS -> new CallbackCaller(target, ticker, group.records(), bound, this);
           case EVENT_LOOP -> throw new IllegalArgumentException("threads=" + threads.label());
-          case VIRTUAL -> new BlockedCallers(log, ticker, record, bound, Thread.ofVirtual(), this);
+          case VIRTUAL -> new BlockedCallers(target, ticker, group, bound, Thread.ofVirtual(), this);
           case PLATFORM ->
-              new BlockedCallers(log, ticker, record, bound, Thread.ofPlatform().daemon(), this);
+              new BlockedCallers(target, ticker, group, bound, Thread.ofPlatform().daemon(), this);
         };
   }
 
   /**
-   * Resets all counts and times. No record may be in flight. Acknowledgements after the end of the
+   * Resets all counts. No record may be in flight. Acknowledgements after the end of the
    * window are timed, but do not count for the rate.
    */
   void begin(long windowEndNs) {
-    service.take();
-    response.take();
+    
     slowest.clear();
-    givenUp.reset();
+    givenUp = 0;
     sent = 0;
     blockedSends = 0;
     blockedNs = 0;
@@ -96,7 +99,7 @@ final class InFlight implements OpenLoop.Target, AutoCloseable {
   private void awaitRoom() throws IOException {
     long startNs = ticker.nowNs();
     while (sent - acknowledged >= bound && failure == null) {
-      requireInTime(startNs);
+      
       ticker.awaitNs(ticker.nowNs() + POLL_INTERVAL_NS);
     }
     blockedSends++;
@@ -105,7 +108,8 @@ final class InFlight implements OpenLoop.Target, AutoCloseable {
 
   @Override
   public void giveUp(long intended) {
-    givenUp.record(ticker.nowNs() - intended);
+    givenUp++;
+ givenUpTimes.record(ticker.nowNs() - intended);
   }
 
   /**
@@ -121,7 +125,7 @@ final class InFlight implements OpenLoop.Target, AutoCloseable {
     long nowNs = ticker.nowNs(); // before this thread waits for the lock
     synchronized (this) {
       if (cause == null) {
-        service.record(nowNs - sentNs);
+        service.committed(sentNs, nowNs);
         response.record(nowNs - intended);
         boolean sentLate = sentNs - intended > nowNs - sentNs && inFront < bound / 2;
         slowest.add(intended, nowNs, sentLate ? SlowCommits.SENT_LATE : inFront);
@@ -133,22 +137,15 @@ final class InFlight implements OpenLoop.Target, AutoCloseable {
     }
   }
 
-  /** Waits until no record is in flight, for at most 60 s. */
+  /** Waits until no record is in flight. */
   void drain() throws IOException {
-    long startNs = ticker.nowNs();
     while (acknowledged < sent) {
-      requireInTime(startNs);
       ticker.awaitNs(ticker.nowNs() + POLL_INTERVAL_NS);
     }
     throwIfFailed();
   }
 
-  private void requireInTime(long startNs) throws IOException {
-    if (ticker.nowNs() - startNs >= ACK_TIMEOUT_NS) {
-      throwIfFailed();
-      throw new IOException((sent - acknowledged) + " records were not acknowledged within 60 s");
-    }
-  }
+
 
   private void throwIfFailed() throws IOException {
     if (failure != null) {
@@ -156,9 +153,7 @@ final class InFlight implements OpenLoop.Target, AutoCloseable {
     }
   }
 
-  long acknowledged() {
-    return acknowledged;
-  }
+
 
   /** Returns how many records were acknowledged before the end of the window. */
   long acknowledgedInTime() {
@@ -173,18 +168,14 @@ final class InFlight implements OpenLoop.Target, AutoCloseable {
     return blockedNs;
   }
 
-  /** Returns how long unsent records had waited; their response times would have been longer. */
-  LatencyHistogram givenUp() {
+  /** Returns how many records were never sent. They count with the time that they had waited. */
+ long givenUp() {
     return givenUp;
   }
 
-  LatencyRecorder service() {
-    return service;
-  }
 
-  LatencyRecorder response() {
-    return response;
-  }
+
+
 
   /** Returns the slowest commits, with the notes that {@link SlowCommits} describes. */
   LongestSpans slowest() {
@@ -213,9 +204,9 @@ final class InFlight implements OpenLoop.Target, AutoCloseable {
    * the listener, and the completion thread reads them. Allocates nothing per record.
    */
   private static final class CallbackCaller implements Callers, AckListener {
-    private final Wal log;
+    private final Target target;
     private final Ticker ticker;
-    private final ByteBuffer record;
+    private final Records records;
     private final InFlight load;
     private final long[] intendedNs;
     private final long[] sentNs;
@@ -223,10 +214,10 @@ final class InFlight implements OpenLoop.Target, AutoCloseable {
     private final int mask;
 
     /** Creates a caller for a log that acknowledges in the order of LSNs. */
-    CallbackCaller(Wal log, Ticker ticker, ByteBuffer record, int bound, InFlight load) {
-      this.log = log;
+    CallbackCaller(Target target, Ticker ticker, Records records, int bound, InFlight load) {
+      this.target = target;
       this.ticker = ticker;
-      this.record = record;
+      this.records = records;
       this.load = load;
       int slots = Integer.highestOneBit(bound) << 1;
       this.mask = slots - 1;
@@ -238,12 +229,12 @@ final class InFlight implements OpenLoop.Target, AutoCloseable {
     @Override
     public void send(long intended, int front) throws IOException {
       long nowNs = ticker.nowNs();
-      long lsn = log.append(record);
+      long lsn = target.append(records.next());
       int slot = (int) lsn & mask;
       intendedNs[slot] = intended;
       sentNs[slot] = nowNs;
       inFront[slot] = front;
-      log.commit(lsn, this);
+      target.log().commit(lsn, this);
     }
 
     @Override

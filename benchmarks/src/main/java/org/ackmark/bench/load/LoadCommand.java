@@ -1,5 +1,6 @@
 package org.ackmark.bench.load;
 
+import org.ackmark.bench.measure.WarmUp;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,7 +49,7 @@ import picocli.CommandLine.Option;
     })
 public final class LoadCommand extends RecordingCommand {
   static final String NAME = "load";
-  private static final String WARM_UP = "2s";
+  
 
   @Mixin private DoctorStrictness doctor;
   @Mixin private TunedOption tuned;
@@ -101,8 +102,7 @@ public final class LoadCommand extends RecordingCommand {
   @Option(
       names = "--warm-up",
       description =
-          "Run each rate for this long before measuring (default: 2s, or 15s if replicas have their"
-              + " own processes).")
+          "Run each rate for this long before measuring (default: until the JIT compiler rests).")
   @Within(min = "0ns", max = "24h")
   private Long warmUp;
 
@@ -180,7 +180,7 @@ public final class LoadCommand extends RecordingCommand {
         taken.rate().map(List::of).orElse(rates),
         Optional.ofNullable(slo),
         duration,
-        warmUp == null ? Quantity.ns(replication.warmUp().orElse(WARM_UP)) : warmUp,
+        warmUp == null ? WarmUp.AUTO : WarmUp.fixed(warmUp),
         Math.toIntExact(taken.recordBytes().orElse(recordBytes)),
         threads,
         LoadPlan.maxInFlight("--writers", writers, threads),

@@ -88,8 +88,9 @@ record LoadMetrics(
                 .metric("plateauChangeAtSeconds", plateaus.changeAtSeconds()));
     RateVerdict verdict =
         new RateVerdict(ratePerSecond, result.offered(), result.acknowledgedInTime());
-    builder.limit(limit(verdict.missed(), beforeNs));
-    return verdict.missed() ? builder.missed(verdict.reason()) : builder.ok();
+    result.warmth().addTo(builder);
+    builder.limit(result.warmth().limit(cost()).orElseGet(() -> limit(verdict.missed(), beforeNs)));
+    return verdict.missed() ? builder.missed(verdict.reason()) : result.warmth().doubt(cost()).map(builder::disturbed).orElseGet(builder::ok);
   }
 
   private Limit limit(boolean missed, Long smallSyncNs) {

@@ -1,5 +1,7 @@
 package org.ackmark.bench.load;
 
+import java.util.stream.LongStream;
+import org.ackmark.bench.measure.WarmUp;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;
@@ -34,7 +36,7 @@ import org.ackmark.wal.spi.LogProvider;
  * @param ratesPerSecond the rates; empty for a sweep, or for a search if there is an objective
  * @param slo the objective; empty for none
  * @param windowNs how long to measure each rate
- * @param warmUpNs how long to run each rate before measuring
+ * @param warmUp how long to run each rate before measuring
  * @param bound largest number of records in flight
  * @param seed seed of the arrivals
  * @param cleansAll whether all logs are cleaned; if not, only those that recycle, as in a run
@@ -47,7 +49,7 @@ public record LoadPlan(
     List<Long> ratesPerSecond,
     Optional<Slo> slo,
     long windowNs,
-    long warmUpNs,
+    WarmUp warmUp,
     int recordBytes,
     ThreadKind threads,
     int bound,
@@ -60,8 +62,8 @@ public record LoadPlan(
 
   private static final List<String> KNOB_SECTIONS = List.of("log.", "group.", "async.");
 
-  /** Time beside each rate: starting a JVM, preparing files, probing, settling. */
-  private static final long BESIDE_NS = 4_000_000_000L;
+  /** Time beside each rate: opening the log, preparing files, probing, settling. */
+  private static final long BESIDE_NS = 2_000_000_000L;
 
   /** How long the capacity is measured. */
   static final long ESTIMATE_NS = 1_500_000_000;
@@ -75,7 +77,10 @@ public record LoadPlan(
   /** Header of a record in the log, and padding. */
   private static final int BESIDE_RECORD_BYTES = 48;
 
-  private static final int MAX_OUTSTANDING = 1 << 20;
+  /** Room for the commits that the JIT compiler needs, if they can't be made in memory. */
+ private static final long SMALL_GROUPS_BYTES = 256L << 20;
+
+private static final int MAX_OUTSTANDING = 1 << 20;
   private static final int MAX_THREADS = 4096;
 
   /** Creates a load with Poisson arrivals on logs whose settings no option has changed. */
@@ -85,7 +90,7 @@ public record LoadPlan(
       List<Long> ratesPerSecond,
       Optional<Slo> slo,
       long windowNs,
-      long warmUpNs,
+      WarmUp warmUp,
       int recordBytes,
       ThreadKind threads,
       int bound,
@@ -99,7 +104,7 @@ public record LoadPlan(
         ratesPerSecond,
         slo,
         windowNs,
-        warmUpNs,
+warmUp,
         recordBytes,
         threads,
         bound,
@@ -212,7 +217,7 @@ public record LoadPlan(
 
   /** Returns how much of the expected bytes a log stores at once. */
   long storedBytes(LogSpec log, long expectedBytes) {
-    return grows(log) ? expectedBytes : RateRunner.logBytes(log, expectedBytes);
+    return grows(log) ? expectedBytes : new LogFiles(log).cleanedBytes(expectedBytes);
   }
 
   /** Returns whether the rates depend on the capacity, which is then measured first. */
@@ -236,12 +241,11 @@ public record LoadPlan(
   }
 
   public long neededBytes(long probeBytes) {
-    long maxBytes =
-        ratesPerSecond.stream().mapToLong(this::bytesAtRate).max().orElse(RateRunner.UNKNOWN_BYTES);
-    return LogFiles.totalBytes(subjects.stream().map(log -> need(log, maxBytes)), probeBytes);
+    return LogFiles.totalBytes(subjects.stream().map(this::need), probeBytes);
   }
 
-  private LogFiles.Need need(LogSpec log, long expectedBytes) {
+  private LogFiles.Need need(LogSpec log) {
+ long expectedBytes = bytesAtRates(log).max().orElse(RateRunner.UNKNOWN_BYTES);
     LogFiles files = new LogFiles(log);
     return new LogFiles.Need(
         files.folderName(), files.neededBytes(storedBytes(log, expectedBytes)));
@@ -258,18 +262,29 @@ public record LoadPlan(
     return (long) (records * (recordBytes + BESIDE_RECORD_BYTES));
   }
 
-  /** Returns how many bytes a log writes while this rate is measured. */
-  long bytesAtRate(long ratePerSecond) {
-    return logBytes(ratePerSecond * ((warmUpNs + windowNs(ratePerSecond)) / 1e9));
+  /** Returns the most bytes that a log writes at each of the given rates. */
+  private LongStream bytesAtRates(LogSpec log) {
+    return ratesPerSecond.stream().mapToLong(rate -> warmUpBytes(log, rate) + logBytes(rate * (windowNs(rate) / 1e9)));
+  }
+
+  /** Returns the most bytes that a log writes while it warms up for a rate. */
+  long warmUpBytes(LogSpec log, long ratePerSecond) {
+    long atRate = logBytes(ratePerSecond * (warmUp.expectedNs(log, true) / 1e9));
+    return atRate + (warmUp.automatic() ? SMALL_GROUPS_BYTES : 0);
   }
 
   long timeNs() {
-    long besideNs = warmUpNs + BESIDE_NS;
+    return subjects.stream().mapToLong(this::timeNs).sum();
+}
+
+ private long timeNs(LogSpec log) {
+ long besideNs = warmUp.expectedNs(log, false) + BESIDE_NS;
+ long firstNs = warmUp.expectedNs(log, true) - warmUp.expectedNs(log, false);
     long windowsNs =
         needsCapacity()
             ? ESTIMATE_NS + besideNs + ratesPerVariant() * windowNs
             : ratesPerSecond.stream().mapToLong(this::windowNs).sum();
-    return subjects.size() * (windowsNs + ratesPerVariant() * besideNs);
+    return firstNs + windowsNs + ratesPerVariant() * besideNs;
   }
 
   /** Returns the largest number of bytes written; empty if the rates are not known yet. */
@@ -277,8 +292,7 @@ public record LoadPlan(
     if (needsCapacity()) {
       return OptionalLong.empty();
     }
-    int logs = subjects.stream().mapToInt(LogSpec::replicas).sum();
-    return OptionalLong.of(logs * ratesPerSecond.stream().mapToLong(this::bytesAtRate).sum());
+    return OptionalLong.of(subjects.stream().mapToLong(log -> log.replicas() * bytesAtRates(log).sum()).sum());
   }
 
   boolean replicated() {
@@ -306,7 +320,7 @@ public record LoadPlan(
     tree.put("ratesPerSecond", ratesPerSecond);
     slo.ifPresent(bounds -> tree.put("slo", bounds.toString()));
     tree.put("durationNs", windowNs);
-    tree.put("warmUpNs", warmUpNs);
+    warmUp.putInto(tree, "warmUp");
     tree.put("recordBytes", recordBytes);
     if (threads != ThreadKind.CALLBACKS) {
       tree.put("threads", threads.label());

@@ -1,11 +1,12 @@
 package org.ackmark.bench.load;
 
+import org.ackmark.bench.measure.Warmth;
 import java.util.List;
 import java.util.Map;
 import org.ackmark.results.Latency;
 
 /**
- * The result of one JVM, which returns it as a JSON file.
+ * The result of one load, which its worker returns as JSON.
  *
  * @param failure why there are no metrics; null if there are
  * @param startedAtMs start of the window, in milliseconds since 1970
@@ -34,7 +35,7 @@ record LoadResult(
     Long deviceFlushes,
     List<Double> perSecond,
     Map<String, Long> counts,
-    LoadEvidence evidence) {
+    LoadEvidence evidence, Warmth warmth) {
   static LoadResult failed(String why) {
     return new LoadResult(
         why,
@@ -51,7 +52,7 @@ record LoadResult(
         null,
         List.of(),
         Map.of(),
-        null);
+        null, null);
   }
 
   double achievedPerSecond() {

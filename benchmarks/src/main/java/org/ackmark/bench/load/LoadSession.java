@@ -22,7 +22,7 @@ import org.ackmark.results.Status;
 
 /** Measures one log after another at several rates. For one thread, once. */
 public final class LoadSession implements Experiment {
-  private static final int METHOD_VERSION = 3;
+  private static final int METHOD_VERSION = 4;
 
   private final LoadPlan plan;
   private final BlockProbe probe;
@@ -72,9 +72,8 @@ public final class LoadSession implements Experiment {
     boolean searches = plan.needsCapacity() && plan.slo().isPresent();
     int rates = searches ? 0 : plan.subjects().size() * plan.ratesPerVariant();
     ProgressLine progress = new ProgressLine(recording.console(), rates, plan.timeNs());
-    Path parts = Files.createDirectories(recording.results().file("parts"));
-    try {
-      observer = new RateObserver(plan, probe, recording, parts, progress);
+    observer = new RateObserver(plan, probe, recording, progress);
+ try (RateObserver _ = observer) {
       for (LogSpec subject : plan.subjects()) {
         OptionalLong capacity = observer.capacity(subject);
         if (capacity.isPresent()) {
@@ -83,7 +82,7 @@ public final class LoadSession implements Experiment {
       }
     } finally {
       progress.clear();
-      Folders.delete(parts);
+      
     }
     LoadOutcome outcome = outcome(RunStatus.COMPLETE, recording.results().path());
     return ExperimentEnd.of(outcome.observations()).with(outcome.objectives());

@@ -9,7 +9,7 @@ import org.ackmark.results.latency.LatencyHistogram;
  * an intended time is never moved. For one thread, once.
  */
 final class OpenLoop {
-  interface Target {
+  interface Sender {
     /** Sends a record that is due. May block; the next intended times stay the same. */
     void send(long intendedNs) throws IOException;
 
@@ -18,13 +18,13 @@ final class OpenLoop {
   }
 
   private final Ticker ticker;
-  private final Target target;
+  private final Sender sender;
   private final LatencyHistogram lateness = new LatencyHistogram();
   private long offered;
 
-  OpenLoop(Ticker ticker, Target target) {
+  OpenLoop(Ticker ticker, Sender sender) {
     this.ticker = ticker;
-    this.target = target;
+    this.sender = sender;
   }
 
   /**
@@ -40,11 +40,11 @@ final class OpenLoop {
       } else if (nowNs < endNs + timeoutNs) {
         offered++;
         lateness.record(nowNs - nextNs);
-        target.send(nextNs);
+        sender.send(nextNs);
         nextNs = startNs + arrivals.getAsLong();
       } else {
         offered++;
-        target.giveUp(nextNs);
+        sender.giveUp(nextNs);
         nextNs = startNs + arrivals.getAsLong();
       }
     }

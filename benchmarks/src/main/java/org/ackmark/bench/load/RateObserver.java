@@ -22,7 +22,7 @@ import org.ackmark.results.Quantities;
  * Observations of an earlier attempt at the run are read from its files in the same order. For one
  * thread.
  */
-public final class RateObserver {
+public final class RateObserver implements AutoCloseable {
   private final LoadPlan plan;
   private final BlockProbe probe;
   private final Recording recording;
@@ -32,16 +32,15 @@ public final class RateObserver {
   private final PastTrials past;
 
   /**
-   * Creates an observer that continues where an earlier attempt was stopped. The folder {@code
-   * parts} is for files that are exchanged with the measuring JVMs.
+   * Creates an observer that continues where an earlier attempt was stopped.
    */
   public RateObserver(
-      LoadPlan plan, BlockProbe probe, Recording recording, Path parts, ProgressLine progress) {
+      LoadPlan plan, BlockProbe probe, Recording recording,  ProgressLine progress) {
     this.plan = plan;
     this.probe = probe;
     this.recording = recording;
     this.progress = progress;
-    this.runner = new RateRunner(plan, recording, parts);
+    this.runner = new RateRunner(plan, recording);
     this.record = new BlockRecord(recording.results().observationLog(), recording.observed());
     this.past = new PastTrials(plan, recording.observed());
     probe.resume(recording.probed());
@@ -102,7 +101,7 @@ public final class RateObserver {
   }
 
   /**
-   * Lets the next load use new files, because the old ones may lie on a fast part of the device.
+   * Makes the next load independent of the earlier ones, whose files may lie on a fast part of the device, and whose code may have been compiled well by chance.
    */
   public void renewFiles() throws IOException {
     if (past.isEmpty()) {
@@ -155,7 +154,13 @@ public final class RateObserver {
         .orElseGet(subject::label);
   }
 
-  private Floors before() throws IOException {
+  /** Ends the measuring JVMs. The observations can still be read. */
+ @Override
+ public void close() throws IOException {
+ runner.close();
+}
+
+private Floors before() throws IOException {
     if (record.before() == null) {
       record.begin(recording.probe(probe, record.size()));
     }

@@ -1,5 +1,14 @@
 package org.ackmark.bench.load;
 
+import org.ackmark.bench.measure.TrialRules;
+import java.util.Map;
+import org.ackmark.bench.measure.Worker;
+import org.ackmark.bench.measure.Watchdog;
+import org.ackmark.bench.measure.WarmWorkers;
+import org.ackmark.bench.replicas.Replicas;
+import java.util.HashMap;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import org.ackmark.bench.measure.Assignment;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,14 +30,11 @@ import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
 
 /**
- * Runs one load after another: prepares the segments of a log, starts a JVM, and lets the device
+ * Runs one load after another: prepares the segments of a log, calls a worker, and lets the device
  * settle. Blocks for each load. For one thread.
  */
-final class RateRunner {
-  /** More than the segments in use by a log that moves its low-water mark every two segments. */
-  private static final long RECYCLED_BYTES = 384L << 20;
-
-  private static final long RECYCLED_SEGMENTS = 6;
+final class RateRunner implements AutoCloseable {
+ private static final JsonMapper JSON = new JsonMapper();
 
   /** Size of the segments for a log whose rates are not known yet. */
   static final long UNKNOWN_BYTES = 1L << 30;
@@ -37,15 +43,15 @@ final class RateRunner {
   private static final long MAX_PREPARED_BYTES = 1L << 30;
 
   private final Recording recording;
-  private final ChildJvm jvm;
+  private final WarmWorkers workers = new WarmWorkers(LoadMain.class);
   private final LoadPlan plan;
-  private final Set<Path> used = new HashSet<>();
-  private final LostCpu lostCpu = new LostCpu(KernelFiles.live());
+  private final Map<Path, Integer> used = new HashMap<>(); // the replicas in each folder
+  
 
-  RateRunner(LoadPlan plan, Recording recording, Path parts) {
+  RateRunner(LoadPlan plan, Recording recording) {
     this.plan = plan;
     this.recording = recording;
-    this.jvm = new ChildJvm(parts.toAbsolutePath());
+    
   }
 
   /**
@@ -59,48 +65,63 @@ final class RateRunner {
    */
   Ended run(LogSpec log, long ratePerSecond, long windowNs, String name)
       throws IOException, InterruptedException {
-    double seconds = (plan.warmUpNs() + windowNs) / 1e9;
+    
     long expectedBytes =
-        ratePerSecond == 0 ? UNKNOWN_BYTES : plan.logBytes(ratePerSecond * seconds);
+        ratePerSecond == 0 ? UNKNOWN_BYTES : plan.warmUpBytes(log, ratePerSecond) + plan.logBytes(ratePerSecond * (windowNs / 1e9));
     long logBytes = plan.storedBytes(log, expectedBytes);
     LogFiles files = new LogFiles(log);
     Path folder = recording.folder(files.folderName());
     recording.work().requireFree(files.neededBytes(logBytes) - bytesIn(folder));
     LogSpec prepared = files.prepare(folder, logBytes);
-    if (used.add(folder)) {
+    if (used.put(folder, log.replicas()) == null) {
       recording.settle(List.of(folder)); // wait for deletions and new segments
     }
-    Measurement.Assignment assignment =
-        new Measurement.Assignment(
-            MeasuredLog.of(
-                prepared,
-                folder,
-                plan.recordBytes(),
-                plan.session().hosts().orElse(null),
-                ratePerSecond == 0 ? null : recording.results().path(),
-                name),
-            plan.threads(),
-            plan.bound(),
-            plan.arrival(),
-            ratePerSecond,
-            plan.seed(),
-            plan.warmUpNs(),
+    MeasuredLog measured = MeasuredLog.of(prepared, folder, plan.recordBytes(), plan.session().hosts().orElse(null), recording.results().path(), name);
+    Assignment assignment = Assignment.ofCommits(measured, plan.bound());
+    LoadResult result =
+        call(log, new LoadMain.Request(
+            plan.warmUp().automatic() && ratePerSecond > 0 ? assignment.withWarmUpBytes(log.replicas() * plan.warmUpBytes(log, ratePerSecond)) : assignment,
+            TrialRules.of(plan.warmUp(), !plan.grows(log)),
+            new OpenLoad.Offer(plan.threads(), plan.bound(), plan.arrival(), ratePerSecond, plan.seed()),
             windowNs,
-            Math.min(expectedBytes, MAX_PREPARED_BYTES),
-            plan.grows(log));
-    Optional<LostCpu.Reading> before = lostCpu.read();
-    LoadResult result = jvm.run(assignment);
-    Double lostPercent = lostCpu.percentSince(before);
+            Math.min(expectedBytes, MAX_PREPARED_BYTES)));
+    Double lostPercent = result.failure() == null ? result.evidence().machine().lostCpuPercent() : null;
     recording.settle(List.of(folder));
     return new Ended(result, prepared, lostPercent);
   }
 
-  /** Deletes the files of all loads so far, so that the next load creates new ones. */
+  private LoadResult call(LogSpec log, LoadMain.Request request) throws IOException, InterruptedException {
+    Worker worker = workers.of(log);
+    Worker.Answer answer = worker.call(request, plan.warmUp().maxNs(log, true) + request.windowNs());
+    // A fixed warm-up must be the same for all loads, and nodes can't outlive their directories.
+    if (!plan.warmUp().automatic() || (log.replication().isPresent() && !log.recycles())) {
+      worker.close();
+    }
+    return answer.failure() == null
+        ? JSON.treeToValue(answer.result(), LoadResult.class)
+        : LoadResult.failed(Watchdog.verdict(request.assignment().log()).orElse(answer.failure()));
+  }
+
+  /**
+   * Lets the next loads create new files, and start fresh JVMs. Replicated logs keep their JVMs,
+   * which take longer to warm up than all blocks to measure.
+   */
   void renewFiles() throws IOException {
-    for (Path folder : used) {
-      Folders.delete(folder.resolve("log"));
+    if (!plan.replicated()) {
+      workers.close();
+    }
+    for (Map.Entry<Path, Integer> folder : used.entrySet()) {
+      Path logs = folder.getKey().resolve("log");
+      for (Path each : plan.replicated() ? Replicas.folders(logs, folder.getValue()) : List.of(logs)) {
+        Folders.delete(each);
+      }
     }
     used.clear();
+  }
+
+  @Override
+  public void close() throws IOException {
+    workers.close();
   }
 
   private static long bytesIn(Path folder) throws IOException {
@@ -109,18 +130,5 @@ final class RateRunner {
     }
   }
 
-  /**
-   * Returns how much of the expected bytes a log stores at once. A log that never syncs can't move
-   * its low-water mark, and therefore recycles no segments; a foreign log keeps all records.
-   */
-  static long logBytes(LogSpec log, long expectedBytes) {
-    if (log.options().isEmpty()) {
-      return expectedBytes;
-    }
-    WalOptions options = log.options().get();
-    boolean recycles =
-        log.level() == Level.SYNCED || options.variant().policy() == Variant.Policy.INTERVAL;
-    long enough = Math.max(RECYCLED_BYTES, RECYCLED_SEGMENTS * options.segmentBytes());
-    return recycles ? Math.min(expectedBytes, enough) : expectedBytes;
-  }
+
 }

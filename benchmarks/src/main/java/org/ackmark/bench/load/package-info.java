@@ -5,8 +5,8 @@
  * <pre>
  *   LoadSession ── LoadPlan, doctor, files of the run
  *      ├── Rates (GivenRates, Search): which rate comes next
- *      └── RateObserver ── RateRunner ── ChildJvm, in a JVM of its own ── Measurement
- *             └── LoadMetrics, RateVerdict        OpenLoop ── InFlight ── OpenedLog: one, or replicas
+ *      └── RateObserver ── RateRunner ── LoadMain, in a worker ── Trial
+ *             └── LoadMetrics, RateVerdict        OpenLoad ── OpenLoop, InFlight
  *                                                 MachineWatch, WatchedDisk ── Attribution
  * </pre>
  *

@@ -22,8 +22,13 @@ public final class JvmAssignment {
   private JvmAssignment() {}
 
   public static String argument(Record assignment) {
+    return argument(PROPERTY, assignment);
+  }
+
+  /** Returns the JVM argument that sets another property. */
+  public static String argument(String property, Record assignment) {
     try {
-      return "-D" + PROPERTY + "=" + JSON.writeValueAsString(assignment);
+      return "-D" + property + "=" + JSON.writeValueAsString(assignment);
     } catch (JsonProcessingException e) {
       throw new IllegalStateException("an assignment is always written: " + e.getMessage(), e);
     }
@@ -31,7 +36,12 @@ public final class JvmAssignment {
 
   /** Returns the assignment of this JVM; empty if it was started by hand. */
   public static <T extends Record> Optional<T> given(Class<T> type) {
-    return Optional.ofNullable(System.getProperty(PROPERTY)).map(json -> parse(json, type));
+    return given(PROPERTY, type);
+  }
+
+  /** Returns the record in another property; empty if it is not set. */
+  public static <T extends Record> Optional<T> given(String property, Class<T> type) {
+    return Optional.ofNullable(System.getProperty(property)).map(json -> parse(json, type));
   }
 
   public static <T extends Record> T parse(String json, Class<T> type) {

@@ -27,8 +27,7 @@ import org.ackmark.wal.spi.LogProvider;
  *     variant works
  * @param blocks number of rounds in which every point runs once
  * @param seed seed for the order of points; empty if each run chooses its own
- * @param keptWarmUpNs warm-up of JVMs that are kept for all observations; 0 for fresh ones each
- *     time
+ * @param keptWarmUpNs least warm-up of the JVMs that replicated logs keep for all observations; 0 for fresh ones each time
  * @param powerCutsNs time for simulated power cuts of each variant; 0 for none
  * @param finalists how many of the foreign logs, in all their tunings, are measured again under a
  *     load after the first block; 0 to measure each log in every block, without tunings
@@ -206,15 +205,15 @@ public record Profile(
     Map<String, Object> tree = new LinkedHashMap<>();
     tree.put("timeNs", limits.timeNs());
     tree.put("bytes", limits.bytes());
-    tree.put("warmUpNs", limits.warmUpNs());
+    limits.warmUp().putInto(tree, "warmUp");
     if (keptWarmUpNs > 0) {
       tree.put("keptWarmUpNs", keptWarmUpNs);
     }
     if (limits.hasOwnWarmUpBytes()) {
       tree.put("warmUpBytes", limits.warmUpBytes());
     }
-    if (limits.ratisWarmUpNs() != limits.warmUpNs()) {
-      tree.put("ratisWarmUpNs", limits.ratisWarmUpNs());
+    if (!limits.ratisWarmUp().equals(limits.warmUp())) {
+ limits.ratisWarmUp().putInto(tree, "ratisWarmUp");
     }
     return tree;
   }

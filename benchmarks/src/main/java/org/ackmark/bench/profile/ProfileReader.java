@@ -1,5 +1,6 @@
 package org.ackmark.bench.profile;
 
+import org.ackmark.bench.measure.WarmUp;
 import java.math.BigInteger;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -28,7 +29,8 @@ public final class ProfileReader {
   static final List<String> RACE_KEYS = List.of("finalists", "openLoadPercent");
 
   private static final Rule<Boolean> FIGURES = Rule.choice(List.of(true, false), Profile::figures);
-  private static final String EXTENDS = "extends";
+  private static final Rule<WarmUp> WARM_UP = text -> text.equalsIgnoreCase("auto") ? WarmUp.AUTO : WarmUp.fixed(Rule.between("0s", "1h").read(text));
+private static final String EXTENDS = "extends";
 
   private ProfileReader() {}
 
@@ -147,11 +149,11 @@ public final class ProfileReader {
         new Limits(
             observation.one("time", Rule.between("1ms", "1h"), Limits.DEFAULT.timeNs()),
             observation.one("bytes", Rule.between("1MiB", "1TiB"), Limits.DEFAULT.bytes()),
-            observation.one("warmUp", Rule.between("0s", "1h"), Limits.DEFAULT.warmUpNs()));
+            observation.one("warmUp", WARM_UP, Limits.DEFAULT.warmUp()));
     long warmUpBytes =
         observation.one("warmUpBytes", Rule.between("1MiB", "1TiB"), given.warmUpBytes());
-    long ratisWarmUpNs = observation.one("ratisWarmUp", Rule.between("0s", "1h"), given.warmUpNs());
-    return new Limits(given.timeNs(), given.bytes(), given.warmUpNs(), warmUpBytes, ratisWarmUpNs);
+    WarmUp ratisWarmUp = observation.one("ratisWarmUp", WARM_UP, given.warmUp());
+ return new Limits(given.timeNs(), given.bytes(), given.warmUp(), warmUpBytes, ratisWarmUp);
   }
 
   /**

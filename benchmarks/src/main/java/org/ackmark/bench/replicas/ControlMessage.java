@@ -1,5 +1,6 @@
 package org.ackmark.bench.replicas;
 
+import org.ackmark.bench.machine.CompilerTime;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import java.nio.ByteBuffer;
@@ -14,6 +15,8 @@ import org.ackmark.wal.WalCounters;
   @JsonSubTypes.Type(value = ControlMessage.Open.class, name = "open"),
   @JsonSubTypes.Type(value = ControlMessage.Count.class, name = "count"),
   @JsonSubTypes.Type(value = ControlMessage.Counted.class, name = "counted"),
+  @JsonSubTypes.Type(value = ControlMessage.TimeCompiler.class, name = "timeCompiler"),
+  @JsonSubTypes.Type(value = ControlMessage.Compiled.class, name = "compiled"),
   @JsonSubTypes.Type(value = ControlMessage.SyncAll.class, name = "syncAll"),
   @JsonSubTypes.Type(value = ControlMessage.Probed.class, name = "probed"),
   @JsonSubTypes.Type(value = ControlMessage.Slow.class, name = "slow"),
@@ -54,6 +57,11 @@ sealed interface ControlMessage extends Message {
 
   /** The counters of the log since it was opened. */
   record Counted(WalCounters counters) implements ControlMessage {}
+
+  /** Asks how long the node's JIT compiler has worked. Answered by {@link Compiled}. */
+  record TimeCompiler() implements ControlMessage {}
+
+  record Compiled(CompilerTime time) implements ControlMessage {}
 
   /**
    * Writes these bytes beside the log and syncs them, which shows the cost of a record of this size

@@ -1,5 +1,6 @@
 package org.ackmark.bench.replicas;
 
+import org.ackmark.bench.machine.CompilerTime;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
@@ -102,6 +103,7 @@ final class NodeSession implements Service, AutoCloseable {
         case ControlMessage.Describe _ -> description.get();
         case ControlMessage.Open open -> open(open.part());
         case ControlMessage.Count _ -> new ControlMessage.Counted(counters());
+ case ControlMessage.TimeCompiler _ -> new ControlMessage.Compiled(CompilerTime.ofThisJvm());
         case ControlMessage.Probe asked ->
             new ControlMessage.Probed(
                 asked.synced() ? probe(asked.payload().remaining()).syncNs() : 0);

@@ -1,5 +1,6 @@
 package org.ackmark.bench.replicas;
 
+import org.ackmark.bench.machine.CompilerTime;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.net.InetSocketAddress;
@@ -106,6 +107,17 @@ final class RemoteNodes implements Nodes {
     for (NodeId node : opened) {
       if (ask(node, new ControlMessage.Count()) instanceof ControlMessage.Counted counted) {
         sum = sum.plus(counted.counters());
+      }
+    }
+    return sum;
+  }
+
+  /** Returns the sum of the time of the nodes' JIT compilers. */
+  CompilerTime compilerTime() throws IOException, InterruptedException {
+    CompilerTime sum = CompilerTime.NONE;
+    for (NodeId node : opened) {
+      if (ask(node, new ControlMessage.TimeCompiler()) instanceof ControlMessage.Compiled compiled) {
+        sum = sum.plus(compiled.time());
       }
     }
     return sum;

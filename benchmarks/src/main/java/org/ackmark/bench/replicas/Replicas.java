@@ -1,5 +1,6 @@
 package org.ackmark.bench.replicas;
 
+import org.ackmark.bench.machine.CompilerTime;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -165,6 +166,15 @@ public final class Replicas implements AutoCloseable {
       Thread.currentThread().interrupt();
       return here;
     }
+  }
+
+  /**
+   * Returns the time of the JIT compilers of the replicas in other JVMs. Sends requests to them.
+   *
+   * @throws IOException if a replica does not answer
+   */
+  public CompilerTime compilerTime() throws IOException, InterruptedException {
+    return nodes instanceof RemoteNodes remote ? remote.compilerTime() : CompilerTime.NONE;
   }
 
   private WalCounters here() {

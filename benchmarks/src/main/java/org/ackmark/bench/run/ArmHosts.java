@@ -1,5 +1,8 @@
 package org.ackmark.bench.run;
 
+import org.ackmark.bench.measure.WarmWorkers;
+import org.ackmark.bench.measure.TrialRules;
+import org.ackmark.bench.measure.Worker;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -8,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.zip.ZipFile;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.process.BuildStep;
 import org.ackmark.bench.process.Checkout;
@@ -17,17 +21,23 @@ import org.ackmark.bench.subject.Handicap;
 import org.ackmark.results.Arm;
 import org.ackmark.results.Run;
 
-/** The host JVMs of a run: one for each arm, or a single unnamed one if there are no arms. */
+/** The JVMs of a run: one for each arm that starts its forks, and those that are reused. */
 final class ArmHosts implements AutoCloseable {
   private final Map<String, ArmHost> hosts = new HashMap<>(); // by arm; null for the only one
   private final List<Arm> arms = new ArrayList<>();
 
-  private ArmHosts() {}
+  private final WarmWorkers reused = new WarmWorkers(HostMain.class);
+  private final JvmReuse reuse;
+  private boolean compatible;
+
+  private ArmHosts(JvmReuse reuse) {
+    this.reuse = reuse;
+  }
 
   /** Finds or compiles the builds. Their JVMs start with the first request. */
-  static ArmHosts of(List<RunArm> arms, RunConsole console)
+  static ArmHosts of(List<RunArm> arms, JvmReuse reuse,  RunConsole console)
       throws IOException, InterruptedException {
-    ArmHosts all = new ArmHosts();
+    ArmHosts all = new ArmHosts(reuse);
     Map<String, ArmBuild> builds = new HashMap<>(); // by jar or reference; null for this one
     for (RunArm arm : arms) {
       String against = arm.against();
@@ -36,12 +46,13 @@ final class ArmHosts implements AutoCloseable {
       }
       ArmBuild build = builds.get(against);
       List<String> jvmArguments = arm.handicap().stream().map(Handicap::jvmArgument).toList();
-      all.hosts.put(arm.name(), new ArmHost(build.classPath(), jvmArguments));
+      all.hosts.put(arm.name(), new ArmHost(new Worker(build.classPath(), HostMain.class), jvmArguments, true));
+ all.compatible |= !build.hasEngine();
       String handicap = arm.handicap().map(Handicap::text).orElse(null);
       all.arms.add(new Arm(arm.name(), arm.role(), build.title(), handicap));
     }
     if (arms.isEmpty()) {
-      all.hosts.put(null, ArmHost.own(List.of()));
+      all.hosts.put(null, new ArmHost(Worker.of(HostMain.class), List.of(), true));
     }
     return all;
   }
@@ -63,15 +74,31 @@ final class ArmHosts implements AutoCloseable {
     return List.copyOf(arms);
   }
 
-  /** Returns the host of an arm; null stands for the only one. */
-  ArmHost of(String arm) {
-    return hosts.get(arm);
+  /** Returns whether a build lacks the engine, so that all must measure as that one does. */
+  boolean compatible() {
+    return compatible;
+  }
+
+  JvmReuse reuse() {
+    return reuse;
+  }
+
+  ArmHost of(PlannedObservation subject) throws IOException {
+    return reuse.includes(subject.point()) ? new ArmHost(reused.of(subject.log()), List.of(), false) : hosts.get(subject.arm());
+  }
+
+  void endBlock() throws IOException {
+    if (!reuse.acrossBlocks()) {
+      reused.close();
+    }
   }
 
   @Override
   public void close() throws IOException {
-    for (ArmHost host : hosts.values()) {
-      host.close();
+    try (reused) {
+      for (ArmHost host : hosts.values()) {
+        host.worker().close();
+      }
     }
   }
 
@@ -80,8 +107,9 @@ final class ArmHosts implements AutoCloseable {
    * checkout's {@code benchmarks/target/arms} and built by its own launcher, once for each commit.
    *
    * @param title name of the build, for people
+   * @param hasEngine whether it follows {@link TrialRules}
    */
-  private record ArmBuild(String title, String classPath) {
+  private record ArmBuild(String title, String classPath, boolean hasEngine) {
     private static final Path ARMS = Path.of("benchmarks", "target", "arms");
     private static final Path JAR = Path.of("benchmarks", "target", "launcher", "ackmark.jar");
     private static final int SHORT_HASH = 12;
@@ -91,7 +119,7 @@ final class ArmHosts implements AutoCloseable {
       String title = git == null ? Checkout.version() : git.commit();
       return new ArmBuild(
           git != null && git.dirty() ? title + " with changes" : title,
-          System.getProperty("java.class.path"));
+          System.getProperty("java.class.path"), true);
     }
 
     /**
@@ -115,7 +143,7 @@ final class ArmHosts implements AutoCloseable {
         unpack(checkout, commit, folder);
         build(jarOrRef, folder);
       }
-      return new ArmBuild(commit, ClassPath.with(jar.toString()));
+      return new ArmBuild(commit, ClassPath.with(jar.toString()), hasEngine(jar));
     }
 
     static void require(String jarOrRef) {
@@ -147,7 +175,15 @@ final class ArmHosts implements AutoCloseable {
         throw new UsageException(jar + ": no such jar");
       }
       return new ArmBuild(
-          jar.getFileName().toString(), ClassPath.with(jar.toAbsolutePath().toString()));
+          jar.getFileName().toString(), ClassPath.with(jar.toAbsolutePath().toString()), hasEngine(jar));
+    }
+
+    private static boolean hasEngine(Path jar) {
+      try (ZipFile classes = new ZipFile(jar.toFile())) {
+        return classes.getEntry(TrialRules.class.getName().replace('.', '/') + ".class") != null;
+      } catch (IOException e) {
+        throw new UsageException(jar + " can't be read as a jar: " + e.getMessage(), e);
+      }
     }
 
     private static void unpack(Path checkout, String commit, Path folder)

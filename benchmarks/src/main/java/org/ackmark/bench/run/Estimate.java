@@ -1,5 +1,8 @@
 package org.ackmark.bench.run;
 
+import java.util.Set;
+import java.util.HashSet;
+import org.ackmark.bench.measure.WarmWorkers;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -16,23 +19,20 @@ import org.ackmark.wal.WalOptions;
 
 /** The estimated time of a run, and the most bytes that it writes to the device. Immutable. */
 record Estimate(Schedule schedule, long timeNs, long maxBytes) {
-  static Estimate of(Profile profile, Schedule schedule, CostModel cost) {
-    return of(profile.blocks(), profile.limits(), schedule, cost);
-  }
-
-  /** Returns the estimate for JVMs that are kept, with their rehearsals. */
-  static Estimate ofKept(KeptJvm kept, Schedule schedule, CostModel typical) {
-    CostModel cost = typical.inKeptJvm();
-    Estimate blocks = of(schedule.blocks().size(), kept.limits(), schedule, cost);
-    List<Point> first = kept.rehearsals();
-    double timeNs = first.stream().mapToDouble(p -> cost.timeNs(p, kept.rehearsal())).sum();
-    double bytes = first.stream().mapToDouble(p -> cost.maxBytes(p, kept.rehearsal())).sum();
-    return new Estimate(schedule, blocks.timeNs + (long) timeNs, blocks.maxBytes + (long) bytes);
-  }
-
-  private static Estimate of(int blocks, Limits limits, Schedule schedule, CostModel cost) {
-    int probes = blocks + 1;
-    double timeNs = sum(schedule, p -> cost.timeNs(p, limits)) + (double) probes * cost.probeNs();
+  static Estimate of(Profile profile, JvmReuse reuse, Schedule schedule, CostModel cost) {
+    Limits limits = profile.limits();
+    int probes = profile.blocks() + 1;
+    double timeNs = (double) probes * cost.probeNs();
+    Set<String> running = new HashSet<>();
+    for (List<Point> block : schedule.blocks()) {
+      for (Point point : block) {
+        boolean fresh = !reuse.includes(point) || running.add(WarmWorkers.key(point.log()));
+        timeNs += cost.timeNs(point, limits, fresh) + reuse.warmUp(point, limits, fresh).expectedNs(point.log(), fresh);
+      }
+      if (!reuse.acrossBlocks()) {
+        running.clear();
+      }
+    }
     double bytes =
         sum(schedule, p -> cost.maxBytes(p, limits))
             + (double) probes * cost.probeBytes()
@@ -57,7 +57,7 @@ record Estimate(Schedule schedule, long timeNs, long maxBytes) {
     for (PlannedObservation planned : schedule.observations()) {
       Point point = planned.point();
       List<Object> folder = Arrays.asList(planned.arm(), new LogFiles(point.log()).folderName());
-      byFolder.merge(folder, CostModel.stockBytes(point, limits), Math::max);
+      byFolder.merge(folder, CostModel.stockBytes(point, limits, planned.arm() != null), Math::max);
     }
     return byFolder.values().stream().mapToDouble(Double::doubleValue).sum();
   }
@@ -105,10 +105,8 @@ record Estimate(Schedule schedule, long timeNs, long maxBytes) {
     /** Large writes, and few logs prepare all that they may. */
     private static final double PREPARED_BYTES_PER_NS = 1;
 
-    /** Opening and closing the logs of all replicas, and the prediction. */
-    private static final long KEPT_OPEN_NS = 400_000_000L;
-
-    private static final long KEPT_PROBE_NS = 1_000_000_000L;
+    /** Opening and closing a log in a JVM that runs already. */
+ private static final long REOPEN_NS = 800_000_000L;
 
     private static final double NS_PER_SECOND = 1e9;
 
@@ -116,27 +114,17 @@ record Estimate(Schedule schedule, long timeNs, long maxBytes) {
       return new CostModel(jvmStartNs, settleNs, fillBytesPerSecond, probeNs, bytes);
     }
 
-    /**
-     * Returns the model for a JVM that runs already. Its logs recycle their segments, and it has no
-     * floors to probe.
-     */
-    CostModel inKeptJvm() {
-      return new CostModel(KEPT_OPEN_NS, settleNs, Long.MAX_VALUE, KEPT_PROBE_NS, probeBytes);
-    }
 
-    double timeNs(Point point, Limits limits) {
+
+    /** Returns the time of an observation without its warm-up. */
+ double timeNs(Point point, Limits limits, boolean freshJvm) {
       double fillNs = filledBytes(point) / fillBytesPerSecond * NS_PER_SECOND;
       double prepareNs = preparedBytes(point, limits) / PREPARED_BYTES_PER_NS;
-      return jvmStartNs
-          + fillNs
-          + prepareNs
-          + limits.warmUpNsOf(point)
-          + limits.timeNs()
-          + settleNs;
+      return (freshJvm ? jvmStartNs + fillNs : REOPEN_NS) + prepareNs + limits.timeNs() + settleNs;
     }
 
     double maxBytes(Point point, Limits limits) {
-      double seconds = (limits.warmUpNsOf(point) + limits.timeNs()) / NS_PER_SECOND;
+      double seconds = (limits.warmUpOf(point).expectedNs(point.log(), true) + limits.timeNs()) / NS_PER_SECOND;
       double fresh = point.log().recycles() ? 0 : segmentBytes(point);
       double ofEach =
           fresh + preparedBytes(point, limits) + storedBytes(point) + deviceBytes(point, limits);
@@ -192,18 +180,17 @@ record Estimate(Schedule schedule, long timeNs, long maxBytes) {
       LogFiles files = new LogFiles(point.log());
       return point.benchmark().writesLog()
           ? files.deviceFactor() * limits.bytes()
-              + files.warmUpDeviceFactor(point.recordBytes(), point.writers())
-                  * limits.warmUpBytes()
+              + files.warmUpDeviceBytes(limits.warmUpBytes(), limits.bytes(), point.recordBytes(), point.writers())
           : 0;
     }
 
-    private static double stockBytes(Point point, Limits limits) {
+    private static double stockBytes(Point point, Limits limits, boolean compared) {
       if (!point.log().recycles()) {
         return 0;
       }
-      double logged = point.benchmark().writesLog() ? limits.bytes() + limits.warmUpBytes() : 0;
+      long stored = new LogSpace(point, limits, compared).maxBytes();
       double spare = (double) SPARE_SEGMENTS * point.log().options().orElseThrow().segmentBytes();
-      return point.log().replicas() * (logged + storedBytes(point) + spare);
+      return point.log().replicas() * (stored + spare);
     }
   }
 }

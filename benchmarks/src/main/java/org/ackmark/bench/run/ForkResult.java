@@ -1,5 +1,8 @@
 package org.ackmark.bench.run;
 
+import org.ackmark.results.Quantities;
+import org.ackmark.bench.measure.Warmth;
+import java.util.Optional;
 import java.util.Map;
 import org.ackmark.bench.jmh.ForkMetric;
 
@@ -12,13 +15,31 @@ import org.ackmark.bench.jmh.ForkMetric;
  * @param remark what disturbed the measurement inside the JVM; null if nothing did
  */
 record ForkResult(Map<ForkMetric, Double> metrics, double score, String failure, String remark) {
-  static ForkResult failed(String why) {
+  /** A shorter window sees a burst, not the device. */
+ private static final long MIN_WINDOW_NS = 200_000_000;
+
+static ForkResult failed(String why) {
     return new ForkResult(Map.of(), 0, why, null);
   }
 
   /** Returns a copy with this remark about a disturbance, unless it already has one. */
   ForkResult disturbedBy(String what) {
     return new ForkResult(metrics, score, failure, remark == null ? what : remark);
+  }
+
+  /** Returns a copy that is disturbed if the limit on bytes left little of the planned window. */
+  ForkResult markedIfShort(long plannedNs) {
+    long activeNs = count(ForkMetric.ACTIVE_NS);
+    return count(ForkMetric.ENDED_AT_BYTES) == 1 && activeNs < Math.min(MIN_WINDOW_NS, plannedNs / 2)
+        ? disturbedBy("the window ended after only %s; raise observation.bytes".formatted(Quantities.time(activeNs)))
+        : this;
+  }
+
+  /** Returns the evidence about the JIT compiler; empty for a single shot, or an older build. */
+  Optional<Warmth> warmth() {
+    return metrics.containsKey(ForkMetric.WARM_UP_NS)
+        ? Optional.of(new Warmth(metrics.get(ForkMetric.COMPILER_CORES), count(ForkMetric.WARM_UP_NS), count(ForkMetric.WARM_UP_COMMITS), count(ForkMetric.WARM_UP_CUT_SHORT) == 1))
+        : Optional.empty();
   }
 
   /** Returns a count; 0 if it is not known. */

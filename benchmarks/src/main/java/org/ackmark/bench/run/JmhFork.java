@@ -1,5 +1,8 @@
 package org.ackmark.bench.run;
 
+import org.ackmark.bench.measure.TrialRules;
+import org.ackmark.bench.measure.Watchdog;
+import org.ackmark.bench.measure.Assignment;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
@@ -10,7 +13,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
-import org.ackmark.bench.jmh.Assignment;
 import org.ackmark.bench.jmh.ForkMetric;
 import org.ackmark.bench.jmh.LogBenchmark;
 import org.ackmark.bench.jmh.LoopBenchmark;
@@ -27,29 +29,41 @@ import org.ackmark.results.ThreadKind;
 import org.ackmark.results.jmh.JmhResults;
 
 /**
- * One run of JMH with one fork, one warm-up and one measured iteration, started by the host JVM of
- * an arm. Writes its result and its output to two files. A host that is kept takes the place of the
- * fork. Blocks until the fork has ended.
+ * One run of JMH with one warm-up and one measured iteration, in a fork or in a reused JVM. Writes its result and its output to two files. Blocks until it has ended.
  *
  * @param likelyBytes bytes of records for which a foreign log should prepare
  */
 record JmhFork(ArmHost host, Path resultFile, Path outputFile, long likelyBytes) {
-  private static final String ITERATION_TIMEOUT = "2m";
+  /** JMH would interrupt a long warm-up. The watchdog and the worker end a trial that is stuck. */
+  private static final String ITERATION_TIMEOUT = "24hr";
 
-  /** Runs the fork. JMH's iteration is longer than the limit if arms take turns. */
-  ForkResult run(Point point, Assignment assignment, Limits limits, long iterationNs)
-      throws IOException {
-    List<String> words = words(point, assignment, limits, iterationNs);
-    String likely = "-D" + Logs.LIKELY_BYTES + "=" + likelyBytes;
-    String failure = host.run(words, List.of(JvmAssignment.argument(assignment), likely));
-    return failure == null ? result(assignment.remark()) : ForkResult.failed(failure);
+  /** The slowest rate at which a log or a store is expected to be filled before it is measured. */
+  private static final long FILL_NS_PER_BYTE = 100;
+
+  /**
+   * The lengths of JMH's iterations.
+   *
+   * @param measuredNs longer than the window if arms take turns
+   * @param arms number of JVMs that warm up, one after another, before this one is measured
+   */
+  record Iterations(long warmUpNs, long measuredNs, int arms) {}
+
+  ForkResult run(Point point, Assignment assignment, TrialRules rules, Iterations iterations) throws IOException, InterruptedException {
+    List<String> arguments = new ArrayList<>(host.jvmArguments());
+    arguments.add(JvmAssignment.argument(assignment));
+    arguments.add(JvmAssignment.argument(TrialRules.PROPERTY, rules));
+    arguments.add("-D" + Logs.LIKELY_BYTES + "=" + likelyBytes);
+    long beforeNs = likelyBytes * FILL_NS_PER_BYTE + rules.warmUp().maxNs(point.log(), true) + iterations.warmUpNs;
+    HostMain.Request request = new HostMain.Request(words(point, assignment, iterations), arguments);
+    String failure = host.worker().call(request, iterations.arms * beforeNs + iterations.measuredNs).failure();
+    return failure == null ? result(assignment.remark()) : ForkResult.failed(Watchdog.verdict(assignment.log()).orElse(failure));
   }
 
-  private List<String> words(Point point, Assignment assignment, Limits limits, long iterationNs) {
+  private List<String> words(Point point, Assignment assignment, Iterations iterations) {
     List<String> words = new ArrayList<>(BenchmarkChoice.of(point).words(point));
     words.addAll(List.of("-p", "variant=" + assignment.label()));
     words.addAll(List.of("-p", "recordBytes=" + assignment.log().recordBytes()));
-    words.addAll(List.of("-f", host.kept() ? "0" : "1", "-foe", "true", "-to", ITERATION_TIMEOUT));
+    words.addAll(List.of("-f", host.forks() ? "1" : "0", "-foe", "true", "-to", ITERATION_TIMEOUT));
     // Else JMH's clock runs while the log opens, and one that prepares files gets no warm-up.
     // Arms that take turns open alike, and the turn table has the clock.
     words.addAll(List.of("-si", Boolean.toString(assignment.turns() == null)));
@@ -57,15 +71,16 @@ record JmhFork(ArmHost host, Path resultFile, Path outputFile, long likelyBytes)
     words.addAll(List.of("-rf", "json", "-rff", resultFile.toString()));
     words.addAll(List.of("-o", outputFile.toString()));
     if (!point.benchmark().needsFiles()) {
-      words.addAll(List.of("-wi", "1", "-w", time(limits.warmUpNsOf(point))));
-      words.addAll(List.of("-i", "1", "-r", time(iterationNs)));
+      words.addAll(List.of("-wi", "1", "-w", time(iterations.warmUpNs)));
+      words.addAll(List.of("-i", "1", "-r", time(iterations.measuredNs)));
     }
     return words;
   }
 
-  /** Formats a time in microseconds, because JMH reads numbers of 32 bits. */
+  /** Formats a time in microseconds or milliseconds, because JMH reads numbers of 32 bits. */
   private static String time(long ns) {
-    return Math.max(1, ns / 1_000) + "us";
+    long us = Math.max(1, ns / 1_000);
+ return us <= Integer.MAX_VALUE ? us + "us" : us / 1_000 + "ms";
   }
 
   private ForkResult result(String remark) throws IOException {

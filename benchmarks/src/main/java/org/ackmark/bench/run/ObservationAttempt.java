@@ -1,5 +1,7 @@
 package org.ackmark.bench.run;
 
+import org.ackmark.bench.measure.Warmth;
+import java.util.Optional;
 import java.time.Instant;
 import java.util.EnumSet;
 import java.util.OptionalDouble;
@@ -100,8 +102,13 @@ record ObservationAttempt(
     Long afterNs = after == null ? null : after.referenceP50Ns();
     builder.probe(beforeNs, afterNs).latency(latency).conditions(conditions);
     addMetrics(builder, before, after);
-    if (result.remark() != null) {
-      return builder.disturbed(result.remark());
+    Cost cost = builder.ok().cost();
+    Optional<Warmth> warmth = result.warmth();
+    warmth.ifPresent(it -> it.addTo(builder));
+    warmth.flatMap(it -> it.limit(cost)).ifPresent(builder::limit);
+    Optional<String> doubt = Optional.ofNullable(result.remark()).or(() -> warmth.flatMap(it -> it.doubt(cost)));
+    if (doubt.isPresent()) {
+      return builder.disturbed(doubt.get());
     }
     Disturbance disturbance = Disturbance.between(beforeNs, afterNs, subject.limitPercent());
     boolean disturbed = subject.arm() != null && disturbance.exceedsLimit();

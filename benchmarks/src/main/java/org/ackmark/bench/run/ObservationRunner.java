@@ -1,5 +1,13 @@
 package org.ackmark.bench.run;
 
+import org.ackmark.wal.Level;
+import org.ackmark.wal.Variant;
+import org.ackmark.bench.measure.TrialRules;
+import org.ackmark.bench.measure.Trial;
+import org.ackmark.bench.profile.Profile;
+import org.ackmark.bench.measure.WarmUp;
+import org.ackmark.results.latency.Quantile;
+import org.ackmark.bench.measure.Assignment;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,7 +20,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
-import org.ackmark.bench.jmh.Assignment;
 import org.ackmark.bench.jmh.ForkMetric;
 import org.ackmark.bench.jmh.TurnTable;
 import org.ackmark.bench.machine.probe.DirectTrial;
@@ -50,19 +57,14 @@ record ObservationRunner(
     Hosts replicaHosts,
     Recording recording,
     JmhParts parts,
-    Limits limits,
-    DiskPulse pulse) {
+    Profile profile, DiskPulse pulse) {
   private static final String CACHED =
       "the file system took O_DIRECT and went through the page cache: these are buffered writes";
 
-  /** Log bytes of a record beside its value: key, headers of record and entry, padding. */
-  private static final long BYTES_BESIDE_VALUE = 128;
+/** A commit may take this much longer than the probed sync. */
+ private static final double SYNC_TIME_MARGIN = 1.3;
 
-  private static final long BACKGROUND_BYTES = 256L << 20;
-  private static final long BLOCK_BYTES = 4096;
-
-  /** The device may become this much faster than its last probe. */
-  private static final double SYNC_RATE_MARGIN = 1.5;
+  
 
   /**
    * Makes the observations of one point: one, or one for each arm. A failure inside a JVM becomes
@@ -83,19 +85,7 @@ record ObservationRunner(
     return first.inTurns() ? inTurns(arms, floors) : oneByOne(arms, floors);
   }
 
-  /** Puts a point under load without recording anything, and returns whether that worked. */
-  boolean rehearse(Point point, Limits brief) throws IOException, InterruptedException {
-    recording.throwIfStopped();
-    PlannedObservation subject = new PlannedObservation(0, 0, point, null);
-    Path folder = recording.folder(subject.folderName());
-    long logBytes = logBytes(point, brief);
-    LogSpec log = subject.files().prepare(folder, logBytes);
-    Preparation files = new Preparation(folder, log, logBytes, Instant.now());
-    Path output = parts.file("rehearsal.txt");
-    JmhFork fork = new JmhFork(arms.of(null), parts.file("rehearsal.part"), output, logBytes);
-    Assignment assignment = assignment(subject, files, null, null);
-    return fork.run(point, assignment, brief, brief.timeNs()).failure() == null;
-  }
+
 
   private List<ObservationAttempt> oneByOne(List<PlannedObservation> arms, Floors floors)
       throws IOException, InterruptedException {
@@ -104,7 +94,7 @@ record ObservationRunner(
       Preparation ready = prepare(arm, floors);
       boolean probed = arm.arm() == null && arm.log().syncs();
       Long beforeNs = probed ? pulse.p50Ns() : null;
-      ObservationAttempt attempt = measure(arm, ready, null, limits.timeNs());
+      ObservationAttempt attempt = measure(arm, ready, null, profile.limits().timeNs(), 1);
       recording.settle(List.of(ready.folder));
       attempts.add(attempt.between(beforeNs, probed ? pulse.p50Ns() : null));
     }
@@ -114,7 +104,8 @@ record ObservationRunner(
   /** Lets each arm warm up while the others rest, then measures them in alternating slices. */
   private List<ObservationAttempt> inTurns(List<PlannedObservation> arms, Floors floors)
       throws IOException, InterruptedException {
-    long iterationNs = TurnTable.iterationNs(arms.size(), limits.timeNs());
+    long windowNs = windowInTurnsNs(arms.getFirst().point(), floors);
+ long iterationNs = TurnTable.iterationNs(arms.size(), windowNs);
     List<Preparation> ready = new ArrayList<>();
     for (PlannedObservation arm : arms) {
       ready.add(prepare(arm, floors));
@@ -126,14 +117,28 @@ record ObservationRunner(
         PlannedObservation arm = arms.get(i);
         Preparation files = ready.get(i);
         Future<ObservationAttempt> jvm =
-            jvms.submit(() -> measure(arm, files, table.socket(), iterationNs));
+            jvms.submit(() -> measure(arm, files, table.socket(), iterationNs, arms.size()));
         running.add(jvm);
         table.seat(jvm::isDone);
       }
-      table.play(limits.timeNs());
+      table.play(windowNs);
     }
     recording.settle(ready.stream().map(Preparation::folder).toList());
     return ended(running);
+  }
+
+  /** Arms that take turns can't extend their windows, so the probe says how long a p99 takes. */
+  private long windowInTurnsNs(Point point, Floors floors) {
+    long timeNs = profile.limits().timeNs();
+    Long syncNs = floors.referenceP50Ns();
+    if (!profile.showsResults() || syncNs == null || point.log().level() != Level.SYNCED) {
+      return timeNs;
+    }
+    boolean groups = point.log().options().filter(it -> it.variant().policy() != Variant.Policy.PER_COMMIT).isPresent();
+    // Writers may split into two groups that sync in turn.
+    double commitsPerSync = groups ? Math.max(1, point.writers() / 2.0) : 1;
+    double neededNs = SYNC_TIME_MARGIN * Quantile.P99.minCount() * syncNs / commitsPerSync;
+    return Math.clamp((long) neededNs, timeNs, timeNs + Trial.MAX_EXTENSION_NS);
   }
 
   private static List<ObservationAttempt> ended(List<Future<ObservationAttempt>> jvms)
@@ -157,79 +162,39 @@ record ObservationRunner(
   private Preparation prepare(PlannedObservation subject, Floors floors) throws IOException {
     Instant startedAt = Instant.now();
     Path folder = recording.folder(subject.folderName());
-    long logBytes = Math.min(logBytes(subject.point(), limits), reachableBytes(subject, floors));
+    long logBytes = new LogSpace(subject.point(), profile.limits(), arms.compatible()).likelyBytes(floors);
     return new Preparation(folder, subject.files().prepare(folder, logBytes), logBytes, startedAt);
   }
 
-  /**
-   * Returns how far a log that makes its own files beforehand can grow if each writer waits for a
-   * sync. Files beyond that would only cost time and wear.
-   */
-  private long reachableBytes(PlannedObservation subject, Floors floors) {
-    Point point = subject.point();
-    Long syncNs = floors.referenceP50Ns();
-    boolean prepares =
-        subject.log().provider().isPresent()
-            || subject
-                .log()
-                .options()
-                .filter(it -> it.preallocation() == Preallocation.PREPARED)
-                .isPresent();
-    boolean waits =
-        point.benchmark() == Benchmark.COMMIT && subject.log().guarantee() == Guarantee.POWER_LOSS;
-    if (!prepares || !waits || syncNs == null) {
-      return Long.MAX_VALUE;
-    }
-    double syncs = SYNC_RATE_MARGIN * (limits.warmUpNs() + limits.timeNs()) / Math.max(1, syncNs);
-    // A direct write takes whole blocks, however few records it holds.
-    return (long) (syncs * (point.writers() * (double) point.recordBytes() + BLOCK_BYTES));
-  }
 
-  /** Returns the disk space that an observation needs for its log, and for other files. */
-  static Stream<LogFiles.Need> needs(PlannedObservation subject, Limits limits) {
-    Point point = subject.point();
-    long logBytes = logBytes(point, limits);
 
-    long background = point.value(Parameter.BACKGROUND_WRITER) > 0 ? BACKGROUND_BYTES : 0;
-    return Stream.of(
-        new LogFiles.Need(subject.folderName(), subject.files().neededBytes(logBytes)),
-        new LogFiles.Need("beside", background + (point.benchmark().needsFiles() ? logBytes : 0)));
-  }
 
-  /** Returns the largest size that a point's log can reach in one observation, in bytes. */
-  private static long logBytes(Point point, Limits limits) {
-    long stored = point.value(Parameter.KEYS) * (point.recordBytes() + BYTES_BESIDE_VALUE);
-    long loaded = limits.bytes() + limits.warmUpBytes();
-    return switch (point.benchmark()) {
-      case COMMIT, APPEND -> loaded;
-      case STORE_PUT, STORE_MIX -> loaded + stored;
-      case STORE_GET, SNAPSHOT -> stored;
-      case RECOVERY -> {
-        long records = Math.max(1, point.value(Parameter.LOG_BYTES) / point.recordBytes());
-        yield records * (point.recordBytes() + BYTES_BESIDE_VALUE);
-      }
-    };
-  }
+
+
 
   /**
    * Runs the JVM of an observation, and blocks until it has ended. Without a turn table, the arms
    * take no turns.
    */
   private ObservationAttempt measure(
-      PlannedObservation subject, Preparation files, Path table, long iterationNs)
-      throws IOException {
+      PlannedObservation subject, Preparation files, Path table, long iterationNs, int takers) throws IOException, InterruptedException {
     Path resultFile = parts.file(subject.fileName() + ".part");
     Path outputFile = parts.file(subject.fileName() + ".txt");
-    JmhFork fork = new JmhFork(arms.of(subject.arm()), resultFile, outputFile, files.logBytes);
-    Assignment assignment = assignment(subject, files, table, recording.results().path());
-    ForkResult result = fork.run(subject.point(), assignment, limits, iterationNs);
+    ArmHost host = arms.of(subject);
+    WarmUp warmUp = arms.reuse().warmUp(subject.point(), profile.limits(), host.isFresh());
+    long warmUpNs = arms.compatible() ? warmUp.expectedNs(subject.log(), true) : warmUp.lastIterationNs();
+    ForkResult result = new JmhFork(host, resultFile, outputFile, files.logBytes)
+        .run(subject.point(), assignment(subject, files, table), rules(subject, warmUp), new JmhFork.Iterations(warmUpNs, iterationNs, takers));
+    if (profile.showsResults()) {
+      result = result.markedIfShort(profile.limits().timeNs());
+    }
     boolean direct = subject.log().fileMethod().map(FileMethod::direct).orElse(false);
     if (direct && DirectTrial.isCached(files.folder)) {
       result = result.disturbedBy(CACHED);
     }
     Latency latency = Latency.none();
     if (result.failure() == null) {
-      ScoreCorrection.apply(resultFile, result, table != null);
+      ScoreCorrection.apply(resultFile, result, table != null || subject.log().syncsOnlyOnRequest());
       parts.done(resultFile, subject.fileName());
       latency = latency(subject);
     }
@@ -244,6 +209,14 @@ record ObservationRunner(
         ClosedLoopLimit.in(files.folder, Optional.ofNullable(replicaHosts)));
   }
 
+  private TrialRules rules(PlannedObservation subject, WarmUp warmUp) {
+    if (arms.compatible()) {
+      return TrialRules.compatibleFor(subject.log());
+    }
+    TrialRules rules = TrialRules.of(warmUp, LogSpace.isCleaned(subject.point()));
+    return profile.showsResults() && !subject.inTurns() ? rules.withP99() : rules;
+  }
+
   private Latency latency(PlannedObservation subject) {
     Path file = recording.results().file(subject.fileName() + ".hlog");
     return Files.exists(file)
@@ -252,7 +225,8 @@ record ObservationRunner(
   }
 
   private Assignment assignment(
-      PlannedObservation subject, Preparation files, Path table, Path histograms) {
+      PlannedObservation subject, Preparation files, Path table) {
+ Limits limits = profile.limits();
     Point point = subject.point();
     return new Assignment(
         point.log().name(),
@@ -261,7 +235,7 @@ record ObservationRunner(
             files.folder,
             Math.toIntExact(point.recordBytes()),
             replicaHosts,
-            histograms,
+            recording.results().path(),
             subject.fileName()),
         point.writers(),
         point.value(Parameter.BACKGROUND_WRITER),

@@ -46,7 +46,7 @@ final class RaceLoad {
         List.of(LoadPlan.roundedRate(peak.perSecond() * percent / 100)),
         Optional.empty(),
         limits.timeNs(),
-        limits.warmUpNs(),
+        limits.warmUp(),
         peak.recordBytes(),
         ThreadKind.CALLBACKS,
         MAX_IN_FLIGHT,

@@ -39,8 +39,8 @@ record RunPlan(SessionOptions session, Profile profile, Schedule schedule, List<
   /** The simulations in flight at the end of a variant's time are completed. */
   private static final long POWER_CUT_OVERRUN_NS = 500_000_000L;
 
-  /** Starting a JVM, preparing files, probing and settling. */
-  private static final long BESIDE_OPEN_LOAD_NS = 4_000_000_000L;
+  /** Warming up, preparing files, probing and settling. */
+  private static final long BESIDE_OPEN_LOAD_NS = 6_000_000_000L;
 
   /**
    * Reads the profile and draws the order.
@@ -120,14 +120,11 @@ record RunPlan(SessionOptions session, Profile profile, Schedule schedule, List<
   }
 
   private Estimate estimate(Schedule of, CostModel cost) {
-    return keptJvm()
-        .map(kept -> Estimate.ofKept(kept, of, cost))
-        .orElseGet(() -> Estimate.of(profile, of, cost));
+    return Estimate.of(profile, reuse(), of, cost);
   }
 
-  /** Returns how one JVM makes all observations; empty if each has a fresh one. */
-  Optional<KeptJvm> keptJvm() {
-    return KeptJvm.of(profile, arms);
+  JvmReuse reuse() {
+ return JvmReuse.of(profile, arms);
   }
 
   /** Returns a sentence for each part of the profile that is left out. */
@@ -177,7 +174,7 @@ record RunPlan(SessionOptions session, Profile profile, Schedule schedule, List<
     int foreign = foreign().size();
     int finalists = profile.finalists() > 0 ? profile.finalists() : foreign;
     int logs = profile.labels().size() - foreign + Math.min(finalists, foreign);
-    long eachNs = profile.limits().warmUpNs() + profile.limits().timeNs() + BESIDE_OPEN_LOAD_NS;
+    long eachNs = profile.limits().warmUp().ns() +  profile.limits().timeNs() + BESIDE_OPEN_LOAD_NS;
     boolean loads = profile.openLoadPercent() > 0 && foreign > 0;
     long cutsNs = powerCutsNs() + ReplicaPowerCuts.of(this).timeNs();
     return cutsNs + (loads ? eachNs * logs * profile.blocks() : 0);
@@ -217,7 +214,7 @@ record RunPlan(SessionOptions session, Profile profile, Schedule schedule, List<
   long neededBytes() {
     return LogFiles.totalBytes(
         schedule.observations().stream()
-            .flatMap(each -> ObservationRunner.needs(each, profile.limits())),
+            .flatMap(each -> LogSpace.needs(each, profile.limits())),
         new BlockProbe(session.directory(), floors()).occupiedBytes());
   }
 

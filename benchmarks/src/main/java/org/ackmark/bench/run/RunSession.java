@@ -30,25 +30,22 @@ import org.ackmark.results.Quantities;
 import org.ackmark.results.answer.Finalists;
 
 /**
- * Measures the points of a profile, block by block, each observation in a fresh JVM or all in a
- * {@link KeptJvm}. For one thread, once.
+ * Measures the points of a profile, block by block. For one thread, once.
  */
 final class RunSession implements Experiment {
-  private static final int METHOD_VERSION = 3;
+  private static final int METHOD_VERSION = 5;
 
-  /** The version of runs in a kept JVM. The next change of method takes the number after both. */
-  private static final int KEPT_METHOD_VERSION = 4;
+  /** The version if replicas keep their JVMs. The next change of method takes the number after both. */
+  private static final int KEPT_METHOD_VERSION = 6;
 
   private final RunPlan plan;
   private final List<PlannedObservation> subjects;
   private final BlockProbe probe;
-  private final Optional<KeptJvm> kept;
   private ArmHosts hosts; // null until the doctor has accepted the machine
   private BlockRecord record; // null until the first observation can start
 
   RunSession(RunPlan plan) {
     this.plan = plan;
-    this.kept = plan.keptJvm();
     this.subjects = plan.schedule().observations();
     this.probe = new BlockProbe(plan.session().directory(), plan.floors());
   }
@@ -63,7 +60,7 @@ final class RunSession implements Experiment {
     ObjectNode profile = new JsonMapper().valueToTree(plan.profile().resolvedTree());
     profile.put("disturbedAbovePercent", Disturbance.MAX_PERCENT);
     profile.put("disturbedInTurnsAbovePercent", Disturbance.MAX_TIME_SLICED_PERCENT);
-    int method = kept.isPresent() ? KEPT_METHOD_VERSION : METHOD_VERSION;
+    int method = plan.reuse().replicatedWarmUpNs() > 0 ? KEPT_METHOD_VERSION : METHOD_VERSION;
     return new Identity(method, plan.profile().name(), profile, plan.schedule().seed());
   }
 
@@ -84,8 +81,10 @@ final class RunSession implements Experiment {
 
   @Override
   public List<Arm> arms(RunConsole console) throws IOException, InterruptedException {
-    hosts = ArmHosts.of(plan.arms(), console);
-    kept.ifPresent(_ -> hosts.of(null).keep());
+    hosts = ArmHosts.of(plan.arms(), plan.reuse(), console);
+    if (hosts.compatible()) {
+      console.notes().println("an older build takes part: all get its fixed warm-up and its repeated record");
+    }
     return hosts.arms();
   }
 
@@ -114,7 +113,7 @@ final class RunSession implements Experiment {
               plan.session().hosts().orElse(null),
               recording,
               parts,
-              kept.map(KeptJvm::limits).orElse(plan.profile().limits()),
+              plan.profile(),
               pulse);
       int left = observationsLeft(agenda.blocks());
       Estimate estimate = plan.estimate();
@@ -184,12 +183,7 @@ final class RunSession implements Experiment {
         record.begin(recording.probe(probe, number));
       }
       for (List<PlannedObservation> arms : byPoint(block)) {
-        if (kept.isPresent() && !hosts.of(null).running()) {
-          progress.note("warming up the JVMs, which all observations share");
-          long startNs = System.nanoTime();
-          kept.get().warmUp(runner::rehearse);
-          progress.discount(System.nanoTime() - startNs);
-        }
+        
         progress.begin(title(arms.getFirst(), last));
         List<ObservationAttempt> attempts = runner.run(arms, record.before());
         recording.throwIfStopped();
@@ -198,7 +192,8 @@ final class RunSession implements Experiment {
           progress.end(title(attempt.subject(), last), attempt.summary());
         }
       }
-      progress.pause("probing the device");
+      hosts.endBlock();
+progress.pause("probing the device");
       Floors after = recording.probe(probe, number + 1);
       record.end(after);
       record.begin(after);

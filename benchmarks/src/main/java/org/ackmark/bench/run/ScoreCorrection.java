@@ -20,11 +20,11 @@ final class ScoreCorrection {
 
   private ScoreCorrection() {}
 
-  /** Corrects the one result in JMH's file if the writers rested. */
-  static void apply(Path file, ForkResult result, boolean inTurns) throws IOException {
+  /** Corrects the one result in JMH's file if the writers rested, or also waited for turns or a last sync. */
+  static void apply(Path file, ForkResult result, boolean alsoWaited) throws IOException {
     double operations = result.count(ForkMetric.COMMITS) + result.count(ForkMetric.OPERATIONS);
     double activeNs = result.count(ForkMetric.ACTIVE_NS);
-    boolean rested = inTurns || result.count(ForkMetric.ENDED_AT_BYTES) == 1;
+    boolean rested = alsoWaited || result.count(ForkMetric.ENDED_AT_BYTES) == 1;
     if (rested && activeNs > 0 && result.score() > 0) {
       double factor = operations * 1e9 / activeNs / result.score();
       ArrayNode all = JSON.createArrayNode();

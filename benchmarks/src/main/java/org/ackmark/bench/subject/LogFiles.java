@@ -1,5 +1,6 @@
 package org.ackmark.bench.subject;
 
+import org.ackmark.wal.io.FileMethod;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,9 +25,12 @@ public record LogFiles(LogSpec log) {
   /** A sync writes a page or two more than its records, and often some blocks of a journal. */
   private static final double SYNC_OVERHEAD_BYTES = 32 << 10;
 
-  /** With this factor, the warm-up may write as much as the measurement. */
-  private static final double MAX_WARM_UP_FACTOR = 4;
+  
 
+  /** More than a log uses whose low-water mark advances after every second segment. */
+  private static final long CLEANED_BYTES = 192L << 20;
+
+  private static final long CLEANED_SEGMENTS = 6;
   private static final long MARGIN_BYTES = 64L << 20;
 
   /** etcd keeps each put in its log, and in a database whose pages are only partly filled. */
@@ -50,8 +54,21 @@ public record LogFiles(LogSpec log) {
 
   /** Returns the name of a folder that is shared by logs that can recycle each other's files. */
   public String folderName() {
-    String kind = log.recycles() ? "recycled-" + options().segmentBytes() : "fresh";
+    // Direct writes would evict the pages that the other logs have left in the cache.
+    String cache = log.fileMethod().filter(FileMethod::direct).isPresent() ? "-direct" : "";
+    String kind = log.recycles() ? "recycled-" + options().segmentBytes() + cache : "fresh";
     return log.replication().isPresent() ? kind + "-replicas" : kind;
+  }
+
+  /**
+   * Returns how many of the bytes that a log writes it stores at once, if it is cleaned meanwhile.
+   * Other projects' logs keep all their records, and replicas that never sync may.
+   */
+  public long cleanedBytes(long writtenBytes) {
+    if (log.options().isEmpty() || (log.syncsOnlyOnRequest() && log.replication().isPresent())) {
+      return writtenBytes;
+    }
+    return Math.min(writtenBytes, Math.max(CLEANED_BYTES, CLEANED_SEGMENTS * options().segmentBytes()));
   }
 
   /** Returns the disk space in bytes that is needed here if each log writes {@code logBytes}. */
@@ -81,23 +98,22 @@ public record LogFiles(LogSpec log) {
   }
 
   /**
-   * Returns the {@link #deviceFactor} of the warm-up. The JIT compiler needs a number of commits,
-   * whatever they cost the device, so the warm-up gets room for what its syncs add.
+   * Returns how many bytes the device may write in the warm-up. The JIT compiler needs a number of commits,
+   * whatever they cost the device, so the warm-up gets room for what its syncs add, up to the bytes of the window.
    */
-  public double warmUpDeviceFactor(long recordBytes, int writers) {
+  public double warmUpDeviceBytes(long warmUpBytes, long windowBytes, long recordBytes, int writers) {
     boolean syncsEach =
         log.options().filter(it -> it.variant().policy() == Variant.Policy.PER_COMMIT).isPresent();
     double overhead =
         log.level() == Level.SYNCED
             ? SYNC_OVERHEAD_BYTES / (recordBytes * (syncsEach ? 1 : writers))
             : 0;
-    return deviceFactor() * Math.min(MAX_WARM_UP_FACTOR, 1 + overhead);
+    return deviceFactor() * Math.min((1 + overhead) * warmUpBytes, (double) Math.max(warmUpBytes, windowBytes));
   }
 
   /**
    * Prepares a folder for a new log of up to {@code logBytes}. Deletes everything in it but
-   * segments that can be recycled, adds the missing ones, and reads them into the page cache unless
-   * the log bypasses it. Returns the log with room for its spare segments in its options.
+   * segments that can be recycled, and adds the missing ones. Returns the log with room for its spare segments in its options.
    */
   public LogSpec prepare(Path folder, long logBytes) throws IOException {
     Path own = folder.resolve("log");
@@ -122,11 +138,7 @@ public record LogFiles(LogSpec log) {
     List<Path> folders =
         log.replication().isPresent() ? Replicas.folders(own, replicasHere()) : List.of(own);
     for (Path each : folders) {
-      SegmentStock stock = new SegmentStock(each, options(), logBytes);
-      stock.prepare();
-      if (!log.fileMethod().orElseThrow().direct()) {
-        stock.warmCache();
-      }
+      new SegmentStock(each, options(), logBytes).prepare();
     }
   }
 

@@ -114,6 +114,11 @@ public sealed interface LogSpec permits BuiltInLog, PluginLog, EngineLog {
   /** Returns whether the log may sync while it is written, so that the disk affects its speed. */
   boolean syncs();
 
+  /** Returns whether a built-in log writes files, but syncs them only if its caller asks. */
+  default boolean syncsOnlyOnRequest() {
+    return fileMethod().isPresent() && !syncs();
+  }
+
   /** Returns whether the log has files. Only the variant {@code memory} has none. */
   default boolean hasFiles() {
     return true;

@@ -14,7 +14,10 @@ public final class Logs {
    */
   public static final String LIKELY_BYTES = "ackmark.likelyBytes";
 
-  private Logs() {}
+  /** The system property with the most bytes that such a log will be given. */
+ public static final String EXPECTED_BYTES = "ackmark.expectedBytes";
+
+private Logs() {}
 
   /** Returns the foreign logs whose classes this program can load, in all their settings. */
   public static List<LogProvider> foreign() {

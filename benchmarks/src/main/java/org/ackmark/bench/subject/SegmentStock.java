@@ -15,8 +15,9 @@ import org.ackmark.wal.format.SegmentName;
 
 /**
  * The segment files that successive logs recycle. Before each observation every segment becomes a
- * spare, and there are enough spares for all that the observation may write. So even a log that
- * never syncs, whose low-water mark can't advance, fills no file with zeros while it is measured.
+ * spare, and there are enough spares for all that the log stores at once. So it fills no file with
+ * zeros while it is measured. The files are never read: they are in the page cache only as far as
+ * writing has left them there, like the spares of a log in production.
  */
 final class SegmentStock {
   /** The segment in use, the prepared one, one that is being recycled, and one in reserve. */
@@ -93,17 +94,7 @@ final class SegmentStock {
     }
   }
 
-  /** Reads every file, so that no write to a page first waits for the device to read it. */
-  void warmCache() throws IOException {
-    ByteBuffer chunk = ByteBuffer.allocateDirect(CHUNK_BYTES);
-    for (Path file : files()) {
-      try (FileChannel channel = FileChannel.open(file)) {
-        while (channel.read(chunk.clear()) >= 0) {
-          // reading fills the page cache; the bytes are not needed
-        }
-      }
-    }
-  }
+
 
   private Path spare(int index) {
     return directory.resolve(SegmentName.spare(FIRST_NUMBER + index));

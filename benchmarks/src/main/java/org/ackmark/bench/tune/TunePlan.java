@@ -1,5 +1,6 @@
 package org.ackmark.bench.tune;
 
+import org.ackmark.bench.measure.WarmUp;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -80,7 +81,7 @@ record TunePlan(
         requirement.ratePerSecond().stream().boxed().toList(),
         requirement.slo(),
         budget().blockWindowNs(),
-        budget().warmUpNs(),
+        WarmUp.AUTO,
         recordBytes,
         threads,
         writers,

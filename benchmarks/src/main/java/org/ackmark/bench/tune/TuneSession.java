@@ -88,15 +88,8 @@ final class TuneSession implements Experiment {
   @Override
   public ExperimentEnd measure(Recording recording) throws IOException, InterruptedException {
     requireDurableSyncs(plan.requirement(), recording.results().findings());
-    Path parts = Files.createDirectories(recording.results().file("parts"));
-    try {
-      observer =
-          new RateObserver(
-              plan.loads(),
-              probe,
-              recording,
-              parts,
-              new ProgressLine(recording.console(), 0, plan.budgetNs()));
+    observer = new RateObserver(plan.loads(), probe, recording, new ProgressLine(recording.console(), 0, plan.budgetNs()));
+ try (RateObserver _ = observer) {
       Candidates candidates =
           plan.candidates(facts(recording), MeasuredRoutes.read(recording.results()));
       if (candidates.tried().isEmpty()) { // only the recovery time can rule out all of them
@@ -127,7 +120,7 @@ final class TuneSession implements Experiment {
       return ExperimentEnd.COMPLETE.with(List.of(objective()));
     } finally {
       recording.console().overwrite("");
-      Folders.delete(parts);
+      
     }
   }
 

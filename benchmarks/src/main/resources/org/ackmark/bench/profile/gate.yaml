@@ -2,8 +2,7 @@ description: Four variants in twelve blocks, enough to tell a regression from no
 blocks: 12
 observation:
   time: 2s
-  bytes: 384MiB
-  warmUp: 1500ms # the compiler is not done before that
+  bytes: 1GiB
 log:
   segmentBytes: 16MiB # filled with zeros before each observation
 variants:

@@ -1,9 +1,8 @@
-description: A first table in under three minutes; two blocks, so no intervals.
+description: A first table in under four minutes; two blocks, so no intervals.
 blocks: 2
 observation:
   time: 1s
-  bytes: 256MiB
-  warmUp: 1500ms # with less, the compiler is what is measured
+  bytes: 1536MiB # half a second at 3 GB/s
 powerCuts: 2s
 log:
   segmentBytes: 16MiB # filled with zeros before each observation

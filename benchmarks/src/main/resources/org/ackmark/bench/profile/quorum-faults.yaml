@@ -3,7 +3,6 @@ blocks: 1
 observation:
   time: 12s
   bytes: 512MiB # of each replica: not reached, the time is what counts
-  warmUp: 15s
 log:
   segmentBytes: 4MiB
 variants: [group]

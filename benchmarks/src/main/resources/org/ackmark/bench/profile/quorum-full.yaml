@@ -2,8 +2,8 @@ description: Logs and registers on up to seven replicas, by every protocol and l
 blocks: 6
 observation:
   time: 2s
-  bytes: 96MiB # of each replica
-  warmUp: 2500ms
+  bytes: 192MiB # of each replica
+  keptWarmUp: 15s
 powerCuts: 12s
 log:
   segmentBytes: 4MiB

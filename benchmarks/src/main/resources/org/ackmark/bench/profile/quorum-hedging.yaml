@@ -3,7 +3,6 @@ blocks: 1
 observation:
   time: 6s
   bytes: 256MiB
-  warmUp: 12s
 log:
   segmentBytes: 4MiB
 variants: [group]

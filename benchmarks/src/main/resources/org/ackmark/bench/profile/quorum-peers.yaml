@@ -3,9 +3,7 @@ blocks: 1 # each takes three minutes, most of them for warming up
 observation:
   time: 8s
   bytes: 512MiB # of each replica
-  warmUp: 25s # with less, the client of etcd is slower than etcd's own benchmark
   warmUpBytes: 1GiB
-  ratisWarmUp: 85s # Ratis and gRPC are large: on two cores the compiler needs more than a minute
 variants: [group]
 workloads:
   - benchmark: store-put

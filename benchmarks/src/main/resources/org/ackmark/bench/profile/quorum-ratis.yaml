@@ -2,8 +2,7 @@ description: A store over Apache Ratis, by when it syncs, beside one over Ackmar
 blocks: 1
 observation:
   time: 5s
-  bytes: 1GiB # of each replica; a quarter of them, 260,000 writes, end the warm-up early
-  warmUp: 90s # Ratis and gRPC are large: on two cores the compiler needs more than a minute
+  bytes: 1GiB # of each replica
 log:
   segmentBytes: 4MiB
 variants: [group]

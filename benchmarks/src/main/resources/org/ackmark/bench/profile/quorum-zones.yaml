@@ -4,7 +4,6 @@ observation:
   time: 1s
   bytes: 96MiB # of each replica
   keptWarmUp: 15s
-  warmUp: 6s # of fresh JVMs, as with --against
 log:
   segmentBytes: 4MiB
 powerCuts: 4s

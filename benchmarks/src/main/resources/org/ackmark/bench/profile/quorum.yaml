@@ -2,9 +2,8 @@ description: Which N, W and level to take for a replicated log; replicas in one 
 blocks: 6
 observation:
   time: 600ms
-  bytes: 48MiB # of each replica
-  keptWarmUp: 15s # with less, the compiler is what is measured: it works beside all of them
-  warmUp: 2500ms # of fresh JVMs, as with --against
+  bytes: 192MiB # of each replica
+  keptWarmUp: 15s # all observations share the JVMs, which take long to warm up
 powerCuts: 12s
 log:
   segmentBytes: 4MiB

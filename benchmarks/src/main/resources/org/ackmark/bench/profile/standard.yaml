@@ -2,8 +2,7 @@ description: Every variant at 1, 8, 64 and 256 writers in twelve blocks; about 7
 blocks: 12
 observation:
   time: 3s
-  bytes: 128MiB # keeps the whole run below 160 GB on the fastest disk
-  warmUp: 1500ms
+  bytes: 768MiB # a quarter of a second at 3 GB/s
 powerCuts: 5s
 log:
   segmentBytes: 16MiB # filled with zeros before each observation

@@ -32,6 +32,7 @@ public class ArchitectureTest {
           "machine",
           "replicas",
           "subject",
+"measure",
           "objective",
           "profile",
           "session",
@@ -62,10 +63,10 @@ public class ArchitectureTest {
           "crash.driver.DriverProcess",
           "crash.killed.VictimProcess",
           "crash.power.Neighbour",
-          "load.ChildJvm",
+          "measure.Worker",
           "replicas.EtcdMember",
           "replicas.NodeProcess",
-          "run.ArmHost",
+          
           "watch.HeldCommand");
 
   private static final ArchRule NO_CYCLE =

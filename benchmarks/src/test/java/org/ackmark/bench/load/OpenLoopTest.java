@@ -20,7 +20,7 @@ class OpenLoopTest {
   private OpenLoop loop(long slowNs, long blockedNs) {
     return new OpenLoop(
         ticker,
-        new OpenLoop.Target() {
+        new OpenLoop.Sender() {
           @Override
           public void send(long due) {
             intended.add(due);

@@ -1,5 +1,6 @@
 package org.ackmark.bench.run;
 
+import org.ackmark.bench.measure.Assignment;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -10,7 +11,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.ackmark.bench.jmh.Assignment;
 import org.ackmark.bench.jmh.ForkMetric;
 import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.machine.UsageCounter;

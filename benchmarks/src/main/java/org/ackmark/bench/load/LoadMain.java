@@ -1,0 +1,150 @@
+package org.ackmark.bench.load;
+
+import org.ackmark.wal.Level;
+import org.ackmark.bench.replicas.KeptNodes;
+import java.util.concurrent.TimeUnit;
+import org.ackmark.bench.subject.OpenedLog;
+import org.ackmark.bench.measure.Sample;
+import org.ackmark.bench.machine.limit.Span;
+import org.ackmark.bench.machine.limit.SlowCommits;
+import org.ackmark.bench.machine.MeasuredDirectory;
+import org.ackmark.results.latency.LatencyHistogram;
+import org.ackmark.bench.measure.TrialRules;
+import org.ackmark.bench.measure.Trial;
+import java.util.Map;
+import java.nio.file.Path;
+import org.ackmark.bench.subject.MeasuredLog;
+import org.ackmark.bench.objective.Slo;
+import org.ackmark.bench.measure.Load;
+import org.ackmark.bench.measure.WorkerLoop;
+import org.ackmark.results.latency.Timing;
+import java.io.IOException;
+import org.ackmark.results.Latency;
+import org.ackmark.wal.io.PosixDisk;
+import org.ackmark.results.latency.Quantile;
+import java.util.EnumMap;
+import org.ackmark.bench.subject.Logs;
+import java.util.HashMap;
+import java.util.List;
+import org.ackmark.bench.machine.limit.MachineWatch;
+import org.ackmark.bench.measure.Assignment;
+/** The main class of a worker that measures open loads: one trial for each request. */
+final class LoadMain {
+  /**
+   * One load to measure.
+   *
+   * @param likelyBytes bytes of records for which a foreign log should prepare
+   */
+  record Request(Assignment assignment, TrialRules rules, OpenLoad.Offer offer, long windowNs, long likelyBytes) {}
+
+  private final Request request;
+  private final Ticker ticker = new SystemTicker();
+  private WatchedDisk disk; // of the log that was opened last
+
+  private LoadMain(Request request) {
+    this.request = request;
+  }
+
+  public static void main(String[] arguments) throws IOException, InterruptedException {
+    System.setProperty(KeptNodes.PROPERTY, "true");
+    WorkerLoop.serve(Request.class, request -> new LoadMain(request).run());
+  }
+
+  private LoadResult run() throws IOException, InterruptedException {
+    System.setProperty(Logs.LIKELY_BYTES, Long.toString(request.likelyBytes));
+    try (Trial trial = Trial.open(request.assignment, request.rules, this::open, request.offer.by(ticker))) {
+      OpenLoad load = (OpenLoad) trial.load();
+      trial.measure(new WatchedLoad(load), request.rules.warmUp().lastIterationNs(), true);
+      load.endWarmUp();
+      WatchedLoad watched = new WatchedLoad(load);
+      Sample sample = trial.measure(watched, request.windowNs, false);
+      if (sample.counters() == null) {
+        return LoadResult.failed(request.assignment.remark());
+      }
+      if (request.offer.ratePerSecond() > 0) {
+        request.assignment.log().writeHistograms(sample.intervals());
+      }
+      return watched.result(sample);
+    }
+  }
+
+  /** Other replicas may be elsewhere, so only the leader's disk is timed. */
+  private OpenedLog open(MeasuredLog log) throws IOException, InterruptedException {
+    Path own = log.ownFolder();
+    disk = new WatchedDisk(new PosixDisk(own), ticker, log.spec().level() == Level.SYNCED);
+    return OpenedLog.log(log, each -> each.equals(own) ? disk : new PosixDisk(each));
+  }
+
+  /** One run of the load beside a watch of the machine, which finds what delays slow commits. */
+  private final class WatchedLoad implements Load {
+    private final OpenLoad load;
+    private final MeasuredDirectory directory = MeasuredDirectory.of(Path.of(request.assignment.log().directory()));
+    private MachineWatch watch;
+    private MachineWatch.Seen seen;
+    private WatchedDisk.Calls calls;
+    private long startedAtMs;
+
+    WatchedLoad(OpenLoad load) {
+      this.load = load;
+    }
+
+    @Override
+    public void start(long durationNs) {
+      watch = MachineWatch.start(directory, ticker::nowNs);
+      disk.begin();
+      startedAtMs = System.currentTimeMillis();
+      load.start(durationNs);
+    }
+
+    @Override
+    public void drain() throws InterruptedException {
+      load.drain();
+      seen = watch.stop();
+      calls = disk.calls();
+    }
+
+    LoadResult result(Sample sample) {
+      InFlight inFlight = load.inFlight();
+      LatencyHistogram service = sample.times(Timing.SERVICE);
+      LatencyHistogram response = sample.times(Timing.RESPONSE);
+      Map<Slo.Statistic, SlowCommits> slow = slow(inFlight.slowest().spans(), response.latency());
+      SlowCommits tail = slow.get(Slo.Statistic.P999);
+      Map<String, Long> counts = new HashMap<>(tail == null ? Map.of() : tail.metrics());
+      load.loop().lateness().quantileNs(Quantile.P99).ifPresent(ns -> counts.put("lateSendP99Ns", ns));
+      counts.put("clampedValues", service.clampedCount() + response.clampedCount());
+      counts.put("blockedSends", inFlight.blockedSends());
+      counts.put("blockedNs", inFlight.blockedNs());
+      counts.put("recordsGivenUp", inFlight.givenUp());
+      return new LoadResult(
+          null,
+          startedAtMs,
+          request.windowNs,
+          load.loop().offered(),
+          inFlight.acknowledgedInTime(),
+          sample.work().commits(),
+          service.latency(),
+          response.latency(),
+          sample.counters().writes(),
+          sample.counters().syncs(),
+          sample.counters().writtenBytes(),
+          sample.deviceFlushes().isPresent() ? sample.deviceFlushes().getAsLong() : null,
+          sample.perSecond().stream().limit(TimeUnit.NANOSECONDS.toSeconds(request.windowNs)).toList(),
+          counts,
+          new LoadEvidence(seen.use(), calls, slow),
+          sample.warmth());
+    }
+
+    /** Returns what the commits beyond each percentile waited for, where there are enough values. */
+    private Map<Slo.Statistic, SlowCommits> slow(List<Span> slowest, Latency response) {
+      long maxNs = slowest.stream().mapToLong(Span::lengthNs).max().orElse(0);
+      Map<Slo.Statistic, SlowCommits> slow = new EnumMap<>(Slo.Statistic.class);
+      for (Slo.Statistic metric : Slo.Statistic.values()) {
+        Long fromNs = metric.of(response);
+        if (fromNs != null) { // a histogram rounds up
+          slow.put(metric, seen.slowCommits(slowest, Math.min(fromNs, maxNs), disk.rolls(), disk.longestCalls()));
+        }
+      }
+      return slow;
+    }
+  }
+}

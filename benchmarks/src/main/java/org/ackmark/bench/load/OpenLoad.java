@@ -1,0 +1,100 @@
+package org.ackmark.bench.load;
+
+import java.util.function.LongSupplier;
+import org.ackmark.bench.measure.WriterGroup;
+import org.ackmark.bench.measure.Load;
+import java.io.IOException;
+import org.ackmark.results.ThreadKind;
+import org.ackmark.bench.measure.Target;
+import org.ackmark.bench.machine.TimerSlack;
+/** An open loop as the load of a trial. A thread of its own sends the records. */
+final class OpenLoad implements Load {
+  /** Records due in the window are still sent for this long after it. */
+  private static final long SEND_TIMEOUT_NS = 2_000_000_000;
+
+  /** A rate at which the sender still sleeps between records, but enough are soon sent. */
+  private static final long WARM_UP_PER_SECOND = 50_000;
+
+  /**
+   * The records that are offered to a log.
+   *
+   * @param bound largest number of records in flight
+   * @param ratePerSecond 0 for as many as the bound allows, which makes it a closed loop
+   */
+  record Offer(ThreadKind threads, int bound, Arrival arrival, long ratePerSecond, long seed) {
+    Load.Kind by(Ticker ticker) {
+      Offer small = new Offer(threads, Math.min(bound, 4 * FEW_WRITERS), arrival, WARM_UP_PER_SECOND, seed);
+      return new Load.Kind() {
+        @Override
+        public String name() {
+          return "open " + threads.label();
+        }
+
+        @Override
+        public Load on(Target target, WriterGroup group, boolean smallGroups) {
+          return new OpenLoad(target, group, smallGroups ? small : Offer.this, ticker);
+        }
+      };
+    }
+  }
+
+  private final WriterGroup group;
+  private final Offer offer;
+  private final Ticker ticker;
+  private final InFlight inFlight;
+  private long rounds;
+  private boolean measured;
+  private OpenLoop loop;
+  private Thread sender;
+
+  private OpenLoad(Target target, WriterGroup group, Offer offer, Ticker ticker) {
+    this.group = group;
+    this.offer = offer;
+    this.ticker = ticker;
+    this.inFlight = new InFlight(target, group, ticker, offer.threads, offer.bound);
+  }
+
+  /** From now on, the arrivals are those of the seed, and late records are still sent. */
+  void endWarmUp() {
+    measured = true;
+  }
+
+  @Override
+  public void start(long durationNs) {
+    loop = new OpenLoop(ticker, inFlight);
+    long seed = measured ? offer.seed : offer.seed + ++rounds;
+    sender = Thread.ofPlatform().daemon().name("ackmark-sender").start(() -> send(durationNs, seed));
+  }
+
+  private void send(long durationNs, long seed) {
+    try {
+      TimerSlack.shorten();
+      long startNs = ticker.nowNs();
+      LongSupplier arrivals = offer.ratePerSecond == 0 ? () -> ticker.nowNs() - startNs : offer.arrival.at(offer.ratePerSecond, seed);
+      inFlight.begin(startNs + durationNs);
+      loop.run(arrivals, startNs, startNs + durationNs, measured ? SEND_TIMEOUT_NS : 0);
+      inFlight.drain();
+    } catch (IOException | RuntimeException | Error e) {
+      group.fail(e);
+    }
+  }
+
+  @Override
+  public void drain() throws InterruptedException {
+    sender.join();
+  }
+
+  /** Returns the loop of the last start. Read it, like the next, when the load is drained. */
+  OpenLoop loop() {
+    return loop;
+  }
+
+  InFlight inFlight() {
+    return inFlight;
+  }
+
+  @Override
+  public void close() {
+    inFlight.close();
+  }
+}

@@ -1,0 +1,87 @@
+package org.ackmark.bench.machine;
+
+import java.io.File;
+import java.io.InputStream;
+import java.util.List;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.concurrent.TimeUnit;
+import java.nio.file.Path;
+import java.lang.management.ManagementFactory;
+import com.sun.management.HotSpotDiagnosticMXBean;
+import java.lang.management.CompilationMXBean;
+import java.io.FileInputStream;
+/**
+ * The time of the JIT compiler's threads: a reading, or the sum or difference of readings.
+ *
+ * @param runningNs time on a processor
+ * @param waitingNs time in which they had work but no processor
+ */
+public record CompilerTime(long runningNs, long waitingNs) {
+  public static final CompilerTime NONE = new CompilerTime(0, 0);
+
+  /**
+   * Returns the time of this JVM's compiler so far, as the kernel's scheduler counts it. Where the
+   * kernel does not tell, it is the JVM's own count, which includes waits for a processor and grows
+   * only when a compilation ends. Thread-safe.
+   */
+  public static CompilerTime ofThisJvm() {
+    CompilerTime sum = NONE;
+    for (File file : Threads.SCHEDULER_FILES) {
+      sum = sum.plus(read(file));
+    }
+    if (sum.runningNs > 0) {
+      return sum;
+    }
+    CompilationMXBean compiler = ManagementFactory.getCompilationMXBean(); // null under -Xint
+    return compiler == null ? NONE : new CompilerTime(TimeUnit.MILLISECONDS.toNanos(compiler.getTotalCompilationTime()), 0);
+  }
+
+  public CompilerTime plus(CompilerTime other) {
+    return new CompilerTime(runningNs + other.runningNs, waitingNs + other.waitingNs);
+  }
+
+  public CompilerTime since(CompilerTime earlier) {
+    return new CompilerTime(runningNs - earlier.runningNs, waitingNs - earlier.waitingNs);
+  }
+
+  // Parsed by hand: strings and streams would give the compiler work each time it is asked.
+  private static CompilerTime read(File file) {
+    byte[] line = new byte[64];
+    long[] fields = new long[2];
+    try (InputStream in = new FileInputStream(file)) {
+      int length = in.read(line);
+      for (int i = 0, field = 0; i < length && field < fields.length; i++) {
+        if (line[i] == ' ') {
+          field++;
+        } else {
+          fields[field] = 10 * fields[field] + line[i] - '0';
+        }
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException("read " + file, e);
+    }
+    return new CompilerTime(fields[0], fields[1]);
+  }
+
+  /** The compiler's threads, found on first use (Documentation/scheduler/sched-stats.rst). */
+  private static final class Threads {
+    static final List<File> SCHEDULER_FILES = arePermanent() ? find() : List.of();
+
+    /** The kernel forgets the time of a thread that ends, so jvm.options keeps them all. */
+    private static boolean arePermanent() {
+      HotSpotDiagnosticMXBean jvm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
+      return jvm != null && jvm.getVMOption("UseDynamicNumberOfCompilerThreads").getValue().equals("false");
+    }
+
+    private static List<File> find() {
+      Path tasks = Path.of("/proc/self/task");
+      return KernelFiles.names(tasks).stream()
+          .map(tasks::resolve)
+          .filter(task -> KernelFiles.text(task.resolve("comm")).orElse("").matches("C[12] Compiler.*|JVMCI.*"))
+          .map(task -> task.resolve("schedstat").toFile())
+          .filter(File::canRead)
+          .toList();
+    }
+  }
+}

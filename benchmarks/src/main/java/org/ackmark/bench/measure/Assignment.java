@@ -1,0 +1,98 @@
+package org.ackmark.bench.measure;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.ackmark.bench.replicas.Replication;
+import org.ackmark.bench.subject.MeasuredLog;
+import org.ackmark.wal.Variant;
+import org.ackmark.wal.WalOptions;
+
+/**
+ * What a trial measures: a log, its writers, and when an iteration ends. Released builds read its
+ * JSON and reject unknown fields, so new settings belong in {@link TrialRules}. Immutable.
+ *
+ * @param label name of the variant in results
+ * @param writers number of operations in flight at the same time
+ * @param backgroundBytesPerSecond rate of other writes to the same disk; 0 for none
+ * @param getPercent percentage of gets in the mix
+ * @param logBytes size of the log to recover
+ * @param warmUpBytes bytes in the log after which the warm-up stops
+ * @param bytes bytes in the log after which a measured iteration stops
+ * @param turns socket of the turn table, if measured iterations alternate with those of other JVMs;
+ *     null if not
+ */
+public record Assignment(
+    String label,
+    @JsonUnwrapped MeasuredLog log,
+    int writers,
+    long backgroundBytesPerSecond,
+    int keys,
+    int getPercent,
+    long logBytes,
+    long warmUpBytes,
+    long bytes,
+    String turns) {
+  /** Returns an assignment of commits without a limit on bytes. */
+  public static Assignment ofCommits(MeasuredLog log, int writers) {
+    return new Assignment(log.spec().name(), log, writers, 0, 0, 0, 0, Long.MAX_VALUE, Long.MAX_VALUE, null);
+  }
+
+  /** Returns a copy with another limit for the warm-up. */
+  public Assignment withWarmUpBytes(long value) {
+    return new Assignment(label, log, writers, backgroundBytesPerSecond, keys, getPercent, logBytes, value, bytes, turns);
+  }
+
+  /** Returns the assignment for the parameters of JMH's own command line. */
+  public static Assignment byHand(
+      String variant,
+      String replication,
+      String directory,
+      int recordBytes,
+      int writers,
+      int keys,
+      int getPercent,
+      long logBytes) {
+    WalOptions options =
+        WalOptions.of(
+            Variant.labelled(variant)
+                .orElseThrow(() ->
+                    new IllegalArgumentException(
+                        "variant=" + variant + ", must be one of " + Variant.labels())));
+    Replication replicated = Replication.labelled(replication).orElse(null);
+    return new Assignment(
+        variant,
+        new MeasuredLog(options, null, directory, recordBytes, replicated, null, null, null),
+        writers,
+        0,
+        keys,
+        getPercent,
+        logBytes,
+        Long.MAX_VALUE,
+        Long.MAX_VALUE,
+        null);
+  }
+
+  /**
+   * Leaves a sentence about a disturbance for the process that records the observation, in place of
+   * an earlier one. It is in a file beside the log, because JMH transfers only numbers.
+   */
+  void leaveRemark(String sentence) {
+    try {
+      Files.writeString(remarkFile(), sentence);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Returns the sentence that the measuring JVM has left; null if there is none. */
+  public String remark() throws IOException {
+    return Files.exists(remarkFile()) ? Files.readString(remarkFile()) : null;
+  }
+
+  private Path remarkFile() {
+    return Path.of(log.directory()).resolve("remark.txt");
+  }
+}

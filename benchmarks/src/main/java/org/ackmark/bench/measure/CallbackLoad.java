@@ -1,0 +1,105 @@
+package org.ackmark.bench.measure;
+
+import java.util.concurrent.TimeUnit;
+import java.nio.ByteBuffer;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+import org.ackmark.wal.AckListener;
+import org.ackmark.wal.Wal;
+
+/**
+ * A load without waiting threads: a fixed number of commits is always in flight. When one is
+ * acknowledged, its listener runs on the log's completion thread, records the time, and appends the
+ * next record.
+ */
+final class CallbackLoad implements Load {
+  private static final long POLL_INTERVAL_NS = 1_000_000;
+
+  private final Target target;
+ private final WriterGroup group;
+  private final Writer writer;
+ private final boolean concurrent;
+  private final Records firstRecords; // listeners already run while the load starts
+private final List<Slot> slots = new ArrayList<>();
+  private final AtomicInteger outstanding = new AtomicInteger();
+
+  CallbackLoad(Target target, WriterGroup group, int slotCount) {
+ this.target = target;
+ this.group = group;
+ // One histogram for all slots: the log would pay for the cache misses of one for each.
+ this.writer = group.add();
+ this.concurrent = target.acknowledgesConcurrently();
+    this.firstRecords = group.records();
+for (int i = 0; i < slotCount; i++) {
+      slots.add(new Slot());
+    }
+  }
+
+  @Override
+  public void start(long durationNs) throws IOException {
+    outstanding.set(slots.size());
+    for (Slot slot : slots) {
+      slot.submit(firstRecords.next());
+    }
+  }
+
+  @Override
+  public void drain() throws InterruptedException {
+ while (outstanding.get() > 0) {
+      TimeUnit.NANOSECONDS.sleep(POLL_INTERVAL_NS);
+    }
+  }
+
+  /** Counts a commit, and returns the next record. */
+  private ByteBuffer count(long startNs, long endNs) {
+    writer.committed(startNs, endNs);
+    return writer.record();
+  }
+
+  private synchronized ByteBuffer countLocked(long startNs, long endNs) {
+    return count(startNs, endNs).slice();
+  }
+
+  /**
+   * One record in flight. Only the submitter uses its fields, and after the commit the listener.
+   */
+  private final class Slot implements AckListener {
+    private long startNs;
+
+    void submit(ByteBuffer record) throws IOException {
+      startNs = System.nanoTime();
+      target.log().commit(target.append(record), this);
+    }
+
+    @Override
+    public void completed(long lsn, IOException failure) {
+      if (failure != null) {
+        end(failure);
+        return;
+      }
+      ByteBuffer record = concurrent ? countLocked(startNs, System.nanoTime()) : count(startNs, System.nanoTime());
+ if (group.isOpen()) {
+ next(record);
+      } else {
+        outstanding.decrementAndGet();
+      }
+    }
+
+    private void next(ByteBuffer record) {
+      try {
+ submit(record);
+      } catch (IOException | RuntimeException e) {
+        end(e);
+      }
+    }
+
+    private void end(Exception cause) {
+      group.fail(cause);
+ outstanding.decrementAndGet();
+    }
+  }
+}

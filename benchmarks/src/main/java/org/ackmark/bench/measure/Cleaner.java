@@ -1,0 +1,118 @@
+package org.ackmark.bench.measure;
+
+import org.ackmark.wal.Level;
+import org.ackmark.wal.WalOptions;
+import org.ackmark.wal.WalCounters;
+import org.ackmark.bench.process.HelperThread;
+import org.ackmark.wal.Wal;
+import java.util.OptionalLong;
+import java.util.concurrent.locks.LockSupport;
+import java.io.IOException;
+import org.ackmark.bench.subject.LogSpec;
+import java.util.concurrent.TimeUnit;
+/**
+ * Advances the low-water mark of a log under load, so that its segments are recycled. Does so once
+ * for every two filled segments, because each mark costs the log a sync.
+ *
+ * <p>A log that never syncs is synced first, as its user would have to. Its writers wait when they
+ * are ahead by all its segments, as they would wait for the kernel when the page cache is full. So
+ * its rate is one that the device can sustain. Thread-safe.
+ */
+final class Cleaner implements AutoCloseable {
+  private static final long POLL_INTERVAL_NS = 10_000_000;
+  private static final long WAIT_INTERVAL_NS = 1_000_000;
+  private static final int SEGMENTS_PER_MARK = 2;
+
+  /** Those that are partly filled at both ends of the log, the prepared one, and one in reserve. */
+  private static final int RESERVED_SEGMENTS = 4;
+
+  private final Wal log;
+  private final WriterGroup group;
+  private final boolean syncs;
+  private final long roomBytes; // 0 if writers never wait
+  private final int recordBytes;
+  private final HelperThread thread;
+  private volatile long maxLsn = Long.MAX_VALUE;
+  private volatile boolean writerWaits;
+  private volatile long syncedAtNs = System.nanoTime();
+  private volatile long syncedLsn;
+
+  Cleaner(Wal log, LogSpec spec, int recordBytes, WriterGroup group) {
+    WalOptions options = spec.options().orElseThrow();
+    long segments = Math.max(2 * SEGMENTS_PER_MARK, options.spareSegments() - RESERVED_SEGMENTS);
+    this.log = log;
+    this.group = group;
+    this.recordBytes = recordBytes;
+    this.syncs = spec.syncsOnlyOnRequest();
+    // The listeners of a replicated log may run on a thread that its sync needs.
+    this.roomBytes = syncs && spec.replication().isEmpty() ? segments * options.segmentBytes() : 0;
+    this.thread = new HelperThread("ackmark-cleaner", this::work).start();
+  }
+
+  /** Blocks while the record is too far ahead of the low-water mark. */
+  void admit(long lsn) throws IOException {
+    while (lsn > maxLsn && !thread.stopped()) {
+      writerWaits = true;
+      group.throwIfFailed();
+      LockSupport.parkNanos(WAIT_INTERVAL_NS);
+    }
+  }
+
+  /**
+   * Blocks until the records of a log that never syncs are on the device, and returns when they
+   * were, by {@link System#nanoTime}; empty for other logs. The writers must be at rest.
+   */
+  OptionalLong awaitSynced() throws IOException, InterruptedException {
+    while (syncs && syncedLsn < log.appendedLsn()) {
+      group.throwIfFailed();
+      thread.wake();
+      TimeUnit.NANOSECONDS.sleep(WAIT_INTERVAL_NS);
+    }
+    return syncs ? OptionalLong.of(syncedAtNs) : OptionalLong.empty();
+  }
+
+  private void work(HelperThread self) {
+    long markedRolls = 0;
+    try {
+      while (!self.stopped()) {
+        WalCounters counted = log.counters();
+        moveLimit(counted);
+        boolean due = counted.rolls() - markedRolls >= SEGMENTS_PER_MARK || writerWaits;
+        if (syncs && (due || !group.isOpen())) {
+          sync();
+        }
+        if (due && log.durableLsn() >= log.firstLsn()) {
+          markedRolls = counted.rolls();
+          log.truncateBefore(log.durableLsn());
+          moveLimit(counted);
+          writerWaits = false;
+        } else {
+          LockSupport.parkNanos(POLL_INTERVAL_NS);
+        }
+      }
+    } catch (IOException | InterruptedException | RuntimeException e) {
+      group.fail(e);
+    }
+  }
+
+  private void sync() throws IOException, InterruptedException {
+    long lsn = log.appendedLsn();
+    if (lsn > syncedLsn) {
+      log.await(lsn, Level.SYNCED);
+      syncedAtNs = System.nanoTime();
+      syncedLsn = lsn;
+    }
+  }
+
+  private void moveLimit(WalCounters counted) {
+    if (roomBytes > 0) {
+      long bytesEach = Math.max(recordBytes, counted.writtenBytes() / Math.max(1, counted.appends()));
+      maxLsn = log.firstLsn() + roomBytes / bytesEach + 1;
+    }
+  }
+
+  @Override
+  public void close() {
+    thread.stop();
+  }
+}

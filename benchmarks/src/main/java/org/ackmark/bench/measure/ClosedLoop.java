@@ -1,0 +1,35 @@
+package org.ackmark.bench.measure;
+
+import org.ackmark.results.ThreadKind;
+/**
+ * Writers that each start their next operation when the last one has ended.
+ *
+ * @param work the operation, as {@link WriterOperation#named} takes it
+ */
+public record ClosedLoop(ThreadKind threads, int writers, String work) implements Load.Kind {
+  public static final String COMMIT = "commit";
+
+  public ClosedLoop {
+    if (threads != ThreadKind.PLATFORM && threads != ThreadKind.VIRTUAL && !work.equals(COMMIT)) {
+      throw new IllegalArgumentException(
+          "work=%s with threadKind=%s, which only commits; use threadKind=virtual".formatted(work, threads.label()));
+    }
+  }
+
+  /** A lone writer takes other paths through a log than several do. */
+  @Override
+  public String name() {
+    return work + " " + threads.label() + (writers == 1 ? " alone" : "");
+  }
+
+  @Override
+  public Load on(Target target, WriterGroup group, boolean smallGroups) {
+    int count = smallGroups ? Math.min(writers, Load.FEW_WRITERS) : writers;
+    return switch (threads) {
+      case CALLBACKS -> new CallbackLoad(target, group, count);
+      case EVENT_LOOP -> new EventLoopLoad(target, group, count);
+      case VIRTUAL -> new ThreadLoad(Thread.ofVirtual(), WriterOperation.named(work, target), group, count);
+      case PLATFORM -> new ThreadLoad(Thread.ofPlatform().daemon(), WriterOperation.named(work, target), group, count);
+    };
+  }
+}

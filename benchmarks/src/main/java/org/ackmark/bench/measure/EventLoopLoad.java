@@ -1,0 +1,90 @@
+package org.ackmark.bench.measure;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import org.ackmark.wal.AckListener;
+import org.ackmark.wal.Wal;
+
+/**
+ * A load of one application thread with a fixed number of commits in flight. The log hands each
+ * acknowledgement to that thread's queue. The thread sleeps while the queue is empty, and appends
+ * the next record for each acknowledgement that it takes. A commit is timed until then.
+ */
+final class EventLoopLoad implements Load {
+  private final Target target;
+ private final WriterGroup group;
+  private final Writer writer;
+  private final List<Slot> slots = new ArrayList<>();
+  private final BlockingQueue<Slot> acknowledged;
+  private Thread thread; // null while the load rests
+
+  EventLoopLoad(Target target, WriterGroup group, int slotCount) {
+ this.target = target;
+ this.group = group;
+ this.writer = group.add();
+    this.acknowledged = new ArrayBlockingQueue<>(slotCount);
+    for (int i = 0; i < slotCount; i++) {
+      slots.add(new Slot());
+    }
+  }
+
+  @Override
+  public void start(long durationNs) {
+    thread = Thread.ofPlatform().daemon().name("ackmark-event-loop").start(this::run);
+  }
+
+  private void run() {
+    try {
+      for (Slot slot : slots) {
+        slot.submit(System.nanoTime());
+      }
+      for (int inFlight = slots.size(); inFlight > 0; ) {
+        inFlight -= acknowledged.take().next() ? 0 : 1;
+      }
+    } catch (IOException | InterruptedException | RuntimeException | Error e) {
+      group.fail(e);
+    }
+  }
+
+  @Override
+  public void drain() throws InterruptedException {
+    if (thread != null) {
+      thread.join();
+      thread = null;
+    }
+  }
+
+  /** One commit in flight. The queue orders the accesses to its fields. */
+  private final class Slot implements AckListener.Brief {
+    private long startNs;
+    private IOException failure;
+
+    void submit(long nowNs) throws IOException {
+      startNs = nowNs;
+      target.log().commit(target.append(writer.record()), this);
+    }
+
+    @Override
+    public void completed(long lsn, IOException cause) {
+      failure = cause;
+      acknowledged.add(this);
+    }
+
+    /** Ends the commit, and returns whether another has begun. */
+    boolean next() throws IOException {
+      if (failure != null) {
+        throw failure;
+      }
+      long nowNs = System.nanoTime();
+      writer.committed(startNs, nowNs);
+      boolean goesOn = group.isOpen();
+      if (goesOn) {
+        submit(nowNs);
+      }
+      return goesOn;
+    }
+  }
+}

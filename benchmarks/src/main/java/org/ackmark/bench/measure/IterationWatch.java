@@ -1,0 +1,83 @@
+package org.ackmark.bench.measure;
+
+import org.ackmark.bench.process.HelperThread;
+import java.util.concurrent.locks.LockSupport;
+import java.lang.management.ManagementFactory;
+import com.sun.management.ThreadMXBean;
+/**
+ * Watches a running iteration from its own thread: stops the writers at the limit on bytes, and
+ * advances the time series.
+ */
+final class IterationWatch {
+  /** Each poll takes processor time from the log, or from another log during its turn. */
+  private static final long POLL_INTERVAL_NS = 5_000_000;
+
+  private static final long IDLE_POLL_INTERVAL_NS = 50_000_000;
+
+  /** The device's count costs far more than the log's, so few polls read it. */
+  private static final int POLLS_PER_DEVICE_COUNT = 10;
+
+  private static final ThreadMXBean THREADS = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
+
+  private final Target target;
+  private final WriterGroup group;
+  private final UsageMeter usage;
+  private final ByteLimit limit;
+  private final TimeSeries series;
+  private final long loggedBefore;
+  private HelperThread thread; // null until the writers first work
+  private volatile boolean sawEnd;
+  private long allocatedBytes; // written by the thread, read when it has ended
+
+  IterationWatch(Target target, WriterGroup group, UsageMeter usage, ByteLimit limit, TimeSeries series) {
+    this.target = target;
+    this.group = group;
+    this.usage = usage;
+    this.limit = limit;
+    this.series = series;
+    this.loggedBefore = target.loggedBytes();
+  }
+
+  /** Called just before the writers start. */
+  void resume() {
+    if (thread == null) {
+      series.start();
+      thread = new HelperThread("ackmark-watch", this::poll).start();
+    } else {
+    thread.wake();
+    }
+  }
+
+  private void poll(HelperThread self) {
+    for (long polls = 1; !self.stopped(); polls++) {
+      LockSupport.parkNanos(POLL_INTERVAL_NS);
+      if (group.isOpen() && isFull(polls % POLLS_PER_DEVICE_COUNT == 0)) {
+        sawEnd = true;
+        group.setOpen(false);
+        LockSupport.parkNanos(IDLE_POLL_INTERVAL_NS); // for the operations in flight
+        usage.stopCpu();
+      }
+      series.poll();
+      if (!group.isOpen() && !self.stopped()) {
+        LockSupport.parkNanos(IDLE_POLL_INTERVAL_NS);
+      }
+    }
+    allocatedBytes = THREADS.getCurrentThreadAllocatedBytes();
+  }
+
+  private boolean isFull(boolean askDevice) {
+    return limit.loggedBytes() < Long.MAX_VALUE && limit.isReached(target.loggedBytes() - loggedBefore, askDevice ? usage::deviceBytes : () -> 0);
+  }
+
+  boolean sawEnd() {
+    return sawEnd;
+  }
+
+  /** Stops the thread, and returns how many bytes of heap it has allocated. */
+  long stop() {
+    if (thread != null) {
+      thread.stop();
+    }
+    return allocatedBytes;
+  }
+}

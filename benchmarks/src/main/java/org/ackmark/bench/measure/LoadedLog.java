@@ -1,0 +1,175 @@
+package org.ackmark.bench.measure;
+
+import org.ackmark.bench.subject.OpenedLog;
+import java.util.OptionalLong;
+import java.io.IOException;
+import java.util.concurrent.atomic.AtomicLong;
+import org.ackmark.bench.machine.UsageCounter;
+import org.ackmark.bench.machine.MeasuredDirectory;
+import org.ackmark.bench.machine.CompilerTime;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+/** An open log and the load on it, under a watchdog. For one thread. */
+final class LoadedLog implements WarmUpRounds.Subject, AutoCloseable {
+  private static final long POLL_INTERVAL_NS = 10_000_000;
+
+  /** The kernel updates the time of a running thread at each tick, which may be 10 ms apart. */
+  private static final long COMPILER_POLL_NS = 20_000_000;
+
+  private final Target target;
+  private final WriterGroup group;
+  private final Watchdog watchdog;
+  private final AtomicLong commits;
+  private final ByteLimit warmUpLimit;
+  private final UsageCounter device;
+  private final long loggedAtStart;
+  private final long onDeviceAtStart;
+  private Load load; // null until one is chosen
+  private long completedAtStart;
+
+  private LoadedLog(Target target, WriterGroup group, Watchdog watchdog, AtomicLong commits) {
+    this.target = target;
+    this.group = group;
+    this.watchdog = watchdog;
+    this.commits = commits;
+    this.warmUpLimit = ByteLimit.of(target.assignment(), target.spec(), true);
+    this.device = UsageCounter.of(MeasuredDirectory.of(Path.of(target.assignment().log().directory())));
+    this.loggedAtStart = target.loggedBytes();
+    this.onDeviceAtStart = device.deviceBytes().orElse(0);
+  }
+
+  /**
+   * Opens a log; or a store, and puts a value under each key.
+   *
+   * @param commits counts the operations of all loads of this kind in the JVM
+   */
+  static LoadedLog open(Assignment assignment, TrialRules rules, Trial.Opener opener, Watchdog watchdog, AtomicLong commits) throws IOException, InterruptedException {
+    WriterGroup group = new WriterGroup(assignment.log().recordBytes(), rules.compatible());
+    watchdog.watch("open");
+    OpenedLog opened = opener.open(assignment.log());
+    try {
+      if (opened.store() != null) {
+        AtomicLong puts = new AtomicLong();
+        watchdog.watch("put", puts::get);
+        new StoreKeys(assignment.keys()).fill(opened.store(), group.records(), puts::incrementAndGet);
+      }
+      return new LoadedLog(new Target(assignment, opened, rules.cleans(), group), group, watchdog, commits);
+    } catch (IOException | InterruptedException | RuntimeException e) {
+      try (opened) {
+        throw e;
+      }
+    } finally {
+      watchdog.rest();
+    }
+  }
+
+  Target target() {
+    return target;
+  }
+
+  WriterGroup group() {
+    return group;
+  }
+
+  Load load() {
+    return load;
+  }
+
+  /** Replaces the load and its writers, which must be at rest. */
+  void use(Load.Kind kind, boolean smallGroups) {
+    if (load != null) {
+      load.close();
+    }
+    group.clear();
+    load = kind.on(target, group, smallGroups);
+  }
+
+  /** Opens the gate, and starts a load on this log. */
+  void start(Load writers, long durationNs) throws IOException {
+    group.throwIfFailed();
+    completedAtStart = group.completed();
+    // Writers that have reached the limit on bytes rest until the window ends.
+    watchdog.watch("commit", () -> group.isOpen() ? group.completed() : System.nanoTime());
+    group.setOpen(true);
+    writers.start(durationNs);
+  }
+
+  /** Closes the gate, and blocks until the writers rest. Returns {@link Target#awaitSynced}. */
+  OptionalLong stop(Load writers) throws IOException, InterruptedException {
+    group.setOpen(false);
+    watchdog.watch("commit", group::completed);
+    writers.drain();
+    group.throwIfFailed();
+    commits.addAndGet(group.completed() - completedAtStart);
+    completedAtStart = group.completed();
+    OptionalLong syncedAtNs = target.awaitSynced();
+    watchdog.rest();
+    return syncedAtNs;
+  }
+
+  /** Blocks for this long, or until the gate is closed or the condition holds. */
+  void await(long ns, BooleanSupplier done) throws InterruptedException {
+    long endNs = nowNs() + ns;
+    while (nowNs() < endNs && group.isOpen() && !done.getAsBoolean()) {
+      sleep(Math.min(POLL_INTERVAL_NS, endNs - nowNs()));
+    }
+  }
+
+  @Override
+  public void run(long ns, double byteShare) throws IOException, InterruptedException {
+    long maxBytes = warmUpLimit.times(byteShare).loggedBytes();
+    start(load, ns);
+    await(ns, () -> target.loggedBytes() - loggedAtStart >= maxBytes);
+    stop(load);
+  }
+
+  @Override
+  public boolean hasWritten(double byteShare) {
+    return warmUpLimit.times(byteShare).isReached(target.loggedBytes() - loggedAtStart, () -> device.deviceBytes().orElse(0) - onDeviceAtStart);
+  }
+
+  @Override
+  public long commits() {
+    return commits.get();
+  }
+
+  @Override
+  public CompilerTime compilerTime() throws InterruptedException {
+    return target.compilerTime().orElseGet(CompilerTime::ofThisJvm);
+  }
+
+  @Override
+  public void awaitCompiler(long deadlineNs) throws InterruptedException {
+    CompilerTime before = compilerTime();
+    boolean busy = true;
+    while (busy && nowNs() < deadlineNs) {
+      sleep(COMPILER_POLL_NS);
+      CompilerTime now = compilerTime();
+      CompilerTime used = now.since(before);
+      busy = used.runningNs() + used.waitingNs() > COMPILER_POLL_NS / 4;
+      before = now;
+    }
+  }
+
+  @Override
+  public long nowNs() {
+    return System.nanoTime();
+  }
+
+  @Override
+  public void sleep(long ns) throws InterruptedException {
+    TimeUnit.NANOSECONDS.sleep(ns);
+  }
+
+  @Override
+  public void close() throws IOException {
+    group.setOpen(false);
+    watchdog.watch("close");
+    try (target; Load _ = load) {
+      // closes both, even if one fails
+    } finally {
+      watchdog.rest();
+    }
+  }
+}

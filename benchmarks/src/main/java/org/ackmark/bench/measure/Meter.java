@@ -1,0 +1,172 @@
+package org.ackmark.bench.measure;
+
+import org.ackmark.wal.WalCounters;
+import java.util.OptionalLong;
+import org.ackmark.bench.replicas.Outage;
+import java.util.Optional;
+import org.ackmark.bench.machine.MeasuredDirectory;
+import org.ackmark.bench.machine.CompilerTime;
+import java.nio.file.Path;
+import org.ackmark.bench.subject.MeasuredLog;
+import java.lang.management.ManagementFactory;
+import org.ackmark.bench.replicas.Forecast;
+import org.ackmark.bench.machine.LostCpu;
+import java.io.IOException;
+import org.ackmark.bench.machine.KernelFiles;
+import org.ackmark.bench.replicas.Protocol;
+import org.ackmark.bench.machine.UsageCounter;
+import com.sun.management.ThreadMXBean;
+/**
+ * Counts what the writers, the log, the kernel and the JIT compiler do in one iteration after
+ * another. The writers may rest any number of times within an iteration: time, commits and the
+ * kernel's counts advance only while they work. They must be at rest during each call. For one
+ * thread at a time.
+ */
+final class Meter {
+  private static final ThreadMXBean THREADS = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
+
+  private final Target target;
+  private final WriterGroup group;
+  private final MeasuredLog log;
+  private final MeasuredDirectory directory;
+  private final UsageMeter usage;
+  private final LostCpu lostCpu = new LostCpu(KernelFiles.live());
+  private Iteration iteration; // null between iterations
+
+  Meter(Target target, WriterGroup group) {
+    this.target = target;
+    this.group = group;
+    this.log = target.assignment().log();
+    this.directory = MeasuredDirectory.of(Path.of(log.directory()));
+    this.usage = UsageMeter.of(target.assignment());
+  }
+
+  /** Begins an iteration; {@code fault} says whether a replica is slowed or stopped in it. */
+  void begin(ByteLimit limit, long durationNs, boolean fault) {
+    Iteration next = new Iteration();
+    boolean client = log.replication() != null && log.replication().protocol() == Protocol.ETCD;
+    next.fault = fault;
+    next.series = new TimeSeries(group, log.runDirectory() != null, durationNs, fault);
+    next.watch = new IterationWatch(target, group, usage, limit, next.series);
+    next.client = client ? ClientShare.fromNow(UsageCounter.of(directory).withoutDevice()) : null;
+    next.cpuBefore = lostCpu.read();
+    next.throttledBeforeNs = lostCpu.withheldNs();
+    next.countersBefore = target.counters();
+    next.requestsBefore = target.requests();
+    next.wireBytesBefore = target.wireBytes();
+    iteration = next;
+  }
+
+  /** Starts counting. Returns false if the iteration has reached its limit on bytes. */
+  boolean resume() throws InterruptedException {
+    Iteration now = iteration;
+    if (isFull()) {
+      return false;
+    }
+    group.writers().forEach(Writer::begin);
+    now.flushesBefore = flushes();
+    usage.resume();
+    now.compilerBefore = compilerTime();
+    now.watch.resume();
+    now.allocatedBytes -= THREADS.getTotalThreadAllocatedBytes();
+    now.working = true;
+    return true;
+  }
+
+  /**
+   * Adds up the work since {@link #resume}.
+   *
+   * @param syncedAtNs when the last record reached the device, if the time until then counts
+   */
+  void pause(OptionalLong syncedAtNs) throws InterruptedException {
+    Iteration now = iteration;
+    if (!now.working) {
+      return;
+    }
+    now.working = false;
+    now.allocatedBytes += THREADS.getTotalThreadAllocatedBytes();
+    Optional<CompilerTime> compiler = compilerTime();
+    usage.pause();
+    now.compiler = now.compiler.flatMap(sum -> compiler.flatMap(after -> now.compilerBefore.map(after::since)).map(sum::plus));
+    WorkInterval work = WorkInterval.of(group.writers(), System.nanoTime());
+    now.work = now.work.plus(syncedAtNs.isPresent() ? work.until(syncedAtNs.getAsLong()) : work);
+    OptionalLong flushes = flushes();
+    now.flushes =
+        flushes.isPresent() && now.flushesBefore.isPresent() && now.flushes.isPresent()
+            ? OptionalLong.of(now.flushes.getAsLong() + flushes.getAsLong() - now.flushesBefore.getAsLong())
+            : OptionalLong.empty();
+  }
+
+  WorkInterval work() {
+    return iteration.work;
+  }
+
+  boolean isFull() {
+    return iteration.watch.sawEnd();
+  }
+
+  /** Ends the iteration. Call it before closing the log, whose last sync must not count. */
+  Sample finish(Warmth warmUp, Forecast forecast, Outage outage) throws IOException {
+    Iteration ended = iteration;
+    iteration = null;
+    long allocatedByWatch = ended.watch.stop();
+    WalCounters after = target.counters();
+    Double lostCpuPercent = lostCpu.percentSince(ended.cpuBefore);
+    long throttledNs = lostCpu.withheldNs() - ended.throttledBeforeNs;
+    Double compilerCores = ended.compiler.map(used -> (double) used.runningNs() / Math.max(1, ended.work.activeNs())).orElse(null);
+    return new Sample(
+        ended.work,
+        after == null || ended.countersBefore == null ? null : after.since(ended.countersBefore),
+        target.requests() - ended.requestsBefore,
+        target.wireBytes() - ended.wireBytesBefore,
+        ended.flushes,
+        usage.finish(),
+        Math.max(0, ended.allocatedBytes - allocatedByWatch),
+        ended.watch.sawEnd(),
+        ended.series.finish(),
+        ended.series.perSecond(),
+        new Warmth(compilerCores, warmUp.warmUpNs(), warmUp.warmUpCommits(), warmUp.cutShort()),
+        lostCpuPercent,
+        throttledNs,
+        forecast,
+        outage,
+        ended.client == null ? null : ended.client.percent());
+  }
+
+  /** Ends an iteration that has failed, if there is one. */
+  void abandon() {
+    if (iteration != null) {
+      iteration.watch.stop();
+    }
+  }
+
+  /** The log counts the syncs of all hosts, and the kernel only the flushes of this one. */
+  private OptionalLong flushes() {
+    return log.hosts() == null ? directory.syncFlushes() : OptionalLong.empty();
+  }
+
+  /** A replica that restarts compiles its code again, which is part of the fault. */
+  private Optional<CompilerTime> compilerTime() throws InterruptedException {
+    return iteration.fault ? Optional.of(CompilerTime.ofThisJvm()) : target.compilerTime();
+  }
+
+  /** The counts at the start of an iteration or at its last resume, and the sums since then. */
+  private static final class Iteration {
+    boolean fault;
+    boolean working;
+    TimeSeries series;
+    IterationWatch watch;
+    ClientShare client; // null unless this process is only a client
+    Optional<LostCpu.Reading> cpuBefore;
+    long throttledBeforeNs;
+    WalCounters countersBefore; // null if a replica did not report them
+    long requestsBefore;
+    long wireBytesBefore;
+    OptionalLong flushesBefore;
+    Optional<CompilerTime> compilerBefore;
+    long allocatedBytes;
+    OptionalLong flushes = OptionalLong.of(0);
+    Optional<CompilerTime> compiler = Optional.of(CompilerTime.NONE);
+    WorkInterval work = WorkInterval.NONE;
+  }
+}

@@ -1,0 +1,29 @@
+package org.ackmark.bench.measure;
+
+import org.ackmark.wal.store.Bytes;
+import org.ackmark.bench.machine.RandomBytes;
+import java.nio.ByteBuffer;
+import org.ackmark.bench.subject.Handicap;
+/** The records, or the values for a store, that one writer sends. Not thread-safe. */
+public final class Records {
+  private final RandomBytes random;
+  private final ByteBuffer repeated; // null unless the rules are compatible
+  private final Bytes repeatedValue;
+
+  /** Creates records of one size: each different, or one that is repeated. */
+  public Records(int sizeBytes, boolean repeats) {
+    this.random = new RandomBytes(sizeBytes);
+    this.repeated = repeats ? random.next() : null;
+    this.repeatedValue = repeats ? Bytes.of(repeated.duplicate()) : null;
+  }
+
+  /** Returns a buffer that holds the next record until the next call. */
+  public ByteBuffer next() {
+    return Handicap.GIVEN.carried(repeated == null ? random.next() : repeated);
+  }
+
+  /** Returns a new value, as a program would allocate one for each put. */
+  Bytes nextValue() {
+    return Handicap.GIVEN.carried(repeated == null ? Bytes.of(random.next()) : repeatedValue);
+  }
+}

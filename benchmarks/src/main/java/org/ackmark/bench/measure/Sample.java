@@ -1,0 +1,48 @@
+package org.ackmark.bench.measure;
+
+import org.ackmark.results.latency.LatencyInterval;
+import org.ackmark.bench.machine.Usage;
+import org.ackmark.wal.WalCounters;
+import org.ackmark.results.latency.Timing;
+import org.ackmark.bench.replicas.Forecast;
+import org.ackmark.results.latency.LatencyHistogram;
+import java.util.OptionalLong;
+import java.util.List;
+import org.ackmark.bench.replicas.Outage;
+/**
+ * The results of an iteration.
+ *
+ * @param counters counts of the log; null if a replica did not report them
+ * @param requests number of requests to replicas; 0 if not counted
+ * @param wireBytes bytes between the replicas; 0 if not counted
+ * @param perSecond the rate of each whole second
+ * @param lostCpuPercent share of the requested processor time that other processes used; null if
+ *     not known
+ * @param throttledNs processor time that a quota withheld
+ * @param forecast the prediction for a commit; null if there is none
+ * @param outage the fault of a replica; null if there was none
+ * @param clientCpuPercent share of the processor time that a mere client took; null for others
+ */
+public record Sample(
+    WorkInterval work,
+    WalCounters counters,
+    long requests,
+    long wireBytes,
+    OptionalLong deviceFlushes,
+    Usage usage,
+    long allocatedBytes,
+    boolean endedAtBytes,
+    List<LatencyInterval> intervals,
+List<Double> perSecond,
+Warmth warmth,
+    Double lostCpuPercent,
+    long throttledNs,
+    Forecast forecast,
+    Outage outage,
+    Double clientCpuPercent) {
+
+  /** Returns the times of all intervals. */
+  public LatencyHistogram times(Timing timing) {
+    return LatencyInterval.merged(intervals, timing);
+  }
+}

@@ -1,0 +1,84 @@
+package org.ackmark.bench.measure;
+
+import org.ackmark.wal.WalOptions;
+import java.util.regex.Matcher;
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Files;
+import org.ackmark.bench.replicas.Placement;
+import java.util.Optional;
+import org.ackmark.bench.machine.KernelFiles;
+import java.util.regex.Pattern;
+import java.nio.file.Path;
+import org.ackmark.bench.subject.MeasuredLog;
+import java.nio.file.LinkOption;
+import org.ackmark.bench.process.Folders;
+/**
+ * A small log of the measured kind in shared memory, on which its code is warmed up. It runs the
+ * same classes and system calls as on the disk, but its syncs take no time and wear nothing.
+ */
+record ScratchLog(Assignment assignment) implements AutoCloseable {
+  private static final Path SHARED_MEMORY = Path.of("/dev/shm");
+  private static final String PREFIX = "ackmark-warm-up-";
+  private static final long SEGMENT_BYTES = 4L << 20;
+  private static final int SPARE_SEGMENTS = 8;
+  private static final int MAX_RECORD_BYTES = 1024;
+  private static final int MAX_KEYS = 10_000;
+  private static final long MAX_GROUP_DELAY_NS = 20_000;
+
+  /** A container has 64 MiB unless it asks for more. */
+  private static final long CLEANED_NEED_BYTES = 60L << 20;
+
+  /** A log that is not cleaned is replaced by a new one at this size. */
+  static final long GROWING_BYTES = 128L << 20;
+
+  /**
+   * Creates a directory for a log like the given one; empty if memory is short, or if its replicas
+   * are processes, which keep their directories.
+   */
+  static Optional<ScratchLog> like(Assignment real, boolean cleaned) throws IOException {
+    MeasuredLog log = real.log();
+    int replicas = log.spec().replicas();
+    long neededBytes = replicas * (cleaned ? CLEANED_NEED_BYTES : 4 * GROWING_BYTES);
+    boolean here = log.replication() == null || (log.replication().placement() == Placement.ONE_PROCESS && !log.replication().onEngine());
+    if (!here || !Files.isWritable(SHARED_MEMORY) || SHARED_MEMORY.toFile().getUsableSpace() < neededBytes || Runtime.getRuntime().maxMemory() < neededBytes) {
+      return Optional.empty();
+    }
+    removeLeftovers();
+    Path directory = Files.createTempDirectory(SHARED_MEMORY, PREFIX + ProcessHandle.current().pid() + "-");
+    MeasuredLog small = new MeasuredLog(small(log.options()), log.foreignLog(), directory.toString(), Math.min(log.recordBytes(), MAX_RECORD_BYTES), log.replication(), null, null, null);
+    long bytes = cleaned ? Long.MAX_VALUE : replicas * GROWING_BYTES;
+    return Optional.of(new ScratchLog(new Assignment(real.label(), small, real.writers(), 0, Math.min(real.keys(), MAX_KEYS), real.getPercent(), 0, bytes, 0, null)));
+  }
+
+  private static WalOptions small(WalOptions real) {
+    return real.withSegmentBytes(Math.min(real.segmentBytes(), SEGMENT_BYTES))
+        .withPreallocation(real.preallocation(), SPARE_SEGMENTS)
+        .withGroup(real.groupCapBytes(), Math.min(real.groupDelayNs(), MAX_GROUP_DELAY_NS), Math.min(real.groupSiblings(), 1));
+  }
+
+  /** Deletes the scratch logs of this user's JVMs that were killed. */
+  static void removeLeftovers() throws IOException {
+    for (String name : KernelFiles.names(SHARED_MEMORY)) {
+      Matcher owner = Pattern.compile(PREFIX + "([0-9]{1,10})-[0-9]+").matcher(name);
+      if (owner.matches() && ProcessHandle.of(Long.parseLong(owner.group(1))).isEmpty()) {
+        removeIfOwn(SHARED_MEMORY.resolve(name));
+      }
+    }
+  }
+
+  private static void removeIfOwn(Path directory) throws IOException {
+    try {
+      if (Files.getOwner(directory, LinkOption.NOFOLLOW_LINKS).equals(Files.getOwner(Path.of("/proc/self")))) {
+        Folders.delete(directory);
+      }
+    } catch (NoSuchFileException e) {
+      // another JVM is removing it
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    Folders.delete(Path.of(assignment.log().directory()));
+  }
+}

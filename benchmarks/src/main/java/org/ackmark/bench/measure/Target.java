@@ -1,0 +1,124 @@
+package org.ackmark.bench.measure;
+
+import org.ackmark.bench.subject.OpenedLog;
+import org.ackmark.wal.WalCounters;
+import org.ackmark.wal.Wal;
+import java.util.OptionalLong;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import org.ackmark.bench.subject.LogSpec;
+import java.util.Optional;
+import java.nio.ByteBuffer;
+import org.ackmark.bench.machine.CompilerTime;
+/** The open log or store that a load works on. Any thread may append; one thread does the rest. */
+public final class Target implements AutoCloseable {
+  private final Assignment assignment;
+  private final LogSpec spec;
+  private final OpenedLog opened;
+  private final Wal log; // null under a store
+  private final boolean foreign;
+  private final Cleaner cleaner; // null if the log is not cleaned
+  private boolean replicaIsSilent;
+
+  Target(Assignment assignment, OpenedLog opened, boolean cleans, WriterGroup group) {
+    this.assignment = assignment;
+    this.spec = assignment.log().spec();
+    this.opened = opened;
+    this.log = opened.log();
+    this.foreign = spec.provider().isPresent();
+    this.cleaner = cleans && log != null && spec.fileMethod().isPresent() ? new Cleaner(log, spec, assignment.log().recordBytes(), group) : null;
+  }
+
+  /** Returns a target for a log that the caller has opened, and that is never cleaned. */
+  public static Target of(Assignment assignment, Wal log) {
+    return new Target(assignment, new OpenedLog(log, null, null, log::counters), false, null);
+  }
+
+  /** Appends a record, and returns its LSN. Blocks while the log has no room for it. */
+  public long append(ByteBuffer record) throws IOException {
+    // Another project's log may keep the buffer, or expect the record at its start.
+    long lsn = log.append(foreign ? record.slice() : record);
+    if (cleaner != null) {
+      cleaner.admit(lsn);
+    }
+    return lsn;
+  }
+
+  public Wal log() {
+    return log;
+  }
+
+  public OpenedLog opened() {
+    return opened;
+  }
+
+  Assignment assignment() {
+    return assignment;
+  }
+
+  LogSpec spec() {
+    return spec;
+  }
+
+  /** Returns whether several threads may report acknowledgements at the same time. */
+  boolean acknowledgesConcurrently() {
+    return foreign;
+  }
+
+  /** See {@link Cleaner#awaitSynced}. */
+  OptionalLong awaitSynced() throws IOException, InterruptedException {
+    return cleaner == null ? OptionalLong.empty() : cleaner.awaitSynced();
+  }
+
+  /** Returns at once roughly how many bytes were logged. A foreign log counts only its records. */
+  long loggedBytes() {
+    int recordBytes = assignment.log().recordBytes();
+    if (opened.replicas() != null) {
+      return opened.replicas().roughlyWrittenBytes(recordBytes);
+    }
+    WalCounters counted = opened.counters().get();
+    return foreign ? counted.appends() * recordBytes : counted.writtenBytes();
+  }
+
+  /**
+   * Returns the exact counts; null if a replica does not report. The measurement is still valid if
+   * enough others acknowledge.
+   */
+  WalCounters counters() {
+    try {
+      return opened.counters().get();
+    } catch (UncheckedIOException e) {
+      assignment.leaveRemark(e.getMessage() + "; syncs are not counted");
+      return null;
+    }
+  }
+
+  /** Returns the time of the JIT compilers in all JVMs; empty once a replica has not reported. */
+  Optional<CompilerTime> compilerTime() throws InterruptedException {
+    CompilerTime own = CompilerTime.ofThisJvm();
+    if (opened.replicas() == null) {
+      return Optional.of(own);
+    }
+    try {
+      return replicaIsSilent ? Optional.empty() : Optional.of(own.plus(opened.replicas().compilerTime()));
+    } catch (IOException e) {
+      replicaIsSilent = true; // each further request would wait for its timeout
+      return Optional.empty();
+    }
+  }
+
+  long requests() {
+    return opened.replicas() == null ? 0 : opened.replicas().requests();
+  }
+
+  long wireBytes() {
+    return opened.replicas() == null ? 0 : opened.replicas().wireBytes();
+  }
+
+  @Override
+  public void close() throws IOException {
+    try (opened; cleaner) {
+      // closes both, even if one fails
+    }
+  }
+}

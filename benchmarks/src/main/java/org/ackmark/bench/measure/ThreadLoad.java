@@ -1,0 +1,45 @@
+package org.ackmark.bench.measure;
+
+import java.util.stream.Stream;
+import java.util.List;
+import java.util.ArrayList;
+/** A load of threads, each of which repeats a blocking operation, and performs at least one. */
+final class ThreadLoad implements Load {
+  private final Thread.Builder builder;
+  private final WriterOperation work;
+  private final WriterGroup group;
+  private final List<Writer> writers;
+  private final List<Thread> threads = new ArrayList<>();
+
+  ThreadLoad(Thread.Builder builder, WriterOperation work, WriterGroup group, int threadCount) {
+    this.builder = builder.name("ackmark-caller");
+    this.work = work;
+    this.group = group;
+    this.writers = Stream.generate(group::add).limit(threadCount).toList();
+  }
+
+  @Override
+  public void start(long durationNs) {
+    for (Writer writer : writers) {
+      threads.add(builder.start(() -> run(writer)));
+    }
+  }
+
+  private void run(Writer writer) {
+    try {
+      do {
+        work.once(writer);
+      } while (group.isOpen());
+    } catch (Exception | Error e) {
+      group.fail(e);
+    }
+  }
+
+  @Override
+  public void drain() throws InterruptedException {
+    for (Thread thread : threads) {
+      thread.join();
+    }
+    threads.clear();
+  }
+}

@@ -1,0 +1,165 @@
+package org.ackmark.bench.measure;
+
+import org.ackmark.bench.subject.OpenedLog;
+import org.ackmark.bench.replicas.Outage;
+import java.nio.file.Path;
+import org.ackmark.bench.subject.MeasuredLog;
+import org.ackmark.bench.replicas.Forecast;
+import java.io.IOException;
+import org.ackmark.bench.replicas.Replicas;
+/**
+ * One log under one load, from opening to closing; every command measures with it. An iteration
+ * lasts from {@link #begin} to {@link #finish}, and counts only the time between each {@link
+ * #resume} and its {@link #pause}. If the log gets stuck, a {@link Watchdog} ends the JVM. For one
+ * thread at a time.
+ */
+public final class Trial implements AutoCloseable {
+  /** A window is extended by at most this time, which gives a p99 for syncs of up to 30 ms. */
+  public static final long MAX_EXTENSION_NS = 30_000_000_000L;
+
+  private static final long MAX_COMPILER_WAIT_NS = 2_000_000_000;
+  private static final int MAX_PROBED_BYTES = 1 << 20;
+
+  private final Assignment assignment;
+  private final TrialRules rules;
+  private final Watchdog watchdog;
+  private final Warmer warmer;
+  private final LoadedLog log;
+  private final Replicas replicas; // null for a single log
+  private final Meter meter;
+  private final BackgroundWriter backgroundWriter; // null for none
+  private boolean warmingUp;
+  private Warmth warmth;
+  private Outage outage; // of this iteration; null if no fault is planned
+  private Forecast forecast; // null where there is none
+
+  /** Opens a log or a store. A trial may also call it for a small log in another directory. */
+  public interface Opener {
+    OpenedLog open(MeasuredLog log) throws IOException, InterruptedException;
+  }
+
+  private Trial(Assignment assignment, TrialRules rules, Watchdog watchdog, Warmer warmer) throws IOException, InterruptedException {
+    this.assignment = assignment;
+    this.rules = rules;
+    this.watchdog = watchdog;
+    this.warmer = warmer;
+    this.log = warmer.open();
+    this.replicas = log.target().opened().replicas();
+    this.meter = new Meter(log.target(), log.group());
+    this.backgroundWriter =
+        assignment.backgroundBytesPerSecond() == 0
+            ? null
+            : new BackgroundWriter(Path.of(assignment.log().directory(), "background"), assignment.backgroundBytesPerSecond(), log.group()::isOpen);
+  }
+
+  /**
+   * Opens the log, and blocks while it warms up. The caller then runs the warm-up's {@link
+   * WarmUp#lastIterationNs last iteration} in the same way as its windows.
+   */
+  public static Trial open(Assignment assignment, TrialRules rules, Opener opener, Load.Kind kind) throws IOException, InterruptedException {
+    Watchdog watchdog = new Watchdog(assignment.log(), rules.stuckAfterNs());
+    try {
+      return new Trial(assignment, rules, watchdog, new Warmer(assignment, rules, opener, kind, watchdog));
+    } catch (IOException | InterruptedException | RuntimeException | Error e) {
+      watchdog.close();
+      throw e;
+    }
+  }
+
+  public Target target() {
+    return log.target();
+  }
+
+  public WriterGroup group() {
+    return log.group();
+  }
+
+  /** Returns the load with which the log was warmed up. */
+  public Load load() {
+    return log.load();
+  }
+
+  /** Runs a whole iteration of a load on this log, and blocks meanwhile. */
+  public Sample measure(Load load, long durationNs, boolean warmUp) throws IOException, InterruptedException {
+    begin(durationNs, warmUp);
+    resume(load, durationNs);
+    log.await(durationNs, () -> false);
+    pause(load);
+    return finish();
+  }
+
+  /** Begins an iteration. The writers must be at rest. */
+  public void begin(long durationNs, boolean warmUp) throws InterruptedException {
+    ByteLimit limit = ByteLimit.of(assignment, target().spec(), warmUp);
+    warmingUp = warmUp;
+    warmth = warmer.warmth();
+    outage = replicas == null || warmUp ? null : replicas.outage(durationNs).orElse(null);
+    meter.begin(warmUp && !rules.compatible() ? limit.times(Warmer.LAST_BYTE_SHARE) : limit, durationNs, outage != null);
+    if (rules.warmUp().automatic() && assignment.turns() == null) {
+      log.awaitCompiler(System.nanoTime() + MAX_COMPILER_WAIT_NS); // for the meter's own code
+    }
+    if (outage != null) {
+      outage.begin();
+    }
+  }
+
+  /** Starts a load, unless the iteration has reached its limit on bytes. Does not wait for it. */
+  public void resume(Load load, long durationNs) throws IOException, InterruptedException {
+    if (meter.resume()) {
+      log.start(load, durationNs);
+    }
+  }
+
+  /** Stops a load, restores a replica that had a fault, and blocks until the writers rest. */
+  public void pause(Load load) throws IOException, InterruptedException {
+    group().setOpen(false);
+    if (outage != null) {
+      outage.end();
+    }
+    meter.pause(log.stop(load));
+  }
+
+  /** Ends the iteration. Blocks while a window with too few operations is extended. */
+  public Sample finish() throws IOException, InterruptedException {
+    if (!warmingUp && outage == null) {
+      extend();
+    }
+    Sample sample = meter.finish(warmth, forecast, outage);
+    if (warmingUp) {
+      warmer.add(sample);
+    }
+    return sample;
+  }
+
+  /** A window that could not get enough operations in time stays as it is. */
+  private void extend() throws IOException, InterruptedException {
+    long endNs = System.nanoTime() + MAX_EXTENSION_NS;
+    for (WorkInterval work = meter.work(); work.timed() < rules.minOperations() && !meter.isFull(); work = meter.work()) {
+      long neededNs = (rules.minOperations() - work.timed()) * work.activeNs() / Math.max(1, work.timed());
+      if (work.timed() == 0 || neededNs > endNs - System.nanoTime()) {
+        return;
+      }
+      resume(load(), neededNs);
+      log.await(neededNs, () -> false);
+      pause(load());
+    }
+  }
+
+  /**
+   * Lets the replicas of a log predict the time of a commit, for all bytes in flight in a single
+   * write. The writers must be at rest.
+   */
+  public void forecast() throws IOException, InterruptedException {
+    if (replicas != null && target().log() != null) {
+      long bytes = (long) assignment.log().recordBytes() * assignment.writers();
+      forecast = replicas.forecast((int) Math.min(bytes, MAX_PROBED_BYTES)).orElse(null);
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    try (watchdog; log; backgroundWriter) {
+      meter.abandon();
+    }
+  }
+}

@@ -1,0 +1,69 @@
+package org.ackmark.bench.measure;
+
+import java.util.Map;
+import org.ackmark.bench.replicas.Placement;
+import org.ackmark.bench.subject.LogSpec;
+/**
+ * How long a log runs before it is measured. {@link WarmUpRounds} applies it. Immutable.
+ *
+ * @param automatic whether it goes on until enough commits were made and the JIT compiler rests
+ * @param ns its exact length; the minimum if it is automatic
+ */
+public record WarmUp(boolean automatic, long ns) {
+  public static final WarmUp AUTO = new WarmUp(true, 0);
+  public static final WarmUp NONE = fixed(0);
+
+  /** HotSpot optimises a method after 5,000 to 15,000 calls, and some run only once for a group. */
+  static final long COMMITS = 50_000;
+
+  private static final long SECOND_NS = 1_000_000_000;
+  private static final long LAST_ITERATION_NS = 200_000_000;
+  private static final int MAX_FACTOR = 6;
+
+  public static WarmUp fixed(long ns) {
+    return new WarmUp(false, ns);
+  }
+
+  /** Returns a copy that lasts at least this long. */
+  public WarmUp atLeast(long minNs) {
+    return new WarmUp(automatic, Math.max(ns, minNs));
+  }
+
+  /**
+   * Returns how long it usually takes on two cores, for estimates.
+   *
+   * @param coldJvm whether the JVM has not run such a load before
+   */
+  public long expectedNs(LogSpec log, boolean coldJvm) {
+    return automatic ? Math.max(ns, coldJvm ? coldNs(log) : SECOND_NS) : ns;
+  }
+
+  /** Returns the time after which it ends even if the compiler still works. */
+  public long maxNs(LogSpec log, boolean coldJvm) {
+    return automatic ? ns + MAX_FACTOR * AUTO.expectedNs(log, coldJvm) : ns;
+  }
+
+  /** Each replica in its own process compiles the same code again, and Ratis brings gRPC. */
+  private static long coldNs(LogSpec log) {
+    if (log.replication().isEmpty()) {
+      return 5 * SECOND_NS;
+    }
+    if (log.name().equals(LogSpec.RATIS)) {
+      return 60 * SECOND_NS;
+    }
+    return (log.replication().get().placement() == Placement.ONE_PROCESS ? 10 : 20) * SECOND_NS;
+  }
+
+  /** Returns the length of its last part, which is metered like a window to warm that code too. */
+  public long lastIterationNs() {
+    return automatic ? LAST_ITERATION_NS : Math.min(LAST_ITERATION_NS, ns / 4);
+  }
+
+  /** Adds it to a stored plan, under a name such as {@code warmUp}. */
+  public void putInto(Map<String, Object> tree, String name) {
+    tree.put(name + "Ns", ns);
+    if (automatic) {
+      tree.put(name, "auto");
+    }
+  }
+}

@@ -1,0 +1,94 @@
+package org.ackmark.bench.measure;
+
+import org.ackmark.bench.machine.CompilerTime;
+import java.io.IOException;
+/**
+ * Runs a load in short rounds until its code is warm. The rounds matter: compiled code that has
+ * never seen the writers stop and start is discarded when they first do. The rate is no criterion,
+ * because that of a disk never settles; the cause is watched instead. For one thread.
+ */
+final class WarmUpRounds {
+  static final long ROUND_NS = 100_000_000;
+
+  /** The compiler rests if it stays below these shares of a core for this long under load. */
+  static final long REST_NS = 500_000_000;
+
+  private static final double MAX_RUNNING_CORES = 0.03;
+  private static final double MAX_WAITING_CORES = 0.10;
+
+  /** The log under a load, and the clocks; tests replace them. */
+  interface Subject {
+    /** Runs the load for this long, or until this share of the warm-up's bytes is written. */
+    void run(long ns, double byteShare) throws IOException, InterruptedException;
+
+    boolean hasWritten(double byteShare);
+
+    /** Returns the operations of this kind that the JVM has completed. */
+    long commits();
+
+    CompilerTime compilerTime() throws InterruptedException;
+
+    /** Blocks while the compiler works, but not beyond the deadline. */
+    void awaitCompiler(long deadlineNs) throws InterruptedException;
+
+    long nowNs();
+
+    void sleep(long ns) throws InterruptedException;
+  }
+
+  private record Reading(long atNs, CompilerTime compiler) {}
+
+  private final Subject subject;
+
+  WarmUpRounds(Subject subject) {
+    this.subject = subject;
+  }
+
+  /** Runs until {@code endNs}, and spreads bytes evenly. Returns whether they were enough. */
+  boolean until(long endNs, double byteShare) throws IOException, InterruptedException {
+    long startNs = subject.nowNs();
+    boolean enough = true;
+    for (long nowNs = startNs; nowNs < endNs; nowNs = subject.nowNs()) {
+      long roundEndNs = Math.min(endNs, nowNs + ROUND_NS);
+      double share = byteShare * (roundEndNs - startNs) / (endNs - startNs);
+      if (!subject.hasWritten(share)) {
+        subject.run(roundEndNs - nowNs, share);
+      }
+      enough &= !subject.hasWritten(share);
+      subject.sleep(roundEndNs - subject.nowNs());
+    }
+    return enough;
+  }
+
+  /**
+   * Runs until the JVM has made this many commits, and the compiler has then rested for {@code
+   * restNs}. Returns false if the deadline or the limit on bytes came first.
+   */
+  boolean untilWarm(long commits, long restNs, long deadlineNs, double byteShare) throws IOException, InterruptedException {
+    Reading restingSince = read();
+    while (subject.nowNs() < deadlineNs && !subject.hasWritten(byteShare)) {
+      subject.run(ROUND_NS, byteShare);
+      Reading now = read();
+      long elapsedNs = now.atNs - restingSince.atNs;
+      CompilerTime used = now.compiler.since(restingSince.compiler);
+      if (!rests(used, Math.max(elapsedNs, REST_NS))) {
+        // A load would take the processor from the compiler, and use up the bytes.
+        subject.awaitCompiler(deadlineNs);
+        restingSince = read();
+      } else if (subject.commits() < commits) {
+        restingSince = now;
+      } else if (elapsedNs >= restNs) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static boolean rests(CompilerTime used, long elapsedNs) {
+    return used.runningNs() <= MAX_RUNNING_CORES * elapsedNs && used.waitingNs() <= MAX_WAITING_CORES * elapsedNs;
+  }
+
+  private Reading read() throws InterruptedException {
+    return new Reading(subject.nowNs(), subject.compilerTime());
+  }
+}

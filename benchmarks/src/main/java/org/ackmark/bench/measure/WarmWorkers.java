@@ -1,0 +1,75 @@
+package org.ackmark.bench.measure;
+
+import java.util.LinkedHashMap;
+import java.io.IOException;
+import java.util.Objects;
+import org.ackmark.bench.subject.LogSpec;
+import java.util.HashMap;
+import org.ackmark.bench.subject.LogFiles;
+import java.util.Map;
+import java.lang.management.ManagementFactory;
+import com.sun.management.OperatingSystemMXBean;
+/**
+ * Workers that are reused, so that a log's code is compiled only once. Each single log has its own,
+ * because another variant's calls would change how that code is compiled. For one thread.
+ */
+public final class WarmWorkers implements AutoCloseable {
+  /** An idle worker takes about a quarter of this. */
+  private static final long MEMORY_PER_WORKER_BYTES = 768L << 20;
+
+  private static final int MAX_WORKERS = 32;
+
+  /** More than the compiler still needs after a trial. */
+  private static final long MAX_IDLE_CPU_NS = 500_000_000;
+
+  private final Class<?> main;
+  private final int capacity;
+  private final Map<String, Worker> workers = new LinkedHashMap<>(); // the last used one last
+  private final Map<Worker, Long> idleCpuNs = new HashMap<>();
+
+  public WarmWorkers(Class<?> main) {
+    this(main, Math.clamp(ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize() / MEMORY_PER_WORKER_BYTES, 1, MAX_WORKERS));
+  }
+
+  WarmWorkers(Class<?> main, int capacity) {
+    this.main = main;
+    this.capacity = capacity;
+  }
+
+  /**
+   * Returns the key that logs have in common if they share a worker. Replicated logs share one with
+   * its replicas' processes, which own their directories.
+   */
+  public static String key(LogSpec log) {
+    return log.replication().isPresent()
+        ? new LogFiles(log).folderName()
+        : log.options().map(options -> options.variant().label()).orElse(log.name());
+  }
+
+  /**
+   * Returns the worker for a log. Ends the least recently used one if memory is short, and those
+   * in which a closed log has left busy threads.
+   */
+  public Worker of(LogSpec log) throws IOException {
+    Worker worker = Objects.requireNonNullElseGet(workers.remove(key(log)), () -> Worker.of(main));
+    idleCpuNs.remove(worker);
+    long excess = workers.values().stream().filter(Worker::running).count() + 1 - capacity;
+    for (Worker idle : workers.values()) {
+      long cpuNs = idle.cpuNs();
+      Long beforeNs = idleCpuNs.put(idle, cpuNs);
+      if (idle.running() && (excess-- > 0 || (beforeNs != null && cpuNs - beforeNs > MAX_IDLE_CPU_NS))) {
+        idle.close();
+      }
+    }
+    workers.put(key(log), worker);
+    return worker;
+  }
+
+  /** Ends all JVMs. Later trials get fresh ones. */
+  @Override
+  public void close() throws IOException {
+    for (Worker worker : workers.values()) {
+      worker.close();
+    }
+  }
+}

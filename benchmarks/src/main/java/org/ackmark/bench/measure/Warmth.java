@@ -1,0 +1,59 @@
+package org.ackmark.bench.measure;
+
+import org.ackmark.results.Cost;
+import java.util.Optional;
+import org.ackmark.results.Quantities;
+import org.ackmark.results.ObservationBuilder;
+import org.ackmark.results.Limit;
+/**
+ * The evidence that a window measured compiled code. Immutable.
+ *
+ * @param compilerCores cores that the JIT compilers of all JVMs used in the window; null if a
+ *     replica did not report
+ * @param warmUpNs length of the warm-up
+ * @param warmUpCommits operations of this kind that the JVM had completed before the window
+ * @param cutShort whether the limit on bytes made the warm-up idle or end early
+ */
+public record Warmth(Double compilerCores, long warmUpNs, long warmUpCommits, boolean cutShort) {
+  /** Above this share of a core, a result counts as one of the compiler. */
+  public static final double MAX_COMPILER_CORES = 0.05;
+
+  /** A log that uses less waits for its device nearly all the time, however slow its code is. */
+  private static final double MIN_BUSY_CORES = 0.25;
+
+  /** HotSpot's Tier4CompileThreshold. */
+  private static final long MIN_COMMITS = 15_000;
+
+  /** Stores the evidence as metrics of an observation. */
+  public void addTo(ObservationBuilder observation) {
+    if (compilerCores != null) {
+      observation.metric("compilerCores", compilerCores);
+    }
+    observation
+        .metric("warmUpNs", (double) warmUpNs)
+        .metric("warmUpCommits", (double) warmUpCommits)
+        .metric("warmUpCutShort", cutShort ? 1 : 0);
+  }
+
+  /** Returns why a window with this cost did not measure compiled code; empty if it did. */
+  public Optional<String> doubt(Cost cost) {
+    if (compilerCores == null) {
+      return Optional.of("a replica did not report whether its JIT compiler worked");
+    }
+    if (compilerCores > MAX_COMPILER_CORES) {
+      return Optional.of("the JIT compiler used %s of a core in the window".formatted(Quantities.percent(100 * compilerCores)));
+    }
+    boolean busy =  cost.cpuNsPerCommit() != null && cost.cpuNsPerCommit() * cost.commitsPerSecond() / 1e9 >= MIN_BUSY_CORES;
+    return busy && warmUpCommits < MIN_COMMITS
+        ? Optional.of("the warm-up had only %s, too few for the JIT compiler".formatted(Quantities.count(warmUpCommits, "commit")))
+        : Optional.empty();
+  }
+
+  /** Returns the compiler as the limit, if there is a {@link #doubt} that points to it. */
+  public Optional<Limit> limit(Cost cost) {
+    String advice = cutShort ? "Raise observation.warmUpBytes, which cut the warm-up short." : "Warm up for longer.";
+    return doubt(cost)
+        .filter(_ -> compilerCores != null)
+        .map(why -> new Limit(Limit.Cause.COMPILER, "The code was not warm: " + why + ".", advice));
+  }
+}

@@ -1,0 +1,127 @@
+package org.ackmark.bench.measure;
+
+import java.util.function.LongSupplier;
+import org.ackmark.bench.process.HelperThread;
+import java.util.concurrent.locks.LockSupport;
+import java.io.IOException;
+import java.nio.file.Files;
+import org.ackmark.results.Quantities;
+import java.util.Optional;
+import org.ackmark.bench.machine.KernelFiles;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import org.ackmark.bench.subject.MeasuredLog;
+import com.sun.management.HotSpotDiagnosticMXBean;
+/**
+ * Ends this JVM if its log is stuck, because a stuck thread can't be ended in any other way. It
+ * first saves a dump of all threads, and a sentence for the process that records the trial. A slow
+ * log is not stuck: only a time without any progress counts. Thread-safe.
+ */
+public final class Watchdog implements AutoCloseable {
+  private static final String TIMEOUT_PROPERTY = "ackmark.stuckAfterMs";
+  private static final long TIMEOUT_MS = 60_000;
+  private static final int POLLS = 20;
+  private static final int EXIT_CODE = 5;
+
+  private final MeasuredLog log;
+  private final long pollNs;
+  private final HelperThread thread;
+  private volatile Step step; // null while nothing is expected of the log
+
+  private record Step(String name, LongSupplier progress, long startNs) {}
+
+  Watchdog(MeasuredLog log, long timeoutNs) {
+    this.log = log;
+    // Replicas have timeouts of their own, whose messages say more.
+    this.pollNs = (log.replication() == null ? 1 : 3) * timeoutNs / POLLS;
+    this.thread = new HelperThread("ackmark-watchdog", this::work).start();
+  }
+
+  /** Returns the time without progress after which a log counts as stuck. */
+  public static long timeoutNs() {
+    return TimeUnit.MILLISECONDS.toNanos(Long.getLong(TIMEOUT_PROPERTY, TIMEOUT_MS));
+  }
+
+  /** Returns why a watchdog ended the JVM that measured this log; empty if none did. */
+  public static Optional<String> verdict(MeasuredLog log) throws IOException {
+    Path file = verdictFile(log);
+    return Files.exists(file) ? Optional.of(Files.readString(file)) : Optional.empty();
+  }
+
+  /** Watches a step whose progress shows as a change of a number. */
+  void watch(String name, LongSupplier progress) {
+    step = new Step(name, progress, System.nanoTime());
+  }
+
+  /** Watches a step that may write files for a long time, such as opening a log. */
+  void watch(String name) {
+    watch(name, Watchdog::writtenMebibytes);
+  }
+
+  void rest() {
+    step = null;
+  }
+
+  private static long writtenMebibytes() {
+    String field = "write_bytes:";
+    return KernelFiles.lines(Path.of("/proc/self/io")).stream()
+        .filter(line -> line.startsWith(field))
+        .mapToLong(line -> Long.parseLong(line.substring(field.length()).strip()) >> 20)
+        .sum();
+  }
+
+  /** Counts polls, not time, so that a machine that was suspended is not taken for a stuck log. */
+  private void work(HelperThread self) {
+    Step last = null;
+    long lastProgress = 0;
+    int idlePolls = 0;
+    while (!self.stopped()) {
+      LockSupport.parkNanos(pollNs);
+      Step now = step;
+      long progress = now == null ? 0 : now.progress.getAsLong();
+      idlePolls = now != null && now.equals(last) && progress == lastProgress ? idlePolls + 1 : 0;
+      if (idlePolls == POLLS) {
+        halt(now.name);
+      }
+      last = now;
+      lastProgress = progress;
+    }
+  }
+
+  private void halt(String name) {
+    try {
+      String verdict = "the log was stuck in %s for %s; %s".formatted(name, Quantities.exactTime(POLLS * pollNs), dumpThreads());
+      System.err.println("ackmark: " + verdict);
+      Files.writeString(verdictFile(log), verdict);
+    } catch (IOException e) {
+      System.err.println("ackmark: " + e.getMessage());
+    } finally {
+      ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly);
+      Runtime.getRuntime().halt(EXIT_CODE);
+    }
+  }
+
+  /** Writes the stacks of all threads, virtual ones too, and says where they are. */
+  private String dumpThreads() {
+    boolean recorded = log.runDirectory() != null;
+    try {
+      Path file = recorded ? Path.of(log.runDirectory(), log.histogram() + ".threads.txt") : Files.createTempFile("ackmark-", ".threads.txt");
+      Files.deleteIfExists(file);
+      ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class)
+          .dumpThreads(file.toAbsolutePath().toString(), HotSpotDiagnosticMXBean.ThreadDumpFormat.TEXT_PLAIN);
+      return "see the thread dump " + (recorded ? file.getFileName() : file);
+    } catch (IOException e) {
+      return "no thread dump could be saved: " + e.getMessage();
+    }
+  }
+
+  private static Path verdictFile(MeasuredLog log) {
+    return Path.of(log.directory(), "stuck.txt");
+  }
+
+  @Override
+  public void close() {
+    thread.stop();
+  }
+}

@@ -1,0 +1,150 @@
+package org.ackmark.bench.measure;
+
+import org.ackmark.bench.replicas.KeptNodes;
+import java.util.ArrayList;
+import java.io.BufferedReader;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.ackmark.bench.process.JavaCommand;
+import java.nio.file.Path;
+import java.lang.management.ManagementFactory;
+import java.util.concurrent.FutureTask;
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.util.concurrent.TimeoutException;
+import java.time.Duration;
+import org.ackmark.results.Quantities;
+import java.io.BufferedWriter;
+import java.util.List;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.ExecutionException;
+/**
+ * A JVM that runs trials for this one, and has its flags. A request is a line of JSON on its
+ * standard input, and the answer a line with {@code failure} and {@code result}; released builds
+ * speak the same protocol. {@link WorkerLoop} is the other end. For one thread.
+ */
+public final class Worker implements AutoCloseable {
+  private static final JsonMapper JSON = new JsonMapper();
+  private static final String ANSWER_START = "{\"failure\":";
+
+  /** Time for opening and closing the log on a slow machine; the watchdog reports long before. */
+  private static final long SPARE_NS = TimeUnit.MINUTES.toNanos(10);
+
+  private static final long EXIT_TIMEOUT_S = 10;
+
+  private final List<String> command;
+  private Process process; // null before the first request, and after it ended
+  private Path errors; // file with its standard error
+
+  /** The result of a request, or else why there is none. */
+  public record Answer(String failure, JsonNode result) {}
+
+  /** Creates a worker. Its JVM starts with the first request. */
+  public Worker(String classPath, Class<?> main) {
+    List<String> flags = new ArrayList<>(JavaCommand.inherited());
+    // The collection between two trials must not shrink the heap below that of a fresh JVM.
+    flags.addFirst("-Xms" + ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getInit());
+    this.command = JavaCommand.of(classPath, flags, main.getName(), List.of());
+  }
+
+  /** Returns a worker of this build. */
+  public static Worker of(Class<?> main) {
+    return new Worker(System.getProperty("java.class.path"), main);
+  }
+
+  /** Returns whether its JVM has started, and has not been ended since. */
+  public boolean running() {
+    return process != null;
+  }
+
+  /**
+   * Sends a request, and blocks until it is answered. After a failure or an interrupt the JVM is
+   * ended, because the log may have left threads, locks or dead replicas.
+   *
+   * @param plannedNs the longest time that the trial's warm-up and window may take
+   */
+  public Answer call(Record request, long plannedNs) throws IOException, InterruptedException {
+    return callWithin(request, plannedNs + SPARE_NS);
+  }
+
+  Answer callWithin(Record request, long timeoutNs) throws IOException, InterruptedException {
+    Answer answer = null;
+    try {
+      answer = exchange(request, timeoutNs);
+      return answer;
+    } catch (IOException | ExecutionException e) {
+      return new Answer("can't communicate with the measuring JVM: " + e.getMessage(), null);
+    } catch (TimeoutException e) {
+      return new Answer("its JVM had not answered after " + Quantities.duration(timeoutNs) + ", and was stopped", null);
+    } finally {
+      if (answer == null || answer.failure != null) {
+        close();
+      }
+    }
+  }
+
+  private Answer exchange(Record request, long timeoutNs) throws IOException, InterruptedException, ExecutionException, TimeoutException {
+    start();
+    BufferedWriter requests = process.outputWriter(StandardCharsets.UTF_8);
+    requests.write(JSON.writeValueAsString(request));
+    requests.newLine();
+    requests.flush();
+    BufferedReader answers = process.inputReader(StandardCharsets.UTF_8);
+    // Native code and the JVM itself may print other lines.
+    FutureTask<Optional<String>> line = new FutureTask<>(() -> answers.lines().filter(it -> it.startsWith(ANSWER_START)).findFirst());
+    Thread.ofPlatform().daemon().name("ackmark-answer").start(line);
+    Optional<String> answer = line.get(timeoutNs, TimeUnit.NANOSECONDS);
+    return answer.isPresent() ? JSON.readValue(answer.get(), Answer.class) : new Answer(howItEnded(), null);
+  }
+
+  private void start() throws IOException {
+    if (process != null && !process.isAlive()) { // for example killed for its memory while it idled
+      close();
+    }
+    if (process == null) {
+      errors = Files.createTempFile("ackmark-worker-", ".txt");
+      try {
+        process = new ProcessBuilder(command).redirectError(errors.toFile()).start();
+      } catch (IOException e) {
+        Files.delete(errors);
+        throw e;
+      }
+    }
+  }
+
+  private String howItEnded() throws IOException, InterruptedException {
+    if (!process.waitFor(EXIT_TIMEOUT_S, TimeUnit.SECONDS)) {
+      return "its JVM closed its output and left no result";
+    }
+    int code = process.exitValue();
+    String how = code > 128 ? "was killed by signal " + (code - 128) : "ended with code " + code;
+    try (Stream<String> lines = Files.lines(errors, StandardCharsets.ISO_8859_1)) {
+      Optional<String> last = lines.filter(line -> line.matches("(?!WARNING)\\S.*")).reduce((_, later) -> later);
+      return "its JVM " + how + " and left no result" + last.map(line -> ": " + line).orElse("");
+    }
+  }
+
+  /** Returns the processor time of its JVM so far; 0 if there is none. */
+  long cpuNs() {
+    return process == null ? 0 : process.info().totalCpuDuration().orElse(Duration.ZERO).toNanos();
+  }
+
+  /** Kills the JVM and its children, and removes what they leave. A request starts a new one. */
+  @Override
+  public void close() throws IOException {
+    if (process == null) {
+      return;
+    }
+    Process ended = process;
+    process = null;
+    ended.descendants().forEach(ProcessHandle::destroyForcibly);
+    // It has files open in the measured directory, but may hang in a call to a dead device.
+    ended.destroyForcibly().onExit().completeOnTimeout(ended, EXIT_TIMEOUT_S, TimeUnit.SECONDS).join();
+    Files.delete(errors);
+    ScratchLog.removeLeftovers();
+    KeptNodes.removeLeftovers(ended.pid());
+  }
+}

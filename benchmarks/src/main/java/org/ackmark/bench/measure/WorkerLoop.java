@@ -1,0 +1,58 @@
+package org.ackmark.bench.measure;
+
+import java.io.InputStreamReader;
+import java.io.PrintStream;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.concurrent.BlockingQueue;
+import java.io.BufferedReader;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import org.ackmark.bench.process.ForkFailure;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+/** The main loop of a {@link Worker}'s JVM. */
+public final class WorkerLoop {
+  private static final JsonMapper JSON = new JsonMapper();
+
+  private WorkerLoop() {}
+
+  /** Runs the trial of one request, and returns its result, which may be null. */
+  public interface Handler<R> {
+    Record handle(R request) throws Exception;
+  }
+
+  /**
+   * Answers one request after another. Ends the JVM and its children when standard input ends, also
+   * in the middle of a request: the parent may have been killed. All other output goes to standard
+   * error.
+   */
+  public static <R extends Record> void serve(Class<R> type, Handler<R> handler) throws IOException, InterruptedException {
+    PrintStream answers = new PrintStream(new FileOutputStream(FileDescriptor.out), true, StandardCharsets.UTF_8);
+    System.setOut(System.err);
+    BlockingQueue<String> requests = new LinkedBlockingQueue<>(); // one at a time
+    Thread.ofPlatform().daemon().name("ackmark-parent").start(() -> read(requests));
+    while (true) {
+      String answer = JSON.writeValueAsString(answer(handler, JSON.readValue(requests.take(), type)));
+      System.gc(); // the next trial inherits no garbage, and an idle worker holds little memory
+      answers.println(answer);
+    }
+  }
+
+  private static <R> Worker.Answer answer(Handler<R> handler, R request) {
+    try {
+      return new Worker.Answer(null, JSON.valueToTree(handler.handle(request)));
+    } catch (Exception | Error e) {
+      return new Worker.Answer(ForkFailure.of(e), null);
+    }
+  }
+
+  private static void read(BlockingQueue<String> requests) {
+    try {
+      new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)).lines().forEach(requests::add);
+    } finally {
+      ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly);
+      System.exit(0); // JMH deletes its temporary files then
+    }
+  }
+}

@@ -1,0 +1,106 @@
+package org.ackmark.bench.measure;
+
+import java.util.concurrent.atomic.AtomicLong;
+import java.nio.ByteBuffer;
+import java.util.SplittableRandom;
+import org.ackmark.bench.subject.Handicap;
+import org.ackmark.results.latency.LatencyRecorder;
+import org.ackmark.wal.store.Bytes;
+
+/**
+ * The record, the random choices and the times of one writer. For one thread, except that the
+ * meter's thread takes times from {@link #recorder}, and reads the counts while the writer is at
+ * rest.
+ */
+public final class Writer {
+  private final LatencyRecorder recorder = new LatencyRecorder();
+  private final Records records;
+ private final AtomicLong completed = new AtomicLong();
+  private final SplittableRandom random;
+
+  private long commits;
+  private long operations;
+  private long firstStartNs = Long.MAX_VALUE;
+  private long lastEndNs;
+
+  Writer(Records records, int number) {
+ this.records = records;
+ this.random = new SplittableRandom(number);
+  }
+
+  public ByteBuffer record() {
+    return records.next();
+  }
+
+  Bytes value() {
+    return records.nextValue();
+  }
+
+  /** Returns a random number from 0 to {@code bound - 1}. */
+  int choose(int bound) {
+    return random.nextInt(bound);
+  }
+
+  /** Records an acknowledged commit with its start and end by {@link System#nanoTime}. */
+  public void committed(long startNs, long endNs) {
+    commits++;
+    timed(startNs, endNs);
+    recorder.record(endNs - startNs);
+  }
+
+  /** Records an operation without a commit, and its time. */
+  void operated(long startNs, long endNs) {
+    operations++;
+    timed(startNs, endNs);
+    recorder.record(endNs - startNs);
+  }
+
+  /** Records an operation whose time must not be mixed with those of the commits. */
+  void operatedBeside(long startNs, long endNs) {
+    operations++;
+    timed(startNs, endNs);
+  }
+
+  private void timed(long startNs, long endNs) {
+    // No branch: the compiler would discard the code when a new window first takes it.
+ firstStartNs = Math.min(firstStartNs, startNs);
+ completed.setOpaque(completed.getPlain() + 1);
+    lastEndNs = endNs;
+  }
+
+  /** Resets the counts. The meter empties the recorder. */
+  void begin() {
+    commits = 0;
+    operations = 0;
+    firstStartNs = Long.MAX_VALUE;
+  }
+
+  /** Returns all operations since the writer was created. Any thread may call it. */
+ long completed() {
+ return completed.getOpaque();
+}
+
+long commits() {
+    return commits;
+  }
+
+  long operations() {
+    return operations;
+  }
+
+  boolean idle() {
+    return commits + operations == 0;
+  }
+
+  long firstStartNs() {
+    return firstStartNs;
+  }
+
+  long lastEndNs() {
+    return lastEndNs;
+  }
+
+  LatencyRecorder recorder() {
+    return recorder;
+  }
+}

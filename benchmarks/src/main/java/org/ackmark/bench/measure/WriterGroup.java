@@ -1,0 +1,94 @@
+package org.ackmark.bench.measure;
+
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.ackmark.results.latency.Timing;
+import org.ackmark.results.latency.LatencyHistogram;
+import org.ackmark.results.latency.LatencyRecorder;
+import java.util.List;
+import java.io.IOException;
+/** The writers of a trial, the gate that lets them work, and their first failure. Thread-safe. */
+public final class WriterGroup {
+  private final int recordBytes;
+  private final boolean repeatsRecord;
+  private final List<Writer> writers = new CopyOnWriteArrayList<>();
+  private final List<LatencyRecorder> responses = new CopyOnWriteArrayList<>();
+  private final AtomicReference<Throwable> failure = new AtomicReference<>();
+  private volatile boolean open;
+
+  /** Creates a closed group without writers. */
+  public WriterGroup(int recordBytes, boolean repeatsRecord) {
+    this.recordBytes = recordBytes;
+    this.repeatsRecord = repeatsRecord;
+  }
+
+  /** Adds a writer, whose times are service times. */
+  public synchronized Writer add() {
+    Writer writer = new Writer(records(), writers.size() + 1);
+    writers.add(writer);
+    return writer;
+  }
+
+  /** Adds a recorder for the response times of an open loop. */
+  public LatencyRecorder addResponses() {
+    LatencyRecorder recorder = new LatencyRecorder();
+    responses.add(recorder);
+    return recorder;
+  }
+
+  /** Returns records for a thread that sends, but has no writer of its own. */
+  public Records records() {
+    return new Records(recordBytes, repeatsRecord);
+  }
+
+  /** Returns whether the writers may start another operation. */
+  public boolean isOpen() {
+    return open;
+  }
+
+  /** Stops the writers for good. */
+  public void fail(Throwable cause) {
+    failure.compareAndSet(null, cause);
+    open = false;
+  }
+
+  public void throwIfFailed() throws IOException {
+    Throwable cause = failure.get();
+    if (cause != null) {
+      throw new IOException("the load has failed: " + Objects.requireNonNullElse(cause.getMessage(), cause), cause);
+    }
+  }
+
+  /** Returns how many operations the present writers have completed. */
+  public long completed() {
+    long sum = 0;
+    for (Writer writer : writers) {
+      sum += writer.completed();
+    }
+    return sum;
+  }
+
+  /** Moves the times that were recorded since the last call into a histogram. */
+  public void takeTimes(Timing timing, LatencyHistogram sum) {
+    if (timing == Timing.SERVICE) {
+      writers.forEach(writer -> writer.recorder().takeInto(sum));
+    } else {
+      responses.forEach(recorder -> recorder.takeInto(sum));
+    }
+  }
+
+  void setOpen(boolean value) {
+    open = value;
+  }
+
+  public List<Writer> writers() {
+    return writers;
+  }
+
+  /** Removes the writers of a load that has ended. */
+  void clear() {
+    writers.clear();
+    responses.clear();
+  }
+}

@@ -1,0 +1,85 @@
+package org.ackmark.bench.measure;
+
+import java.io.IOException;
+import java.util.Optional;
+import org.ackmark.wal.Wal;
+import org.ackmark.wal.store.Bytes;
+import org.ackmark.wal.store.KeyValue;
+
+/** An operation that a writer repeats. Blocks until it is done. Thread-safe. */
+@FunctionalInterface
+public interface WriterOperation {
+  void once(Writer writer) throws IOException, InterruptedException;
+
+  /** Returns the operation commit, append, store-put, store-get or store-mix. */
+  static WriterOperation named(String work, Target target) {
+    KeyValue store = target.opened().store();
+    StoreKeys keys = new StoreKeys(target.assignment().keys());
+    return switch (work) {
+      case ClosedLoop.COMMIT -> commit(target);
+      case "append" -> append(target);
+      case "store-put" -> put(store, keys);
+      case "store-get" -> get(store, keys);
+      case "store-mix" -> mix(store, keys, target.assignment().getPercent());
+      default -> throw new IllegalArgumentException("work=" + work);
+    };
+  }
+
+  /** Appends a record and waits until it is acknowledged. */
+  private static WriterOperation commit(Target target) {
+    return writer -> {
+      long start = System.nanoTime();
+      target.log().commit(target.append(writer.record()));
+      writer.committed(start, System.nanoTime());
+    };
+  }
+
+  /** Appends a record without waiting for its acknowledgement. */
+  private static WriterOperation append(Target target) {
+    return writer -> {
+      long start = System.nanoTime();
+      target.append(writer.record());
+      writer.operated(start, System.nanoTime());
+    };
+  }
+
+  private static WriterOperation put(KeyValue store, StoreKeys keys) {
+    return writer -> {
+      Bytes key = keys.key(writer.choose(keys.count()));
+      Bytes value = writer.value();
+ long start = System.nanoTime();
+ store.put(key, value);
+      writer.committed(start, System.nanoTime());
+    };
+  }
+
+  private static WriterOperation get(KeyValue store, StoreKeys keys) {
+    return writer -> {
+      Bytes key = keys.key(writer.choose(keys.count()));
+      long start = System.nanoTime();
+      requirePresent(store.get(key), key);
+      writer.operated(start, System.nanoTime());
+    };
+  }
+
+  /** Gets in {@code getPercent} of 100 operations, puts otherwise. Only puts are timed. */
+  private static WriterOperation mix(KeyValue store, StoreKeys keys, int getPercent) {
+    WriterOperation put = put(store, keys);
+    return writer -> {
+      if (writer.choose(100) >= getPercent) {
+        put.once(writer);
+        return;
+      }
+      Bytes key = keys.key(writer.choose(keys.count()));
+      long start = System.nanoTime();
+      requirePresent(store.get(key), key);
+      writer.operatedBeside(start, System.nanoTime());
+    };
+  }
+
+  private static void requirePresent(Optional<Bytes> value, Bytes key) throws IOException {
+    if (value.isEmpty()) {
+      throw new IOException("the store has lost key=" + key);
+    }
+  }
+}

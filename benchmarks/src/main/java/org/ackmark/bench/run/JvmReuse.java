@@ -1,0 +1,59 @@
+package org.ackmark.bench.run;
+
+import org.ackmark.bench.profile.Profile;
+import org.ackmark.bench.profile.Limits;
+import java.util.List;
+import org.ackmark.bench.replicas.Replication;
+import org.ackmark.bench.measure.WarmUp;
+import org.ackmark.bench.profile.Point;
+import org.ackmark.bench.profile.Benchmark;
+/**
+ * Decides which observations of a run share a JVM. Compiling a log takes several times as long as
+ * measuring it. Each observation still opens a new log, and warms up until the compiler rests.
+ *
+ * @param singleLogs whether the points of a single log share a JVM
+ * @param replicatedWarmUpNs least warm-up of the JVMs that replicated logs share; 0 if they don't
+ * @param acrossBlocks whether the JVMs outlive a block
+ */
+record JvmReuse(boolean singleLogs, long replicatedWarmUpNs, boolean acrossBlocks) {
+  /** More blocks give intervals, which count them as independent. */
+  private static final int MAX_SHARING_BLOCKS = 2;
+
+  /** Compared builds get forks, and so does a fixed warm-up, which must be equal for all points. */
+  static JvmReuse of(Profile profile, List<RunArm> arms) {
+    List<Point> points = profile.points();
+    boolean replicated =
+        arms.isEmpty() && profile.keptWarmUpNs() > 0
+            && points.stream().allMatch(JvmReuse::leavesNodes)
+            && points.stream().map(JvmReuse::place).distinct().count() == 1;
+    return new JvmReuse(
+        arms.isEmpty() && profile.limits().warmUp().automatic(),
+        replicated ? profile.keptWarmUpNs() : 0,
+        replicated || profile.blocks() <= MAX_SHARING_BLOCKS);
+  }
+
+  /** Returns whether a point runs in a reused JVM. A recovery or a snapshot needs a cold one. */
+  boolean includes(Point point) {
+    return !point.benchmark().needsFiles() && (point.log().replication().isPresent() ? replicatedWarmUpNs > 0 : singleLogs);
+  }
+
+  /** Returns the warm-up of a point; {@code fresh} says whether it is the first in its JVM. */
+  WarmUp warmUp(Point point, Limits limits, boolean fresh) {
+    if (point.benchmark().needsFiles()) {
+      return WarmUp.NONE;
+    }
+    WarmUp given = limits.warmUpOf(point);
+    return fresh ? given.atLeast(replicatedWarmUpNs) : given;
+  }
+
+  private static boolean leavesNodes(Point point) {
+    return point.log().recycles() // or else the folders of the nodes are deleted
+        && point.log().replication().isPresent()
+        && !KillingFaults.hit(point);
+  }
+
+  private static List<Object> place(Point point) {
+    Replication on = point.log().replication().orElseThrow();
+    return List.of(on.placement(), on.link().bandwidthBytesPerSecond());
+  }
+}

@@ -1,0 +1,81 @@
+package org.ackmark.bench.run;
+
+import org.ackmark.wal.Level;
+import org.ackmark.bench.profile.Limits;
+import org.ackmark.bench.profile.Parameter;
+import org.ackmark.wal.Preallocation;
+import org.ackmark.bench.subject.LogSpec;
+import org.ackmark.results.latency.Quantile;
+import java.util.stream.Stream;
+import org.ackmark.bench.subject.LogFiles;
+import org.ackmark.bench.session.Floors;
+import org.ackmark.bench.profile.Point;
+import org.ackmark.bench.profile.Benchmark;
+/**
+ * How many bytes the log of a point stores at once. For a log that is cleaned, this depends neither
+ * on its speed nor on the length of warm-up and window.
+ *
+ * @param compatible whether a log that never syncs is left uncleaned, as older builds leave it
+ */
+record LogSpace(Point point, Limits limits, boolean compatible) {
+  /** Log bytes of a record beside its value: key, headers of record and entry, padding. */
+  private static final long BYTES_BESIDE_VALUE = 128;
+
+  private static final long BACKGROUND_BYTES = 256L << 20;
+  private static final long BLOCK_BYTES = 4096;
+
+  /** The device may become this much faster than its last probe. */
+  private static final double SYNC_RATE_MARGIN = 1.5;
+
+  /**
+   * A store's log is cleaned only by snapshots. A log that reuses no segment would delete them, and
+   * the device's discards would be charged to its commits.
+   */
+  static boolean isCleaned(Point point) {
+    return point.log().recycles() && (point.benchmark() == Benchmark.COMMIT || point.benchmark() == Benchmark.APPEND);
+  }
+
+  /** Returns the disk space that an observation needs for its log, and for other files. */
+  static Stream<LogFiles.Need> needs(PlannedObservation subject, Limits limits) {
+    Point point = subject.point();
+    long logBytes = new LogSpace(point, limits, subject.arm() != null).maxBytes();
+    long background = point.value(Parameter.BACKGROUND_WRITER) > 0 ? BACKGROUND_BYTES : 0;
+    return Stream.of(
+        new LogFiles.Need(subject.folderName(), subject.files().neededBytes(logBytes)),
+        new LogFiles.Need("beside", background + (point.benchmark().needsFiles() ? logBytes : 0)));
+  }
+
+  long maxBytes() {
+    long stored = point.value(Parameter.KEYS) * (point.recordBytes() + BYTES_BESIDE_VALUE);
+    long loaded = limits.bytes() + limits.warmUpBytes();
+    boolean cleaned = isCleaned(point) && !(compatible && point.log().syncsOnlyOnRequest());
+    long inFlight = point.writers() * point.recordBytes();
+    return switch (point.benchmark()) {
+      case COMMIT, APPEND -> cleaned ? Math.clamp(2 * inFlight, new LogFiles(point.log()).cleanedBytes(loaded), loaded) : loaded;
+      case STORE_PUT, STORE_MIX -> loaded + stored;
+      case STORE_GET, SNAPSHOT -> stored;
+      case RECOVERY -> {
+        long records = Math.max(1, point.value(Parameter.LOG_BYTES) / point.recordBytes());
+        yield records * (point.recordBytes() + BYTES_BESIDE_VALUE);
+      }
+    };
+  }
+
+  /**
+   * Returns the bytes that are worth preparing for. A log that makes its own files beforehand can't
+   * grow far if each writer waits for a sync, and more files would only cost time and wear.
+   */
+  long likelyBytes(Floors floors) {
+    LogSpec log = point.log();
+    Long syncNs = floors.referenceP50Ns();
+    boolean prepares = log.provider().isPresent() || log.options().filter(it -> it.preallocation() == Preallocation.PREPARED).isPresent();
+    boolean waits = point.benchmark() == Benchmark.COMMIT && log.level() == Level.SYNCED;
+    if (!prepares || !waits || syncNs == null) {
+      return maxBytes();
+    }
+    long loadNs = limits.warmUp().expectedNs(log, true) + limits.timeNs();
+    double syncs = SYNC_RATE_MARGIN * loadNs / Math.max(1, syncNs) + Quantile.P99.minCount();
+    // A direct write takes whole blocks, however few records it holds.
+    return Math.min(maxBytes(), (long) (syncs * (point.writers() * (double) point.recordBytes() + BLOCK_BYTES)));
+  }
+}
