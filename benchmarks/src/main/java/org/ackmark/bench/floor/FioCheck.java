@@ -111,22 +111,27 @@ final class FioCheck {
 
   /** Lets fio overwrite the file in order for a slice. */
   private double fioOpsPerSecond(Job job) throws IOException, FioException {
-    List<String> command =
-        new ArrayList<>(
-            List.of(
-                "fio",
-                "--name=verify",
-                "--filename=" + directory.resolve(FILE_NAME),
-                "--size=" + FILE_BYTES,
-                "--bs=" + SIZE_BYTES,
-                "--rw=write",
-                "--overwrite=1",
-                "--ioengine=psync",
-                "--time_based=1",
-                "--runtime=" + sliceMs + "ms",
-                "--output-format=json"));
+    List<String> command = new ArrayList<>(command(directory.resolve(FILE_NAME), sliceMs));
     command.addAll(job.options);
     return opsPerSecond(fio(command, TIMEOUT.plusMillis(sliceMs)));
+  }
+
+  /** Returns the words that all jobs share. */
+  static List<String> command(Path file, long sliceMs) {
+    return List.of(
+        "fio",
+        "--name=verify",
+        "--filename=" + file,
+        "--size=" + FILE_BYTES,
+        "--bs=" + SIZE_BYTES,
+        "--rw=write",
+        "--overwrite=1",
+        "--ioengine=psync",
+        "--refill_buffers=1", // else all writes are nearly equal, and compress
+        "--randrepeat=0", // else each slice writes what the file already holds
+        "--time_based=1",
+        "--runtime=" + sliceMs + "ms",
+        "--output-format=json");
   }
 
   /** Returns the operations per second in fio's output, which may have notes before the JSON. */

@@ -1,17 +1,16 @@
 package org.ackmark.bench.replicas;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.ToLongFunction;
+import org.ackmark.bench.machine.RandomBytes;
 import org.ackmark.quorum.net.Message;
 import org.ackmark.quorum.net.Network;
 import org.ackmark.quorum.net.NodeId;
@@ -40,7 +39,7 @@ final class Forecaster {
   private final Nodes nodes;
   private final Network network;
   private final SyncProbe here; // null if nothing is synced
-  private final ByteBuffer payload;
+  private final RandomBytes payloads;
   private final Map<NodeId, List<Answer>> answers = new TreeMap<>();
 
   /** The time of one replica for one round, and the part of it that its sync took. */
@@ -54,9 +53,7 @@ final class Forecaster {
     this.nodes = nodes;
     this.network = network;
     this.here = here;
-    byte[] random = new byte[payloadBytes];
-    ThreadLocalRandom.current().nextBytes(random);
-    this.payload = ByteBuffer.wrap(random);
+    this.payloads = new RandomBytes(payloadBytes);
     nodes.all().forEach(node -> answers.put(node, new ArrayList<>()));
   }
 
@@ -93,7 +90,7 @@ final class Forecaster {
   private void round() throws IOException, InterruptedException {
     Map<NodeId, CompletableFuture<Answer>> asked = new TreeMap<>();
     nodes.elsewhere().forEach(node -> asked.put(node, new CompletableFuture<>()));
-    var probe = new ControlMessage.Probe(payload, here != null);
+    var probe = new ControlMessage.Probe(payloads.next().slice(), here != null);
     long startNs = System.nanoTime();
     asked.forEach((node, answer) ->
         network.send(

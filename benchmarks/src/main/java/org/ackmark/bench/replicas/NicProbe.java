@@ -1,13 +1,13 @@
 package org.ackmark.bench.replicas;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.ackmark.bench.machine.RandomBytes;
 import org.ackmark.quorum.net.NodeId;
 import org.ackmark.quorum.tcp.TcpNetwork;
 import org.ackmark.results.ProbePoint;
@@ -96,8 +96,7 @@ public final class NicProbe {
 
   private Exchange exchange(int sizeBytes, int depth, long windowNs)
       throws IOException, InterruptedException {
-    var request = new EchoMessage.Ask(ByteBuffer.allocate(sizeBytes), ANSWER_BYTES);
-    Exchange exchange = new Exchange(request, depth, windowNs);
+    Exchange exchange = new Exchange(sizeBytes, depth, windowNs);
     for (int i = 0; i < depth; i++) {
       exchange.send();
     }
@@ -112,20 +111,26 @@ public final class NicProbe {
    * network's thread, so that no other thread has to wake up.
    */
   private final class Exchange {
-    private final EchoMessage request;
+    private final RandomBytes payloads; // guarded by this
     private final CountDownLatch outstanding;
     private final long windowNs;
     private final LatencyHistogram times = new LatencyHistogram(); // the network's thread fills it
     private final long startNs = System.nanoTime();
     private long lastNs; // written by the network's thread
 
-    Exchange(EchoMessage request, int depth, long windowNs) {
-      this.request = request;
+    Exchange(int sizeBytes, int depth, long windowNs) {
+      this.payloads = new RandomBytes(sizeBytes);
       this.outstanding = new CountDownLatch(depth);
       this.windowNs = windowNs;
     }
 
+    // The first replies arrive while the caller still sends.
+    private synchronized EchoMessage nextRequest() {
+      return new EchoMessage.Ask(payloads.next().slice(), ANSWER_BYTES);
+    }
+
     void send() {
+      EchoMessage request = nextRequest();
       long sentNs = System.nanoTime();
       network.send(self, node, request, (_, _) -> replied(sentNs));
     }

@@ -18,6 +18,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.ackmark.bench.machine.RandomBytes;
 import org.ackmark.quorum.net.LocalTimer;
 import org.ackmark.quorum.net.Message;
 import org.ackmark.quorum.net.Network;
@@ -108,11 +109,12 @@ final class StaleRegisters implements AutoCloseable {
    */
   StaleReport measure(List<Long> aftersNs, int reads, int valueBytes)
       throws IOException, InterruptedException {
+    RandomBytes values = new RandomBytes(valueBytes);
     long seed = setting.seed();
     Random random = new Random(seed);
     long startNs = System.nanoTime();
     for (int i = 0; i < COLD_ROUNDS && System.nanoTime() - startNs < COLD_NS; i++) {
-      trial(aftersNs.get(i % aftersNs.size()), valueBytes);
+      trial(aftersNs.get(i % aftersNs.size()), values);
     }
     SortedMap<Long, List<StaleStep.Trial>> trials = new TreeMap<>();
     aftersNs.forEach(after -> trials.put(after, new ArrayList<>()));
@@ -120,7 +122,7 @@ final class StaleRegisters implements AutoCloseable {
     for (int i = 0; i < reads; i++) {
       Collections.shuffle(round, random);
       for (long afterNs : round) {
-        trials.get(afterNs).add(trial(afterNs, valueBytes));
+        trials.get(afterNs).add(trial(afterNs, values));
       }
     }
     return new StaleReport(
@@ -142,9 +144,15 @@ final class StaleRegisters implements AutoCloseable {
     return StaleStep.of(replication.quorum(), afterNs, trials.get(afterNs), others, seed);
   }
 
-  private StaleStep.Trial trial(long afterNs, int valueBytes)
+  /** Returns random bytes that begin with a number, so that no older value equals them. */
+  static Bytes numbered(RandomBytes values, long number) {
+    ByteBuffer random = values.next();
+    return Bytes.of(ByteBuffer.allocate(random.remaining()).put(random).putLong(0, number).flip());
+  }
+
+  private StaleStep.Trial trial(long afterNs, RandomBytes values)
       throws IOException, InterruptedException {
-    Bytes value = Bytes.of(ByteBuffer.allocate(valueBytes).putLong(0, ++written));
+    Bytes value = numbered(values, ++written);
     TimedNetwork.Answers answers = network.next(nodes.elsewhere());
     boolean stale =
         awaited(

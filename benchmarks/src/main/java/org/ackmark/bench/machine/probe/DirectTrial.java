@@ -89,6 +89,6 @@ public final class DirectTrial {
   }
 
   private static void write(LogFile file, int blockBytes) throws IOException {
-    file.write(new Payload(blockBytes).next(), 0, blockBytes, 0);
+    new Payload(blockBytes).write(file, blockBytes, 0);
   }
 }

@@ -85,7 +85,7 @@ final class StreamWriter implements Closeable {
     for (long left = bytes; left > 0; left -= eachBytes) {
       long length = Math.min(left, eachBytes);
       lastWriteNs = System.nanoTime();
-      file.write(payload.next(), 0, length, offset);
+      payload.write(file, length, offset);
       offset += length;
     }
     unsynced = !stream.synced();

@@ -55,7 +55,7 @@ final class WriteLoop {
     long before = start;
     long operations = 0;
     do {
-      file.write(payload.next(), 0, sizeBytes, next.getAndIncrement() % blocks * sizeBytes);
+      payload.write(file, sizeBytes, next.getAndIncrement() % blocks * sizeBytes);
       if (callsSync) {
         file.sync();
       }

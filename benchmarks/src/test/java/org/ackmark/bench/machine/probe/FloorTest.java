@@ -1,6 +1,7 @@
 package org.ackmark.bench.machine.probe;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -70,11 +71,14 @@ class FloorTest {
         LogFile file = disk.open("floor-1", FileMethod.FDATASYNC)) {
       assertEquals(0, firstLong(file, SIZE_BYTES));
       for (int i = 0; i < 5; i++) {
-        floor.slice(1); // the counter in the first bytes says which write it was
+        long due = (long) (i % 2) * SIZE_BYTES;
+        long replaced = firstLong(file, due);
+        long kept = firstLong(file, SIZE_BYTES - due);
+        floor.slice(1);
+        assertNotEquals(replaced, firstLong(file, due));
+        assertEquals(kept, firstLong(file, SIZE_BYTES - due));
       }
       assertEquals(2 * SIZE_BYTES, file.sizeBytes());
-      assertEquals(4, firstLong(file, 0));
-      assertEquals(3, firstLong(file, SIZE_BYTES));
     }
   }
 
