@@ -1,8 +1,9 @@
 package org.ackmark.bench.tune;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import org.ackmark.bench.machine.PageCache;
+import org.ackmark.bench.machine.RandomBytes;
 import org.ackmark.results.Quantities;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.Wal;
@@ -16,28 +17,32 @@ import org.ackmark.wal.WalOptions;
  * @param withinNs the longest allowed recovery
  * @param bytesPerSecond the replay rate of this machine
  * @param recordBytes size of a record in the log
+ * @param cold whether the replayed files were out of the page cache
  */
-record Recovery(long withinNs, double bytesPerSecond, int recordBytes) {
+record Recovery(long withinNs, double bytesPerSecond, int recordBytes, boolean cold) {
   private static final long SAMPLE_BYTES = 64L << 20;
   private static final long MAX_RECORDS = 500_000;
   private static final int BESIDE_RECORD_BYTES = 48;
 
-  /**
-   * Writes a log to an empty folder and replays it. Blocks meanwhile. The files are still in the
-   * page cache, because only root can drop it.
-   */
+  /** Creates a recovery from a cold page cache. */
+  Recovery(long withinNs, double bytesPerSecond, int recordBytes) {
+    this(withinNs, bytesPerSecond, recordBytes, true);
+  }
+
+  /** Writes a log to an empty folder, drops it from the page cache, and replays it. Blocks. */
   static Recovery measured(Path folder, long withinNs, int payloadBytes)
       throws IOException, InterruptedException {
     int recordBytes = payloadBytes + BESIDE_RECORD_BYTES;
     long records = Math.clamp(SAMPLE_BYTES / recordBytes, 1, MAX_RECORDS);
     WalOptions options = WalOptions.of(Variant.GROUP);
     try (Wal wal = Wal.open(folder, options)) {
-      ByteBuffer record = ByteBuffer.allocate(payloadBytes);
+      RandomBytes payloads = new RandomBytes(payloadBytes);
       for (long i = 0; i < records; i++) {
-        wal.append(record.clear());
+        wal.append(payloads.next());
       }
       wal.commit(wal.appendedLsn());
     }
+    boolean cold = PageCache.evict(folder);
     long startNs = System.nanoTime();
     try (Wal wal = Wal.open(folder, options)) {
       long last = wal.replay(wal.firstLsn(), (_, _) -> {});
@@ -46,7 +51,7 @@ record Recovery(long withinNs, double bytesPerSecond, int recordBytes) {
       }
     }
     double seconds = (System.nanoTime() - startNs) / 1e9;
-    return new Recovery(withinNs, records * recordBytes / seconds, recordBytes);
+    return new Recovery(withinNs, records * recordBytes / seconds, recordBytes, cold);
   }
 
   /** Returns why a setting can't recover in time, however often it is truncated; null if it can. */
@@ -61,9 +66,11 @@ record Recovery(long withinNs, double bytesPerSecond, int recordBytes) {
   String note(long ratePerSecond) {
     double bytes = withinNs / 1e9 * bytesPerSecond;
     double seconds = bytes / recordBytes / ratePerSecond;
-    return "After a crash this machine replays about %s of log in %s, if the device reads as fast"
+    return "After a crash this machine replays about %s of log in %s"
             .formatted(Quantities.size((long) bytes), Quantities.exactTime(withinNs))
-        + " (measured on %s in memory)".formatted(Quantities.size(SAMPLE_BYTES))
+        + (cold
+            ? " (measured with a cold page cache)"
+            : ", if the device reads as fast (the log could not be dropped from memory)")
         + ". At %s/s that much is written in %s: take a snapshot at least that often."
             .formatted(Quantities.number(ratePerSecond), Quantities.time(seconds * 1e9));
   }

@@ -18,13 +18,13 @@ import java.util.List;
 import org.ackmark.wal.io.NoSpaceException;
 
 /**
- * The foreign functions of the benchmarks: system calls that make devices and mounts.
+ * The system calls that make devices and mounts.
  *
  * <p>Each returns what the kernel returns: a result, or the negated number of an error, which
  * {@link #checked} turns into an exception. Thread-safe; those that do I/O block for it. Semantics:
  * the man pages of section 2.
  */
-@SuppressWarnings("restricted") // the one place of this module that links native code
+@SuppressWarnings("restricted") // links native code
 final class SystemCalls {
   static final int O_RDONLY = 0;
   static final int O_RDWR = 2;

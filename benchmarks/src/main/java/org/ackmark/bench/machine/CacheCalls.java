@@ -1,0 +1,91 @@
+package org.ackmark.bench.machine;
+
+import static java.lang.foreign.ValueLayout.ADDRESS;
+import static java.lang.foreign.ValueLayout.JAVA_BYTE;
+import static java.lang.foreign.ValueLayout.JAVA_INT;
+import static java.lang.foreign.ValueLayout.JAVA_LONG;
+
+import java.io.IOException;
+import java.lang.foreign.Arena;
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
+import java.lang.foreign.MemorySegment;
+import java.lang.invoke.MethodHandle;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** The calls posix_fadvise(2) and mincore(2) of 64-bit Linux, for whole files. Thread-safe. */
+final class CacheCalls {
+  private static final int O_RDONLY_CLOEXEC = 0x80000;
+  private static final int POSIX_FADV_DONTNEED = 4;
+  private static final int MIN_PAGE_BYTES = 4096;
+
+  private final MethodHandle open =
+      function(
+          "open",
+          FunctionDescriptor.of(JAVA_INT, ADDRESS, JAVA_INT),
+          Linker.Option.firstVariadicArg(2));
+  private final MethodHandle close = function("close", FunctionDescriptor.of(JAVA_INT, JAVA_INT));
+  private final MethodHandle fadvise =
+      function(
+          "posix_fadvise",
+          FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_LONG, JAVA_LONG, JAVA_INT));
+  private final MethodHandle mincore =
+      function("mincore", FunctionDescriptor.of(JAVA_INT, ADDRESS, JAVA_LONG, ADDRESS));
+
+  private CacheCalls() {}
+
+  /** Returns the calls; empty if the platform lacks them or the JVM denies native access. */
+  static Optional<CacheCalls> link() {
+    try {
+      return Optional.of(new CacheCalls());
+    } catch (UnsupportedOperationException | IllegalCallerException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** Asks the kernel to drop a file's clean pages. Only {@link #mayBeCached} shows if it did. */
+  void drop(Path file) {
+    try (Arena arena = Arena.ofConfined()) {
+      int fd = call(open, arena.allocateFrom(file.toString()), O_RDONLY_CLOEXEC);
+      if (fd >= 0) {
+        call(fadvise, fd, 0L, 0L, POSIX_FADV_DONTNEED);
+        call(close, fd);
+      }
+    }
+  }
+
+  /** Returns whether a page of the file is cached, or the kernel does not tell. Reads none. */
+  boolean mayBeCached(Path file) {
+    try (FileChannel channel = FileChannel.open(file);
+        Arena arena = Arena.ofConfined()) {
+      long sizeBytes = channel.size();
+      MemorySegment mapped = channel.map(FileChannel.MapMode.READ_ONLY, 0, sizeBytes, arena);
+      MemorySegment pages = arena.allocate(Math.ceilDiv(sizeBytes, MIN_PAGE_BYTES));
+      return call(mincore, mapped, sizeBytes, pages) != 0
+          || pages.elements(JAVA_BYTE).anyMatch(page -> (page.get(JAVA_BYTE, 0) & 1) != 0);
+    } catch (IOException e) {
+      return true; // some file systems can't map files
+    }
+  }
+
+  @SuppressWarnings("restricted") // links native code
+  private static MethodHandle function(
+      String name, FunctionDescriptor descriptor, Linker.Option... options) {
+    Linker linker = Linker.nativeLinker();
+    MemorySegment symbol =
+        linker.defaultLookup().find(name).orElseThrow(UnsupportedOperationException::new);
+    return linker.downcallHandle(symbol, descriptor, options);
+  }
+
+  private static int call(MethodHandle function, Object... arguments) {
+    try {
+      return (int) function.invokeWithArguments(arguments);
+    } catch (RuntimeException | Error e) {
+      throw e;
+    } catch (Throwable t) {
+      throw new IllegalStateException(t);
+    }
+  }
+}

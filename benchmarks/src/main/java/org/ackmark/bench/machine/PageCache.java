@@ -1,0 +1,48 @@
+package org.ackmark.bench.machine;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.ackmark.bench.process.Folders;
+
+/** Drops files from the kernel's page cache, as a restart would. Needs no root. Thread-safe. */
+public final class PageCache {
+  /** These live in memory, or have a cache of their own that mincore(2) does not see. */
+  private static final Set<String> ALWAYS_CACHED = Set.of("tmpfs", "ramfs", "zfs");
+
+  private PageCache() {}
+
+  /**
+   * Syncs all files in and below a folder, and drops their data from the page cache. Blocks
+   * meanwhile. Metadata and the caches of a device or hypervisor stay as they are.
+   *
+   * @return whether no page of them is cached any more; false on tmpfs and ZFS, for pages that a
+   *     process has mapped, and without foreign functions
+   * @throws IOException if a file can't be opened or synced
+   */
+  public static boolean evict(Path folder) throws IOException {
+    Path real = folder.toRealPath(); // a walk does not follow a link
+    Folders.sync(real, true); // the kernel does not drop dirty pages
+    Optional<CacheCalls> calls = CacheCalls.link();
+    if (calls.isEmpty()) {
+      return false;
+    }
+    boolean gone = !ALWAYS_CACHED.contains(MeasuredDirectory.of(real).fileSystem());
+    for (Path file : files(real)) {
+      calls.get().drop(file);
+      gone &= !calls.get().mayBeCached(file);
+    }
+    return gone;
+  }
+
+  private static List<Path> files(Path folder) throws IOException {
+    try (Stream<Path> all = Files.walk(folder)) {
+      return all.filter(each -> Files.isRegularFile(each, LinkOption.NOFOLLOW_LINKS)).toList();
+    }
+  }
+}
