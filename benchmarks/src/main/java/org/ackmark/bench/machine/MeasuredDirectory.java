@@ -110,7 +110,10 @@ public record MeasuredDirectory(
    * Flushes prove that syncs reach the device.
    */
   public OptionalLong flushes() {
-    List<BlockDevice> counting = countingFlushes();
+    return flushes(countingFlushes());
+  }
+
+  private static OptionalLong flushes(List<BlockDevice> counting) {
     long sum = 0;
     for (BlockDevice each : counting) {
       Optional<Long> flushes = each.counters().flatMap(DeviceCounters::flushes);
@@ -123,11 +126,25 @@ public record MeasuredDirectory(
   }
 
   /**
-   * Returns the flushes if they show whether a log syncs. They do not on a disk without a volatile
-   * cache, because the kernel sends it no flushes.
+   * Returns the mean flushes since boot of the disks that have a volatile cache; empty if one counts
+   * none. A RAID passes a flush to all its members, so only this number compares with a log's syncs.
+   */
+  public OptionalLong flushesPerDisk() {
+    List<BlockDevice> flushed =
+        countingFlushes().stream()
+            .filter(each -> !"write through".equals(each.recorded().writeCache()))
+            .toList();
+    return flushed.isEmpty()
+        ? flushes()
+        : flushes(flushed).stream().map(sum -> sum / flushed.size()).findFirst();
+  }
+
+  /**
+   * Returns the {@linkplain #flushesPerDisk flushes per disk} if they show whether a log syncs. They
+   * do not on a disk without a volatile cache, because the kernel sends it no flushes.
    */
   public OptionalLong syncFlushes() {
-    return isWriteThrough() ? OptionalLong.empty() : flushes();
+    return isWriteThrough() ? OptionalLong.empty() : flushesPerDisk();
   }
 
   /** Returns the write requests to the device since boot; empty if it counts none. */

@@ -3,6 +3,8 @@ package org.ackmark.bench.machine;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -12,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class MeasuredDirectoryTest {
   @TempDir Path root;
@@ -147,5 +150,28 @@ class MeasuredDirectoryTest {
             """,
             root);
     assertEquals("xfs", MeasuredDirectory.of(Path.of("/no/such"), files).fileSystem());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"write back, 200", "write through, 0"})
+  void shouldNotCountASyncOnceForEachMemberOfARaid(String firstCache, long firstFlushes)
+      throws IOException {
+    KernelFiles files = CannedTree.load("md-raid1", root);
+    Path first = root.resolve("sys/devices/ata1/block/sda");
+    Path second = root.resolve("sys/devices/ata2/block/sdb");
+    Files.writeString(first.resolve("queue/write_cache"), firstCache);
+    Files.writeString(first.resolve("stat"), "0 ".repeat(15) + firstFlushes + " 1");
+    Files.writeString(second.resolve("queue/write_cache"), "write back");
+    Files.writeString(second.resolve("stat"), "0 ".repeat(15) + "200 1");
+    MeasuredDirectory mirror = MeasuredDirectory.of(Path.of("/no/such"), files);
+    assertEquals(OptionalLong.of(200), mirror.flushesPerDisk());
+    assertEquals(OptionalLong.of(200), mirror.syncFlushes());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"ext4-virtio", "nvme-multipath", "dm-multipath", "overlay"})
+  void shouldNotDivideTheFlushesOfOneDisk(String tree) {
+    MeasuredDirectory one = directory(tree, "/no/such");
+    assertEquals(one.flushes(), one.flushesPerDisk());
   }
 }

@@ -137,7 +137,7 @@ public final class MachineWatch implements AutoCloseable {
         lostCpu.read(),
         lostCpu.withheldNs(),
         directory.writes(),
-        directory.flushes());
+        directory.flushesPerDisk());
   }
 
   private static Optional<Double> perSecond(Optional<Long> from, Optional<Long> to, long ns) {
