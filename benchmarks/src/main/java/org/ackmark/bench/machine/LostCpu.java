@@ -1,7 +1,9 @@
 package org.ackmark.bench.machine;
 
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.stream.Stream;
@@ -22,28 +24,71 @@ public final class LostCpu {
     this.groups = CgroupFolders.read(files, MountTable.read(files));
   }
 
-  /**
-   * The time since boot that all processes used, and the time that the hypervisor took from them or
-   * limits took from this process's groups.
-   */
-  public record Reading(long usedNs, long lostNs) {
-    /**
-     * Returns the lost share of the time requested since {@code earlier}; empty if none was
-     * requested.
-     */
-    public OptionalDouble percentSince(Reading earlier) {
+  /** The processor time that some processes have used so far, and the time that they were denied. */
+  public record Times(long usedNs, long lostNs) {
+    private OptionalDouble percentSince(Times earlier) {
       long lost = lostNs - earlier.lostNs;
       long asked = usedNs - earlier.usedNs + lost;
       return asked <= 0 ? OptionalDouble.empty() : OptionalDouble.of(100.0 * lost / asked);
     }
   }
 
+  /**
+   * The counters at one moment.
+   *
+   * @param machine all processes, and what the hypervisor took from them
+   * @param groups this process's control groups by folder, and what its own limit took from each
+   */
+  public record Reading(Times machine, Map<Path, Times> groups) {
+    /**
+     * Returns the lost share of the time requested since {@code earlier}: that of the most throttled
+     * group, and the stolen share of the rest. Empty if none was requested.
+     */
+    public OptionalDouble percentSince(Reading earlier) {
+      double throttled =
+          groups.keySet().stream()
+              .filter(earlier.groups::containsKey)
+              .mapToDouble(each -> groups.get(each).percentSince(earlier.groups.get(each)).orElse(0))
+              .max()
+              .orElse(0);
+      OptionalDouble stolen = machine.percentSince(earlier.machine);
+      return throttled == 0
+          ? stolen
+          : OptionalDouble.of(throttled + stolen.orElse(0) * (100 - throttled) / 100);
+    }
+  }
+
   public Optional<Reading> read() {
     return CpuTime.read(files)
         .map(cpu -> {
-          long used = cpu.totalTicks() - cpu.idleTicks() - cpu.stealTicks();
-          return new Reading(used * NS_PER_TICK, cpu.stealTicks() * NS_PER_TICK + withheldNs());
+          long usedNs = (cpu.totalTicks() - cpu.idleTicks() - cpu.stealTicks()) * NS_PER_TICK;
+          return new Reading(new Times(usedNs, cpu.stealTicks() * NS_PER_TICK), groupTimes(usedNs));
         });
+  }
+
+  /** A group that does not count its used time gets the machine's, which is an upper bound. */
+  private Map<Path, Times> groupTimes(long machineUsedNs) {
+    Map<Path, Times> times = new HashMap<>();
+    for (Path group : groups.unified()) {
+      long usedNs = value(group, "usage_usec ").map(us -> us * NS_PER_US).orElse(machineUsedNs);
+      value(group, "throttled_usec ")
+          .ifPresent(us -> times.put(group, new Times(usedNs, us * NS_PER_US)));
+    }
+    for (Path group : groups.of("cpu")) {
+      long usedNs = accountedNs(group).orElse(machineUsedNs);
+      value(group, "throttled_time ").ifPresent(ns -> times.put(group, new Times(usedNs, ns)));
+    }
+    return times;
+  }
+
+  /** Version 1 counts used time in another controller, which may have a mount of its own. */
+  private Optional<Long> accountedNs(Path group) {
+    List<Path> accounts = groups.of("cpuacct");
+    Path name = groups.of("cpu").getLast().relativize(group);
+    return accounts.isEmpty()
+        ? Optional.empty()
+        : KernelFiles.text(accounts.getLast().resolve(name).resolve("cpuacct.usage"))
+            .flatMap(KernelFiles::parse);
   }
 
   /** Returns the share lost since {@code earlier}; null if one of the readings is missing. */
@@ -66,6 +111,10 @@ public final class LostCpu {
     Stream<Long> unified = values(groups.unified(), "throttled_usec ").map(us -> us * NS_PER_US);
     Stream<Long> older = values(groups.of("cpu"), "throttled_time ");
     return Stream.concat(unified, older).mapToLong(Long::longValue).max().orElse(0);
+  }
+
+  private static Optional<Long> value(Path folder, String name) {
+    return values(List.of(folder), name).findFirst();
   }
 
   private static Stream<Long> values(List<Path> folders, String name) {
