@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.ackmark.bench.machine.limit.LogUse;
 import org.ackmark.bench.machine.limit.MachineUse;
+import org.ackmark.bench.measure.RateDrops;
 import org.ackmark.bench.replicas.Replication;
 import org.ackmark.bench.session.BlockRecord;
 import org.ackmark.bench.session.Floors;
@@ -80,12 +81,12 @@ record LoadMetrics(
         .histogram(fileName(plan, subject, ratePerSecond, number));
     addResponse(builder);
     result.counts().forEach((name, count) -> add(builder, name, count));
-    Plateaus.in(result.perSecond())
-        .ifPresent(plateaus ->
+    RateDrops.deepest(result.perSecond())
+        .ifPresent(drop ->
             builder
-                .metric("plateau1PerSecond", plateaus.firstPerSecond())
-                .metric("plateau2PerSecond", plateaus.secondPerSecond())
-                .metric("plateauChangeAtSeconds", plateaus.changeAtSeconds()));
+                .metric("plateau1PerSecond", drop.before())
+                .metric("plateau2PerSecond", drop.after())
+                .metric("plateauChangeAtSeconds", drop.index()));
     RateVerdict verdict =
         new RateVerdict(ratePerSecond, result.offered(), result.acknowledgedInTime());
     result.warmth().addTo(builder);

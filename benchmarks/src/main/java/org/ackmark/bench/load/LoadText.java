@@ -204,18 +204,16 @@ final class LoadText {
     private void addPlateaus(RateTrial trial) {
       double first = trial.count("plateau1PerSecond");
       double second = trial.count("plateau2PerSecond");
-      if (first > 0 || second > 0) {
+      if (first > 0) {
         add(
             trial,
             String.format(
                 Locale.ROOT,
-                "the rate changed, so no mean describes it: %,.0f/s for %.0f s, then %,.0f/s (%s)",
+                "the rate changed, so no mean describes it: %,.0f/s for %.0f s, then %,.0f/s"
+                    + " (burst credits or a write cache ran out)",
                 first,
                 trial.count("plateauChangeAtSeconds"),
-                second,
-                second < first
-                    ? "burst credits or a write cache ran out"
-                    : "the device became faster"));
+                second));
       }
     }
 

@@ -12,6 +12,7 @@ import org.ackmark.bench.machine.doctor.Diagnosis;
 import org.ackmark.bench.machine.probe.Probe;
 import org.ackmark.bench.machine.probe.ProbePlan;
 import org.ackmark.bench.machine.probe.ProbeSeries;
+import org.ackmark.bench.measure.RateDrops;
 import org.ackmark.bench.objective.Slo;
 import org.ackmark.results.Finding;
 import org.ackmark.results.Finding.Severity;

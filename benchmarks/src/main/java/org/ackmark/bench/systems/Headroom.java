@@ -2,6 +2,7 @@ package org.ackmark.bench.systems;
 
 import java.util.Arrays;
 import java.util.List;
+import org.ackmark.bench.measure.RateDrops;
 import org.ackmark.results.Objective.Outcome;
 
 /**
