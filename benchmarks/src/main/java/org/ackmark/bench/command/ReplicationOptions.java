@@ -13,7 +13,10 @@ import org.ackmark.bench.replicas.Protocol;
 import org.ackmark.bench.replicas.Replication;
 import org.ackmark.bench.replicas.Zones;
 import org.ackmark.quorum.Quorum;
+import picocli.CommandLine.IModelTransformer;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 
 /** The options that replicate the logs and stores of a profile, or the log of a load. */
@@ -97,6 +100,24 @@ public final class ReplicationOptions {
           "State of the last replica during the measurement: slow, down or back (restarted);"
               + " repeatable.")
   private List<String> faults = new ArrayList<>();
+
+  /**
+   * Hides the options for stores and faults from the help of a command that measures only steady
+   * logs. They are still parsed, so that the command can say why it refuses them.
+   */
+  public static final class OnlySteadyLogs implements IModelTransformer {
+    private static final List<String> HIDDEN =
+        List.of("--protocol", "--engine", "--sync", "--reads", "--hedging", "--fault");
+
+    @Override
+    public CommandSpec transform(CommandSpec command) {
+      for (String name : HIDDEN) {
+        OptionSpec option = command.findOption(name);
+        command.remove(option).addOption(option.toBuilder().hidden(true).build());
+      }
+      return command;
+    }
+  }
 
   public Optional<Hosts> hosts() {
     return places.hosts();

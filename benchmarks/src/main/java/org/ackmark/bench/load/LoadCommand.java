@@ -32,6 +32,7 @@ import picocli.CommandLine.Option;
           + " an objective.",
       "The log is on this machine, or replicated; then this machine has the leader."
     },
+    modelTransformer = ReplicationOptions.OnlySteadyLogs.class,
     exitCodeList = {
       "0:measured; with --slo, a rate meets the objective",
       "1:no rate meets the objective",
