@@ -1,11 +1,13 @@
 package org.ackmark.bench.load;
 
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
 
-/** Tries rates from a list, in order. */
+/** Tries rates from a list, in order. A rate that is listed twice must pass twice. */
 final class GivenRates implements Rates {
   /** Closer together where the curve of response times rises. */
   private static final int[] SWEEP_PERCENT = {10, 25, 40, 55, 70, 80, 90, 95, 100, 110};
@@ -14,9 +16,9 @@ final class GivenRates implements Rates {
 
   private final Iterator<Long> rates;
   private final int maxMisses; // in a row
+  private final Map<Long, Boolean> alwaysPassed = new HashMap<>();
   private int misses;
   private long rate;
-  private long highest; // highest rate that passed; 0 for none
 
   private GivenRates(List<Long> rates, int maxMisses) {
     this.rates = rates.iterator();
@@ -51,11 +53,11 @@ final class GivenRates implements Rates {
   @Override
   public void ended(boolean passed) {
     misses = passed ? 0 : misses + 1;
-    highest = passed ? Math.max(highest, rate) : highest;
+    alwaysPassed.merge(rate, passed, Boolean::logicalAnd);
   }
 
   @Override
   public OptionalLong found() {
-    return highest == 0 ? OptionalLong.empty() : OptionalLong.of(highest);
+    return alwaysPassed.keySet().stream().filter(alwaysPassed::get).mapToLong(it -> it).max();
   }
 }

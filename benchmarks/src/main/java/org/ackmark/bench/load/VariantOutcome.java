@@ -5,11 +5,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.ackmark.bench.objective.Interference;
 import org.ackmark.bench.objective.Slo;
 import org.ackmark.bench.session.UsualConditions;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.Objective;
 import org.ackmark.results.Objective.Outcome;
+import org.ackmark.results.Quantities;
 import org.ackmark.results.Status;
 
 /**
@@ -18,7 +20,7 @@ import org.ackmark.results.Status;
  * @param capacityPerSecond capacity of the log; 0 if not measured
  * @param trials the rates, in the order in which they were tried
  * @param foundPerSecond the highest rate that was kept and that meets the objective, if there is
- *     one; empty if there is none, or it is not known yet
+ *     one; empty if there is none, if it is not known yet, or if a stall contradicts it
  */
 record VariantOutcome(
     LogSpec subject,
@@ -26,6 +28,34 @@ record VariantOutcome(
     List<RateTrial> trials,
     Optional<Slo> slo,
     OptionalLong foundPerSecond) {
+  VariantOutcome {
+    if (foundPerSecond.isPresent() && stall(trials, slo, foundPerSecond.getAsLong()).isPresent()) {
+      foundPerSecond = OptionalLong.empty();
+    }
+  }
+
+  /**
+   * Returns a trial beyond a bound on the maximum that a pass at this rate can't outvote: it had no
+   * higher rate, or it was not overloaded and the machine paused.
+   */
+  private static Optional<RateTrial> stall(
+      List<RateTrial> trials, Optional<Slo> slo, long ratePerSecond) {
+    return trials.stream()
+        .filter(trial -> slo.filter(bounds -> bounds.exceedsMax(trial.response())).isPresent())
+        .filter(trial -> trial.ratePerSecond() <= ratePerSecond || wasOnlyPaused(trial, trials))
+        .findFirst();
+  }
+
+  private static boolean wasOnlyPaused(RateTrial trial, List<RateTrial> all) {
+    return had(trial, Interference.PAUSES)
+        && all.stream()
+            .anyMatch(each -> each.ratePerSecond() >= trial.ratePerSecond() && each.passed(null));
+  }
+
+  private static boolean had(RateTrial trial, Interference cause) {
+    return Interference.of(trial.observation()).equals(Optional.of(cause));
+  }
+
   /** Returns a copy whose rates are marked if their conditions were unusual for the run. */
   VariantOutcome marked(UsualConditions usual) {
     List<RateTrial> judged = trials.stream().map(trial -> trial.marked(usual)).toList();
@@ -44,6 +74,7 @@ record VariantOutcome(
     boolean sure =
         trials.stream()
             .filter(trial -> trial.ratePerSecond() == lowest)
+            .filter(trial -> !had(trial, Interference.COMPILER))
             .anyMatch(trial -> trial.outcome(slo.orElse(null)) == Outcome.NOT_MET);
     boolean metOnce = trials.stream().anyMatch(trial -> trial.passed(slo.orElse(null)));
     return sure && !metOnce ? Outcome.NOT_MET : Outcome.INCONCLUSIVE;
@@ -64,23 +95,44 @@ record VariantOutcome(
       case MET ->
           String.format(
               Locale.ROOT,
-              "%s meets %s by response time up to %,d/s here%s%s.",
+              "%s meets %s by response time up to %,d/s here%s%s%s.",
               subject.label(),
               bounds,
               foundPerSecond.getAsLong(),
               confirmations().size() > 1 ? ", seen twice" : ", seen once",
               confirmations().stream().anyMatch(RateTrial::disturbed)
                   ? ", though the machine was disturbed meanwhile"
-                  : "");
+                  : "",
+              lowerMiss(bounds));
       case NOT_MET -> subject.label() + ": no rate that was tried meets " + bounds + ".";
       case INCONCLUSIVE ->
           subject.label() + ": inconclusive whether a rate meets " + bounds + ": " + why() + ".";
     };
   }
 
+  private String lowerMiss(Slo bounds) {
+    return trials.stream()
+        .filter(trial -> trial.ratePerSecond() < foundPerSecond.getAsLong())
+        .filter(trial -> bounds.outcome(trial.response()) == Outcome.NOT_MET)
+        .map(trial -> ", but missed it at " + Quantities.number(trial.ratePerSecond()) + "/s")
+        .findFirst()
+        .orElse("");
+  }
+
   private String why() {
-    if (trials.stream().anyMatch(trial -> trial.passed(slo.orElse(null)))) {
-      return "one met it once, but not again";
+    OptionalLong passed =
+        trials.stream()
+            .filter(trial -> trial.passed(slo.orElse(null)))
+            .mapToLong(RateTrial::ratePerSecond)
+            .max();
+    if (passed.isPresent()) {
+      return stall(trials, slo, passed.getAsLong())
+          .map(trial ->
+              "one met it, but a commit took %s at %s/s"
+                  .formatted(
+                      Quantities.time(trial.response().maxNs()),
+                      Quantities.number(trial.ratePerSecond())))
+          .orElse("one met it once, but not again");
     }
     long disturbed = trials.stream().filter(RateTrial::disturbed).count();
     long tooFew =
@@ -89,6 +141,9 @@ record VariantOutcome(
             .filter(trial -> trial.outcome(slo.orElse(null)) == Outcome.INCONCLUSIVE)
             .count();
     List<String> reasons = new ArrayList<>();
+    if (trials.stream().anyMatch(trial -> had(trial, Interference.COMPILER))) {
+      reasons.add("the JIT compiler was still at work");
+    }
     if (disturbed > 0) {
       reasons.add("the machine was disturbed at " + disturbed + " of " + trials.size() + " rates");
     }

@@ -48,6 +48,11 @@ public record Slo(List<Term> terms) {
       return label;
     }
 
+    /** Returns the share of all values that are at most this statistic, such as 0.99. */
+    public double share() {
+      return quantile == null ? 1 : 1 - (double) Quantile.MIN_EXCEEDANCES / quantile.minCount();
+    }
+
     public long minCount() {
       return quantile == null ? 1 : quantile.minCount();
     }
@@ -95,7 +100,7 @@ public record Slo(List<Term> terms) {
       return surelyLonger ? Outcome.NOT_MET : Outcome.INCONCLUSIVE;
     }
 
-    private boolean allows(long ns) {
+    public boolean allows(long ns) {
       return ns < limitNs || (inclusive && ns == limitNs);
     }
 
@@ -159,6 +164,13 @@ public record Slo(List<Term> terms) {
 
   public Outcome outcome(Latency response) {
     return Outcome.ofAll(terms.stream().map(term -> term.outcome(response)));
+  }
+
+  /** Returns whether there is a bound on the maximum, and these times miss it. */
+  public boolean exceedsMax(Latency response) {
+    return terms.stream()
+        .filter(term -> term.statistic() == Statistic.MAX)
+        .anyMatch(term -> term.outcome(response) == Outcome.NOT_MET);
   }
 
   /** Returns the statistics that have a bound, the lowest first. */

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.SplittableRandom;
@@ -107,6 +108,15 @@ class SearchTest {
   void shouldEndASweepAfterTwoMissesInARow() {
     List<Long> tried = tried(GivenRates.sweep(1000), rate -> rate < 600 && rate != 400);
     assertEquals(List.of(100L, 250L, 400L, 550L, 700L, 800L), tried);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, false, 3", "false, true, 3", "true, true, 5"})
+  void shouldNotLetAPassOutvoteAMissAtTheSameRate(boolean first, boolean second, long found) {
+    GivenRates given = GivenRates.of(List.of(3L, 5L, 5L));
+    Iterator<Boolean> passes = List.of(true, first, second).iterator();
+    tried(given, _ -> passes.next());
+    assertEquals(OptionalLong.of(found), given.found());
   }
 
   @Test

@@ -1,0 +1,64 @@
+package org.ackmark.bench.load;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.ackmark.bench.objective.Slo;
+import org.ackmark.bench.subject.LogSpec;
+import org.ackmark.results.Guarantee;
+import org.ackmark.results.Limit;
+import org.ackmark.results.Limit.Cause;
+import org.ackmark.results.Objective.Outcome;
+import org.ackmark.results.Observation;
+import org.ackmark.results.Parameters;
+import org.ackmark.results.Point;
+import org.ackmark.results.ThreadKind;
+import org.ackmark.wal.Variant;
+import org.ackmark.wal.WalOptions;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class VariantOutcomeTest {
+  private static RateTrial trial(long rate, double maxMs, Cause cause) {
+    Parameters params = Parameters.of(Map.of(RateTrial.RATE, rate));
+    Point point =
+        new Point("load", "group", Guarantee.POWER_LOSS, 8, ThreadKind.CALLBACKS, 1024, params);
+    return new RateTrial(
+        Observation.of(point, 0, 0)
+            .time(Instant.EPOCH, 1)
+            .metric("responseMaxNs", 1e6 * maxMs)
+            .limit(new Limit(cause, "Evidence.", null))
+            .ok(),
+        false);
+  }
+
+  private static Outcome outcome(OptionalLong found, RateTrial... trials) {
+    LogSpec log = LogSpec.of(WalOptions.of(Variant.GROUP));
+    return new VariantOutcome(log, 0, List.of(trials), Optional.of(Slo.parse("max<500ms")), found)
+        .objective()
+        .orElseThrow()
+        .outcome();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "400, QUEUE, INCONCLUSIVE",
+    "800, QUEUE, INCONCLUSIVE",
+    "840, PAUSED_MACHINE, INCONCLUSIVE",
+    "840, QUEUE, MET"
+  })
+  void shouldNotOutvoteAStallThatNoHigherRateExplains(long rate, Cause cause, Outcome expected) {
+    RateTrial passed = trial(800, 2, Cause.NONE);
+    assertEquals(expected, outcome(OptionalLong.of(800), trial(rate, 900, cause), passed));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"COMPILER, INCONCLUSIVE", "SYNC_TIME, NOT_MET"})
+  void shouldNotBlameTheLogForTheCompiler(Cause cause, Outcome expected) {
+    assertEquals(expected, outcome(OptionalLong.empty(), trial(800, 900, cause)));
+  }
+}
