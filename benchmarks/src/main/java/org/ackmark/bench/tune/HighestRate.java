@@ -1,6 +1,8 @@
 package org.ackmark.bench.tune;
 
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.OptionalLong;
 import org.ackmark.bench.load.LoadPlan;
 import org.ackmark.results.Objective.Outcome;
@@ -23,13 +25,16 @@ final class HighestRate {
 
   private static final int MAX_STEPS = 8;
 
+  private final List<VerifiedSetting> tried;
   private VerifiedSetting found;
   private long met; // 0 for none
   private long unmet; // lowest rate that is not verified to meet the bounds; 0 for none
 
   private int steps;
 
-  HighestRate(VerifiedSetting first) {
+  /** Creates a search that begins with the best of the finalists. */
+  HighestRate(VerifiedSetting first, List<VerifiedSetting> finalists) {
+    tried = new ArrayList<>(finalists);
     found = first;
     note(first);
   }
@@ -43,13 +48,16 @@ final class HighestRate {
   boolean step(Verifier verifier) throws IOException, InterruptedException {
     if (found.brokenPromise() != null
         || found.failure().isPresent()
+        || !found.sharedStalls().isEmpty()
         || isNarrow()
         || steps++ == MAX_STEPS) {
       return false;
     }
     VerifiedSetting next = verifier.verify(new Finalist(found.candidate(), rate()));
     note(next);
-    found = next.outcome().compareTo(found.outcome()) <= 0 ? next : found;
+    tried.add(next);
+    VerifiedSetting better = next.outcome().compareTo(found.outcome()) <= 0 ? next : found;
+    found = SharedStalls.addedTo(better, tried);
     return true;
   }
 
@@ -86,6 +94,6 @@ final class HighestRate {
 
   /** Returns the lowest higher rate that was tried and not verified; empty if there is none. */
   OptionalLong unverifiedRate() {
-    return met == 0 || unmet == 0 ? OptionalLong.empty() : OptionalLong.of(unmet);
+    return found.outcome() != Outcome.MET || unmet == 0 ? OptionalLong.empty() : OptionalLong.of(unmet);
   }
 }

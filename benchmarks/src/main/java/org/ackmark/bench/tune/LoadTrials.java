@@ -2,10 +2,17 @@ package org.ackmark.bench.tune;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.NoSuchElementException;
 import org.ackmark.bench.load.RateObserver;
 import org.ackmark.bench.load.RateTrial;
 import org.ackmark.bench.session.UsualConditions;
 import org.ackmark.results.Observation;
+import org.ackmark.results.ResultsException;
+import org.ackmark.results.files.RunDirectory;
+import org.ackmark.results.latency.HistogramFiles;
+import org.ackmark.results.latency.LatencyHistogram;
+import org.ackmark.results.latency.LatencyInterval;
+import org.ackmark.results.latency.Timing;
 
 /**
  * Trials on this machine: each is an observation of the run, made in its own JVM between two
@@ -14,11 +21,13 @@ import org.ackmark.results.Observation;
 final class LoadTrials implements SettingTrials {
   private final RateObserver observer;
   private final TimeBudget budget;
+  private final RunDirectory results;
   private long capacityPerSecond; // the last one measured; 0 before that
 
-  LoadTrials(RateObserver observer, TimeBudget budget) {
+  LoadTrials(RateObserver observer, TimeBudget budget, RunDirectory results) {
     this.observer = observer;
     this.budget = budget;
+    this.results = results;
   }
 
   @Override
@@ -26,7 +35,23 @@ final class LoadTrials implements SettingTrials {
       throws IOException, InterruptedException {
     long windowNs = budget.windowNs(stage, ratePerSecond);
     RateTrial trial = observer.observe(candidate.log(), ratePerSecond, capacityPerSecond, windowNs);
-    return SettingLoad.of(trial, budget.requirement().slo());
+    LatencyHistogram histogram =
+        stage == Stage.VERIFICATION ? responses(results, trial.observation().histogram()) : null;
+    return SettingLoad.of(trial, budget.requirement().slo(), histogram);
+  }
+
+  /** Reads the response times of a load of this or an earlier attempt; null if there are none. */
+  static LatencyHistogram responses(RunDirectory results, String name) {
+    if (name == null || !results.exists(name + ".hlog")) {
+      return null;
+    }
+    try {
+      List<LatencyInterval> intervals = HistogramFiles.readLog(results.file(name + ".hlog"));
+      LatencyHistogram all = LatencyInterval.merged(intervals, Timing.RESPONSE);
+      return all.count() == 0 ? null : all;
+    } catch (ResultsException | NoSuchElementException e) {
+      return null; // a crash may have torn the file; the worst block then stands in for all
+    }
   }
 
   @Override

@@ -1,13 +1,14 @@
 package org.ackmark.bench.tune;
 
-import java.util.Arrays;
-import java.util.Objects;
+import java.util.EnumSet;
 import java.util.Optional;
 import org.ackmark.bench.load.RateTrial;
+import org.ackmark.bench.objective.Interference;
 import org.ackmark.bench.objective.Slo;
 import org.ackmark.results.Latency;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Status;
+import org.ackmark.results.latency.LatencyHistogram;
 
 /**
  * One load on one setting, in a process of its own. Immutable.
@@ -16,16 +17,29 @@ import org.ackmark.results.Status;
  * @param response times from when a record was due to its acknowledgement; none if the load failed
  * @param problem why it did not hold the rate, or failed; null if it held it
  * @param disturbed whether conditions were unusual meanwhile
+ * @param interference what limited it from outside the log; null if nothing is known to
+ * @param histogram all response times, not to be changed; null if they were not read
  */
 record SettingLoad(
-    int number, long ratePerSecond, Latency response, String problem, boolean disturbed) {
+    int number,
+    long ratePerSecond,
+    Latency response,
+    String problem,
+    boolean disturbed,
+    Interference interference,
+    LatencyHistogram histogram) {
   /** The response time of a failed load; longer than any recorded time. */
   static final long FAILED_NS = 1_000_000_000_000_000L;
 
   /** In an overloaded log the median is about half of the final backlog. */
   private static final int STALL_FACTOR = 4;
 
-  static SettingLoad of(RateTrial trial, Optional<Slo> slo) {
+  /** Creates a load without interference and without a histogram. */
+  SettingLoad(int number, long ratePerSecond, Latency response, String problem, boolean disturbed) {
+    this(number, ratePerSecond, response, problem, disturbed, null, null);
+  }
+
+  static SettingLoad of(RateTrial trial, Optional<Slo> slo, LatencyHistogram histogram) {
     Observation observation = trial.observation();
     double behind = observation.metrics().getOrDefault("recordsBehind", 0.0);
     boolean held =
@@ -37,7 +51,9 @@ record SettingLoad(
         trial.ratePerSecond(),
         trial.response(),
         held ? null : observation.why(),
-        trial.disturbed());
+        trial.disturbed(),
+        Interference.of(observation).orElse(null),
+        histogram);
   }
 
   /**
@@ -61,7 +77,25 @@ record SettingLoad(
 
   /** Returns a copy that is marked as disturbed or undisturbed. */
   SettingLoad disturbed(boolean wasDisturbed) {
-    return new SettingLoad(number, ratePerSecond, response, problem, wasDisturbed);
+    return new SettingLoad(
+        number, ratePerSecond, response, problem, wasDisturbed, interference, histogram);
+  }
+
+  /** Returns the load as looser bounds judge it: they may allow a stall at the end of its window. */
+  SettingLoad under(Slo looser) {
+    return !failed() && isAllowedStall((double) ns(Slo.Statistic.MAX), response, Optional.of(looser))
+        ? new SettingLoad(number, ratePerSecond, response, null, disturbed, interference, histogram)
+        : this;
+  }
+
+  /** Returns whether this load alone misses a bound. A failed one misses all. */
+  boolean misses(Slo.Term term) {
+    return failed() || !term.allows(ns(term.statistic()));
+  }
+
+  /** Returns whether a miss of this load may have another cause than the setting. */
+  boolean isExcused() {
+    return disturbed || interference != null;
   }
 
   /** Returns whether it has no response times. */
@@ -75,12 +109,13 @@ record SettingLoad(
 
   /** Returns a percentile. With too few values for it, the maximum is its upper bound. */
   long ns(Slo.Statistic metric) {
-    return Arrays.stream(Slo.Statistic.values())
-        .filter(each -> each.compareTo(metric) >= 0)
-        .map(each -> each.of(response))
-        .filter(Objects::nonNull)
-        .findFirst()
-        .orElse(FAILED_NS);
+    for (Slo.Statistic each : EnumSet.range(metric, Slo.Statistic.MAX)) {
+      Long ns = each.of(response);
+      if (ns != null) {
+        return ns;
+      }
+    }
+    return FAILED_NS;
   }
 
   /** Returns the metric by which settings are ranked. */

@@ -16,6 +16,7 @@ import org.ackmark.results.crash.LossWords;
 import org.ackmark.results.crash.Losses;
 import org.ackmark.results.latency.LatencyHistogram;
 import org.ackmark.results.stats.Interval;
+import org.ackmark.results.tune.KnobCurve;
 import org.ackmark.results.tune.TuneResult;
 import org.ackmark.results.tune.TunedSetting;
 import org.ackmark.results.tune.TunedSetting.Place;
@@ -61,6 +62,40 @@ final class TuneRecords {
                     looser.trial().ratePerSecond(),
                     looser.trial().response().p99Ns(),
                     null)));
+    return result(
+        outcome,
+        outcome == Outcome.INCONCLUSIVE ? openAnswer(tuning.best()) : null,
+        notes(tuning),
+        settings,
+        new CurveRecords(tuning.trials(), tuning.best().candidate()).all(),
+        space.skippedKnobs());
+  }
+
+  /** Returns the answer to a requirement that the device floor rules out. */
+  TuneResult of(SyncFloor floor, Candidates candidates) {
+    Candidate nearest = candidates.likeliest();
+    List<TunedSetting> settings = new ArrayList<>();
+    settings.add(untried(nearest, Place.NEAREST, floor.reason()));
+    candidates.tried().stream()
+        .filter(each -> !each.equals(nearest))
+        .forEach(each -> settings.add(untried(each, Place.RULED_OUT, floor.reason())));
+    for (RuledOut out : candidates.ruledOut()) {
+      settings.add(untried(out.candidate(), Place.RULED_OUT, out.reason()));
+    }
+    return result(Outcome.NOT_MET, null, floor.notes(requirement), settings, List.of(), List.of());
+  }
+
+  private TunedSetting untried(Candidate candidate, Place place, String reason) {
+    return setting(candidate, place, reason, null, null, null);
+  }
+
+  private TuneResult result(
+      Outcome outcome,
+      String settle,
+      List<String> notes,
+      List<TunedSetting> settings,
+      List<KnobCurve> curves,
+      List<String> skippedKnobs) {
     LossBound lost = requirement.maxLoss();
     return new TuneResult(
         requirement.toString(),
@@ -71,15 +106,16 @@ final class TuneRecords {
         lost.nsOrNull(),
         lost.bytesOrNull(),
         requirement.happens(),
-        outcome == Outcome.INCONCLUSIVE ? openAnswer(tuning.best()) : null,
-        notes(tuning),
+        settle,
+        notes,
         settings,
-        new CurveRecords(tuning.trials(), tuning.best().candidate()).all(),
-        space.skippedKnobs());
+        curves,
+        skippedKnobs);
   }
 
   private List<String> notes(TuningResult tuning) {
     List<String> notes = new ArrayList<>(unboundedP99(tuning.best()));
+    notes.addAll(new StallNotes(tuning.best()).notes());
     tuning
         .unverifiedRate()
         .ifPresent(rate ->
@@ -106,12 +142,12 @@ final class TuneRecords {
         ? List.of()
         : List.of(
             "The p99 of %s is %s."
-                .formatted(best.candidate().title(), Quantities.time(best.p99Ns())));
+                .formatted(best.candidate().title(), Quantities.time(best.ns(Slo.Statistic.P99))));
   }
 
   /** Returns each bounded statistic that all blocks have; none if that is only the p99. */
   private List<Time> boundedTimes(VerifiedSetting setting) {
-    List<SettingLoad> blocks = setting.blocks();
+    List<SettingLoad> blocks = Tails.measured(setting.blocks());
     List<Slo.Statistic> bounded =
         requirement.slo().stream()
             .flatMap(slo -> slo.statistics().stream())
@@ -119,14 +155,14 @@ final class TuneRecords {
             .toList();
     return blocks.isEmpty() || bounded.equals(List.of(Slo.Statistic.P99))
         ? List.of()
-        : bounded.stream().map(each -> time(blocks, each)).toList();
+        : bounded.stream().map(each -> time(setting, each)).toList();
   }
 
-  private static Time time(List<SettingLoad> blocks, Slo.Statistic statistic) {
-    Interval ns = Blocks.intervalNs(blocks, statistic);
+  private static Time time(VerifiedSetting setting, Slo.Statistic statistic) {
+    Interval ns = setting.rangeNs(statistic);
     return new Time(
         statistic.label(),
-        Blocks.centerNs(blocks, statistic),
+        setting.ns(statistic),
         isRange(ns) ? Math.round(ns.low()) : null,
         isRange(ns) ? Math.round(ns.high()) : null);
   }
@@ -144,8 +180,8 @@ final class TuneRecords {
 
   private TunedSetting verified(VerifiedSetting setting, Place place) {
     long ratePerSecond = setting.finalist().ratePerSecond();
-    return setting(
-        setting.candidate(), place, problem(setting), ratePerSecond, setting.p99Ns(), setting);
+    long p99Ns = setting.ns(Slo.Statistic.P99);
+    return setting(setting.candidate(), place, problem(setting), ratePerSecond, p99Ns, setting);
   }
 
   private static String problem(VerifiedSetting setting) {
@@ -175,7 +211,7 @@ final class TuneRecords {
       Long p99Ns,
       VerifiedSetting verified) {
     LossBound loss = candidate.promisedLoss(requirement);
-    Interval ns = verified == null ? Interval.unbounded() : verified.p99RangeNs();
+    Interval ns = verified == null ? Interval.unbounded() : verified.rangeNs(Slo.Statistic.P99);
     boolean ranged = isRange(ns);
     int loads = verified != null ? verified.blocks().size() : p99Ns != null ? 1 : 0;
     Optional<Double> marginPercent =
@@ -229,10 +265,14 @@ final class TuneRecords {
   /** Returns advice on how to decide an inconclusive result. */
   private String openAnswer(VerifiedSetting best) {
     int made = best.disturbed() + best.blocks().size();
-    if (made < TimeBudget.MIN_BLOCKS) {
+    if (made < TimeBudget.MIN_BLOCKS && !best.isBroken()) {
       return "The budget allowed only %s of %s blocks: try again when nothing else uses"
               .formatted(made, TimeBudget.MIN_BLOCKS)
           + " this machine, or with a larger --time.";
+    }
+    Optional<String> stalled = new StallNotes(best).openAnswer();
+    if (stalled.isPresent()) {
+      return stalled.get();
     }
     if (best.blocks().size() < TimeBudget.MIN_BLOCKS) {
       return "The machine was disturbed in %s of %s blocks: try again when nothing else uses it."

@@ -32,10 +32,11 @@ import org.ackmark.results.RunStatus;
 import org.ackmark.results.crash.LossBound;
 import org.ackmark.results.tune.TuneResult;
 import org.ackmark.results.tune.TuneWords;
+import org.ackmark.wal.io.PosixDisk;
 
 /** Searches for a setting on this machine, and records each load. For one thread, once. */
 final class TuneSession implements Experiment {
-  private static final int METHOD_VERSION = 2;
+  private static final int METHOD_VERSION = 3;
   private static final String PROFILE = "tune";
   private static final int GROUP_BYTES = 4096;
 
@@ -99,7 +100,15 @@ final class TuneSession implements Experiment {
       }
       TimeBudget budget = plan.budget();
       LossCheck losses = new LossCheck(recording);
-      TimedTrials trials = new TimedTrials(new LoadTrials(observer, budget), budget, elapsedNs);
+      TimedTrials trials =
+          new TimedTrials(new LoadTrials(observer, budget, recording.results()), budget, elapsedNs);
+      Optional<SyncFloor> floor =
+          trials.inTime(() -> floorAgainst(candidates, recording)).orElse(Optional.empty());
+      if (floor.isPresent()) {
+        TuneRecords records = new TuneRecords(candidates.space(), budget, losses.known());
+        result = records.of(floor.get(), candidates);
+        return stored(recording);
+      }
       Tuner.LossJudge judge = finalists -> trials.inTime(() -> losses.broken(finalists));
       TuningResult tuning = new Tuner(candidates, trials, judge).tune();
       recording.throwIfStopped(); // Ctrl-C may have come together with the end of the budget
@@ -115,13 +124,25 @@ final class TuneSession implements Experiment {
               .of(tuning)
               .withNotes(zones)
               .withNotes(LimitNotes.of(tuning.best().blocks(), observations()));
-      result.write(recording.results());
-      TunedFile.write(recording.results().path(), result);
-      return ExperimentEnd.COMPLETE.with(List.of(objective()));
+      return stored(recording);
     } finally {
       recording.console().overwrite("");
       
     }
+  }
+
+  private ExperimentEnd stored(Recording recording) {
+    result.write(recording.results());
+    TunedFile.write(recording.results().path(), result);
+    return ExperimentEnd.COMPLETE.with(List.of(objective()));
+  }
+
+  /** Returns the device floor if it rules out the objective. A run with loads is past this check. */
+  private Optional<SyncFloor> floorAgainst(Candidates candidates, Recording recording)
+      throws IOException, InterruptedException {
+    return observations().isEmpty()
+        ? FloorCheck.against(candidates, new SyncProbe(new PosixDisk(recording.folder("floor"))))
+        : Optional.empty();
   }
 
   /**

@@ -56,7 +56,7 @@ final class Tuner {
     VerifiedSetting best = best(verified);
     Optional<VerifiedSetting> other =
         verified.stream().filter(each -> !each.equals(best)).findFirst();
-    HighestRate rates = new HighestRate(best);
+    HighestRate rates = new HighestRate(best, verified);
     boolean going = !rateIsGiven && broken.isPresent();
     while (going && trials.verificationLoads(ratePerSecond, 0) >= TimeBudget.MIN_BLOCKS) {
       going = rates.step(this::verifiedAlone);
@@ -141,7 +141,7 @@ final class Tuner {
   }
 
   private VerifiedSetting unverified(Finalist finalist, String brokenPromise) {
-    return new VerifiedSetting(finalist, requirement.slo(), List.of(), 0, brokenPromise);
+    return new VerifiedSetting(finalist, requirement.slo(), List.of(), brokenPromise);
   }
 
   /** Verifies one more rate, and leaves half of the time for further ones. */

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.ackmark.bench.objective.Slo;
 import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.stats.SignedRank;
@@ -67,6 +68,7 @@ final class Verification {
       SettingLoad load =
           trials.load(each.candidate(), each.ratePerSecond(), SettingTrials.Stage.VERIFICATION);
       if (load.wasStopped()) {
+        blocks.add(block); // the load before it may have stalled
         return false;
       }
       block.put(each, load);
@@ -88,7 +90,7 @@ final class Verification {
                 blocks.size() > TimeBudget.MIN_BLOCKS
                     || blocks.getLast().containsKey(each.finalist()))
             .min(
-                Comparator.comparing((VerifiedSetting each) -> each.outcome() == Outcome.NOT_MET)
+                Comparator.comparing(Verification::isOut)
                     .thenComparingLong(each -> -each.finalist().ratePerSecond())
                     .thenComparingLong(VerifiedSetting::p99Ns))
             .orElseThrow();
@@ -101,7 +103,7 @@ final class Verification {
     boolean mayPair =
         blocks.size() < MAX_PAIRED_BLOCKS
             && paired
-            && favourite.outcome() != Outcome.NOT_MET
+            && !isOut(favourite)
             && loadsLeft(reservedNs) >= finalists.size() + TimeBudget.MIN_BLOCKS;
     if (mayPair && verified.stream().anyMatch(rival -> mayBeFaster(rival, favourite))) {
       return finalists;
@@ -109,8 +111,12 @@ final class Verification {
     return favourite.isClear() ? List.of() : List.of(favourite.finalist());
   }
 
+  private static boolean isOut(VerifiedSetting setting) {
+    return setting.isBroken() || setting.outcome() == Outcome.NOT_MET;
+  }
+
   private boolean mayBeFaster(VerifiedSetting rival, VerifiedSetting favourite) {
-    if (rival.outcome() == Outcome.NOT_MET
+    if (isOut(rival)
         || rival.finalist().ratePerSecond() != favourite.finalist().ratePerSecond()) {
       return false;
     }
@@ -129,29 +135,35 @@ final class Verification {
    * meets the requirement even with those blocks needs no others in their place.
    */
   private List<VerifiedSetting> verified() {
-    List<Map<Finalist, SettingLoad>> usual =
-        blocks.stream()
-            .filter(block ->
-                trials.judged(List.copyOf(block.values())).stream()
-                    .noneMatch(SettingLoad::disturbed))
-            .toList();
-    List<VerifiedSetting> strict = verified(usual);
-    List<VerifiedSetting> all = verified(blocks);
+    List<Map<Finalist, SettingLoad>> judged = blocks.stream().map(this::judged).toList();
+    List<VerifiedSetting> strict = verified(judged, SettingLoad::disturbed);
+    List<VerifiedSetting> all = verified(judged, _ -> false);
     return metCount(all) > metCount(strict) ? all : strict;
+  }
+
+  /** Marks all loads of a block as disturbed if one of them was. */
+  private Map<Finalist, SettingLoad> judged(Map<Finalist, SettingLoad> block) {
+    boolean disturbed =
+        trials.judged(List.copyOf(block.values())).stream().anyMatch(SettingLoad::disturbed);
+    Map<Finalist, SettingLoad> judged = new HashMap<>(block);
+    judged.replaceAll((_, load) -> load.disturbed(disturbed));
+    return judged;
   }
 
   private static long metCount(List<VerifiedSetting> verified) {
     return verified.stream().filter(each -> each.outcome() == Outcome.MET).count();
   }
 
-  private List<VerifiedSetting> verified(List<Map<Finalist, SettingLoad>> counted) {
+  private List<VerifiedSetting> verified(
+      List<Map<Finalist, SettingLoad>> judged, Predicate<SettingLoad> isLeftOut) {
     List<VerifiedSetting> verified = new ArrayList<>();
     for (Finalist each : finalists) {
-      List<SettingLoad> loads = loads(each, counted);
-      int disturbed = loads(each, blocks).size() - loads.size();
-      verified.add(new VerifiedSetting(each, slo, loads, disturbed, null));
+      List<SettingLoad> loads = loads(each, judged);
+      List<SettingLoad> counted = loads.stream().filter(isLeftOut.negate()).toList();
+      List<SettingLoad> leftOut = loads.stream().filter(isLeftOut).toList();
+      verified.add(new VerifiedSetting(each, slo, counted, leftOut, List.of(), null));
     }
-    return verified;
+    return verified.stream().map(each -> SharedStalls.addedTo(each, verified)).toList();
   }
 
   private static List<SettingLoad> loads(Finalist finalist, List<Map<Finalist, SettingLoad>> from) {

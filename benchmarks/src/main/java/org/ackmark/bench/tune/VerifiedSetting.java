@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.ackmark.bench.objective.Interference;
 import org.ackmark.bench.objective.Slo;
 import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.stats.Interval;
@@ -13,17 +14,40 @@ import org.ackmark.results.stats.Interval;
  *
  * @param slo the bounds; empty if only the rate must be held
  * @param blocks the loads that count
- * @param disturbed number of loads that do not count because their block was disturbed
+ * @param leftOut the loads of disturbed blocks; they can't refute the setting, but a stall in one
+ *     can keep it from being confirmed
+ * @param sharedStalls loads of other settings or rates that count against this one, too
  * @param brokenPromise how it broke its guarantee in a crash; null if it is not known to
  */
 record VerifiedSetting(
     Finalist finalist,
     Optional<Slo> slo,
     List<SettingLoad> blocks,
-    int disturbed,
+    List<SettingLoad> leftOut,
+    List<SettingLoad> sharedStalls,
     String brokenPromise) {
-  /** A result counts as clear if it is at least this factor away from the limit. */
-  private static final double CLEAR = 1.25;
+  /** Creates the result of a setting whose blocks all count. */
+  VerifiedSetting(
+      Finalist finalist, Optional<Slo> slo, List<SettingLoad> blocks, String brokenPromise) {
+    this(finalist, slo, blocks, List.of(), List.of(), brokenPromise);
+  }
+
+  VerifiedSetting withSharedStalls(List<SettingLoad> stalls) {
+    return new VerifiedSetting(finalist, slo, blocks, leftOut, stalls, brokenPromise);
+  }
+
+  /** Returns all of its loads, disturbed or not. */
+  List<SettingLoad> loads() {
+    return Stream.concat(blocks.stream(), leftOut.stream()).toList();
+  }
+
+  int disturbed() {
+    return leftOut.size();
+  }
+
+  Stream<Slo.Term> terms() {
+    return slo.stream().flatMap(bounds -> bounds.terms().stream());
+  }
 
   Candidate candidate() {
     return finalist.candidate();
@@ -36,10 +60,28 @@ record VerifiedSetting(
     if (blocks.isEmpty()) {
       return Outcome.INCONCLUSIVE;
     }
+    Outcome shared = sharedStalls.isEmpty() ? Outcome.MET : Outcome.INCONCLUSIVE;
     return Outcome.ofAll(
-        Stream.concat(
-            Stream.of(held()),
-            slo.stream().flatMap(s -> s.terms().stream()).map(t -> Blocks.outcome(blocks, t))));
+        Stream.concat(Stream.of(held(), shared), verdicts().map(BoundVerdict::outcome)));
+  }
+
+  private Stream<BoundVerdict> verdicts() {
+    return terms().map(term -> new BoundVerdict(term, blocks, counted(term.statistic())));
+  }
+
+  /** A pause can itself mark its block as disturbed, so its records count nevertheless. */
+  private List<SettingLoad> counted(Slo.Statistic statistic) {
+    Stream<SettingLoad> kept =
+        leftOut.stream()
+            .filter(it -> statistic == Slo.Statistic.MAX || it.interference() == Interference.PAUSES);
+    return Stream.concat(blocks.stream(), kept).toList();
+  }
+
+  /** Returns whether there was a stall or a failure that further blocks must not outvote. */
+  boolean isBroken() {
+    return !sharedStalls.isEmpty()
+        || loads().stream().anyMatch(SettingLoad::failed)
+        || verdicts().anyMatch(BoundVerdict::isBroken);
   }
 
   /**
@@ -47,19 +89,21 @@ record VerifiedSetting(
    * limit would often err for a setting at the limit, so the centre must also be far from it.
    */
   boolean isClear() {
+    if (isBroken()) {
+      return true;
+    }
     if (outcome() == Outcome.INCONCLUSIVE) {
       return false;
     }
     double share =
-        slo.stream()
-            .flatMap(s -> s.terms().stream())
+        terms()
             .mapToDouble(
                 term -> (double) Blocks.centerNs(blocks, term.statistic()) / term.limitNs())
             .max()
             .orElse(0);
     return outcome() == Outcome.MET
-        ? share < 1 / CLEAR
-        : share > CLEAR || held() == Outcome.NOT_MET;
+        ? share < 1 / BoundVerdict.CLEAR
+        : share > BoundVerdict.CLEAR || held() == Outcome.NOT_MET;
   }
 
   /** Returns the reason if every load failed, so that nothing is known about the setting. */
@@ -69,30 +113,53 @@ record VerifiedSetting(
         : Optional.empty();
   }
 
+  /** Returns whether the rate is held. A failed load is a miss that no other load makes up for. */
   Outcome held() {
-    return Blocks.held(blocks);
+    List<SettingLoad> failed = loads().stream().filter(SettingLoad::failed).toList();
+    Outcome outcome = failed.isEmpty() ? Blocks.held(blocks) : Outcome.NOT_MET;
+    List<SettingLoad> missed =
+        failed.isEmpty() ? blocks.stream().filter(block -> !block.held()).toList() : failed;
+    boolean excused = 2 * missed.stream().filter(SettingLoad::isExcused).count() > missed.size();
+    return outcome == Outcome.NOT_MET && excused ? Outcome.INCONCLUSIVE : outcome;
   }
 
-  /** Returns the 99th percentile over the blocks; the largest long if no block counts. */
+  /** Returns the typical block's p99, which ranks settings; the largest long without blocks. */
   long p99Ns() {
     return blocks.isEmpty() ? Long.MAX_VALUE : Blocks.centerNs(blocks, Slo.Statistic.P99);
   }
 
-  /** Returns the confidence interval of the p99; unbounded if too few blocks count. */
-  Interval p99RangeNs() {
-    return blocks.isEmpty() ? Interval.unbounded() : Blocks.intervalNs(blocks, Slo.Statistic.P99);
+  /**
+   * Returns a statistic over all records, or of the typical block if that is higher; the largest
+   * long if no block has response times.
+   */
+  long ns(Slo.Statistic statistic) {
+    List<SettingLoad> measured = Tails.measured(blocks);
+    return measured.isEmpty()
+        ? Long.MAX_VALUE
+        : Math.max(Blocks.centerNs(measured, statistic), Tails.ns(counted(statistic), statistic));
+  }
+
+  /**
+   * Returns the confidence interval of the typical block, widened to include {@link #ns}; unbounded
+   * if too few blocks count.
+   */
+  Interval rangeNs(Slo.Statistic statistic) {
+    if (blocks.isEmpty()) {
+      return Interval.unbounded();
+    }
+    Interval typical = Blocks.intervalNs(blocks, statistic);
+    return new Interval(typical.low(), Math.max(typical.high(), (double) ns(statistic)));
   }
 
   /** Returns the bound with the smallest margin. */
   Optional<Slo.Term> tightest() {
-    return slo.stream()
-        .flatMap(s -> s.terms().stream())
+    return terms()
         .filter(_ -> !blocks.isEmpty())
         .max(Comparator.comparingDouble(this::shareOfLimit));
   }
 
   /** Returns the upper confidence bound as a share of the limit: 0.8 is a margin of 20 %. */
   double shareOfLimit(Slo.Term term) {
-    return Blocks.intervalNs(blocks, term.statistic()).high() / term.limitNs();
+    return rangeNs(term.statistic()).high() / term.limitNs();
   }
 }

@@ -2,8 +2,11 @@ package org.ackmark.bench.tune;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.ackmark.bench.objective.ReplicaTerms;
 import org.ackmark.bench.objective.Requirement;
 import org.ackmark.bench.objective.Slo;
@@ -53,16 +56,21 @@ record ZoneLoads(Requirement requirement, SettingTrials trials) {
 
   private String times(SettingLoad load) {
     if (load.failed()) {
-      return "not measured (" + load.problem() + ")";
+      return load.wasStopped()
+          ? "not measured (" + load.problem() + ")"
+          : "the load failed (" + load.problem() + "), which misses the objective";
     }
     boolean beyond =
         requirement.slo().stream()
             .flatMap(slo -> slo.terms().stream())
-            .anyMatch(term -> load.ns(term.statistic()) >= term.limitNs());
-    return "p50 %s, p99 %s in one short load%s"
+            .anyMatch(load::misses);
+    Set<Slo.Statistic> quoted = EnumSet.of(Slo.Statistic.P50, Slo.Statistic.P99);
+    requirement.slo().ifPresent(slo -> quoted.addAll(slo.statistics()));
+    return "%s in one short load%s"
         .formatted(
-            Quantities.time(load.ns(Slo.Statistic.P50)),
-            Quantities.time(load.p99Ns()),
+            quoted.stream()
+                .map(each -> each.label() + " " + Quantities.time(load.ns(each)))
+                .collect(Collectors.joining(", ")),
             !load.held() ? ", " + load.problem() : beyond ? ", which misses the objective" : "");
   }
 }

@@ -26,12 +26,12 @@ class HighestRateTest {
         new Finalist(Candidate.of(WalOptions.of(Variant.GROUP)), rate),
         Optional.of(Slo.parse("p99<10ms")),
         Collections.nCopies(TimeBudget.MIN_BLOCKS, block),
-        0,
         null);
   }
 
   private HighestRate from(long rate) throws Exception {
-    HighestRate rates = new HighestRate(verify(rate));
+    VerifiedSetting first = verify(rate);
+    HighestRate rates = new HighestRate(first, List.of(first));
     while (rates.step(finalist -> verify(finalist.ratePerSecond()))) {
       assertTrue(tried.size() < 20, tried::toString);
     }

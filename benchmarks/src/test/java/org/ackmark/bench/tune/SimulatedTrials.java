@@ -10,10 +10,12 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.IntFunction;
 import java.util.function.LongPredicate;
 import java.util.function.ToDoubleFunction;
 import org.ackmark.bench.objective.Requirement;
 import org.ackmark.results.Latency;
+import org.ackmark.results.latency.LatencyHistogram;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
 
@@ -48,6 +50,7 @@ final class SimulatedTrials implements SettingTrials {
   private final Set<Integer> hiccups = new HashSet<>();
   private ToDoubleFunction<WalOptions> model; // null for the times that log() has set
   private ToDoubleFunction<WalOptions> median; // null for half of the p99
+  private IntFunction<SettingLoad> given; // null if the verification is simulated, too
   private double stallChance;
   private double stallFactor;
   private long overheadNs = 2_500_000_000L;
@@ -143,6 +146,12 @@ final class SimulatedTrials implements SettingTrials {
     return maxRate.getOrDefault(variant, 0L);
   }
 
+  /** Sets the result of each load of the verification, counted from 0. */
+  SimulatedTrials verifying(IntFunction<SettingLoad> results) {
+    given = results;
+    return this;
+  }
+
   /** Marks loads of the verification, counted from 0, as disturbed. */
   SimulatedTrials disturbed(LongPredicate which) {
     disturbs = which;
@@ -170,6 +179,9 @@ final class SimulatedTrials implements SettingTrials {
     if (stage == Stage.VERIFICATION) {
       disturbed = disturbs.test(verified.size());
       verified.add(variant);
+      if (given != null) {
+        return given.apply(verified.size() - 1);
+      }
     } else {
       ns = luckyP99Ns.getOrDefault(variant, ns);
     }
@@ -179,6 +191,10 @@ final class SimulatedTrials implements SettingTrials {
     if (random.nextDouble() < stallChance) {
       p99Ns = Math.round(stallFactor * p99Ns);
     }
+    Latency response = response(p50Ns, p99Ns);
+    // Merging is slow, and without stalls the worst block is near the merged percentile.
+    LatencyHistogram times =
+        stage == Stage.VERIFICATION && stallChance > 0 ? histogram(response) : null;
     return ratePerSecond > held || hiccups.contains(loads)
         ? new SettingLoad(
             loads,
@@ -186,7 +202,19 @@ final class SimulatedTrials implements SettingTrials {
             response(500_000_000, 1_000_000_000),
             "missed its rate",
             disturbed)
-        : new SettingLoad(loads, ratePerSecond, response(p50Ns, p99Ns), null, disturbed);
+        : new SettingLoad(loads, ratePerSecond, response, null, disturbed, null, times);
+  }
+
+  private static LatencyHistogram histogram(Latency response) {
+    LatencyHistogram times = new LatencyHistogram();
+    times.record(response.p90Ns(), 9_000);
+    times.record(response.p95Ns(), 500);
+    for (int i = 1; i <= 10; i++) { // evenly between the percentiles
+      times.record(response.p95Ns() + (response.p99Ns() - response.p95Ns()) * i / 10, 40);
+      times.record(response.p99Ns() + (response.p999Ns() - response.p99Ns()) * i / 10, 9);
+    }
+    times.record(response.maxNs(), 10);
+    return times;
   }
 
   private static Latency response(long p50Ns, long p99Ns) {

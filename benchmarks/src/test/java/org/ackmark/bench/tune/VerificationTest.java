@@ -60,14 +60,6 @@ class VerificationTest {
   }
 
   @Test
-  void shouldOutweighOneMissedRateWithMoreBlocks() throws Exception {
-    for (int load = 1; load <= 2 * TimeBudget.MIN_BLOCKS; load++) {
-      VerifiedSetting group = verify(machine().hiccup(load), 2 * MINUTE_NS).getFirst();
-      assertEquals(Outcome.MET, group.outcome(), "load=" + load);
-    }
-  }
-
-  @Test
   void shouldDistinguishAFinalStallFromAnOverload() {
     Latency stalled = new Latency(MS / 5, 55 * MS, null, 60 * MS, "too few values");
     Latency overloaded = new Latency(30 * MS, 59 * MS, null, 60 * MS, "too few values");

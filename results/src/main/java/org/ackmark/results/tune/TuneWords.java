@@ -47,11 +47,11 @@ public final class TuneWords {
         best.quotedTimes().stream()
             .map(time -> "a " + time.statistic() + " of " + Quantities.time(time.ns()))
             .collect(Collectors.joining(" and "));
-    String with = times.isEmpty() ? "" : " with " + times;
+    String with = times.isEmpty() ? "" : ", with " + times;
     return switch (result.outcome()) {
-      case MET -> best.setting() + " does what was asked," + with;
-      case NOT_MET -> "Nothing does what was asked; " + best.setting() + " comes nearest," + with;
-      case INCONCLUSIVE -> "Inconclusive; " + best.setting() + " comes nearest," + with;
+      case MET -> best.setting() + " does what was asked" + with;
+      case NOT_MET -> "Nothing does what was asked; " + best.setting() + " comes nearest" + with;
+      case INCONCLUSIVE -> "Inconclusive; " + best.setting() + " comes nearest" + with;
     };
   }
 
@@ -78,9 +78,9 @@ public final class TuneWords {
     if (setting.reason() == null) {
       return measurements(setting);
     }
-    return setting.p99Ns() == null
-        ? setting.reason()
-        : setting.reason() + ": p99 " + Quantities.time(setting.p99Ns());
+    String times =
+        setting.quotedTimes().stream().map(TuneWords::figure).collect(Collectors.joining(" and "));
+    return times.isEmpty() ? setting.reason() : setting.reason() + ": " + times;
   }
 
   private String asked() {
@@ -110,14 +110,14 @@ public final class TuneWords {
     if (times.size() == 1) {
       Time only = times.getFirst();
       return "%s%s (%s%s)"
-          .formatted(centre(only), at, range(only).map(it -> it + " in ").orElse(""), blocks);
+          .formatted(figure(only), at, range(only).map(it -> it + " in ").orElse(""), blocks);
     }
     return times.stream()
-        .map(time -> centre(time) + range(time).map(it -> " (" + it + ")").orElse(""))
+        .map(time -> figure(time) + range(time).map(it -> " (" + it + ")").orElse(""))
         .collect(Collectors.joining(" and ", "", at + " in " + blocks));
   }
 
-  private static String centre(Time time) {
+  private static String figure(Time time) {
     return time.statistic() + " " + Quantities.time(time.ns());
   }
 

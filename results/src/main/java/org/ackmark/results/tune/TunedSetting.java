@@ -16,7 +16,7 @@ import org.ackmark.results.crash.LossBound;
  * @param options every option of the log, by name
  * @param reason why it is not recommended; absent if its measurements are the reason
  * @param ratePerSecond the rate at which it was loaded; absent if it was not
- * @param p99Ns the 99th percentile of the response time; absent if unknown
+ * @param p99Ns the 99th percentile of the response time, as in {@link Time}; absent if unknown
  * @param p99LowNs the lower end of the 90 % confidence interval of p99; absent if it was not
  *     verified
  * @param p99HighNs the upper end of that interval
@@ -55,11 +55,12 @@ public record TunedSetting(
     List<Time> times) {
 
   /**
-   * A statistic of the response time over the blocks.
+   * A statistic of the response time over all records, or of the typical block if that is higher.
+   * Before method version 3 it was always that of the typical block.
    *
    * @param statistic its name, such as {@code p50}
    * @param lowNs the lower end of its 90 % confidence interval; absent for too few blocks
-   * @param highNs the upper end of that interval
+   * @param highNs the upper end of that interval, or {@code ns} if that is higher
    */
   public record Time(String statistic, long ns, Long lowNs, Long highNs) {
     public Time {

@@ -1,0 +1,66 @@
+package org.ackmark.bench.tune;
+
+import java.util.List;
+import org.ackmark.bench.objective.Interference;
+import org.ackmark.bench.objective.Slo;
+import org.ackmark.results.Objective.Outcome;
+
+/**
+ * Judges one bound. It must hold in the typical block, with confidence, and over all records. Pure.
+ *
+ * @param blocks the loads that show the typical block
+ * @param loads the loads whose records count, which include the blocks
+ */
+record BoundVerdict(Slo.Term term, List<SettingLoad> blocks, List<SettingLoad> loads) {
+  /** A result counts as clear if it is at least this factor away from the limit. */
+  static final double CLEAR = 1.25;
+
+  Outcome outcome() {
+    Outcome typical = typical(blocks);
+    if (typical == Outcome.NOT_MET || isBroken()) {
+      return isSettingToBlame() ? Outcome.NOT_MET : Outcome.INCONCLUSIVE;
+    }
+    return term.allows(Tails.ns(loads, term.statistic())) ? typical : Outcome.INCONCLUSIVE;
+  }
+
+  /** Returns whether the records miss the bound so clearly that more could only dilute the miss. */
+  boolean isBroken() {
+    return (isMax() || loads.size() >= TimeBudget.MIN_BLOCKS) && isBrokenBy(loads);
+  }
+
+  private boolean isBrokenBy(List<SettingLoad> some) {
+    long ns = Tails.ns(some, term.statistic());
+    return isMax()
+        ? !term.allows(ns)
+        : ns > CLEAR * term.limitNs() && Tails.isExact(some, term.statistic());
+  }
+
+  private Outcome typical(List<SettingLoad> some) {
+    return some.isEmpty() ? Outcome.INCONCLUSIVE : Blocks.outcome(some, term);
+  }
+
+  private boolean isSettingToBlame() {
+    if (isAlwaysTooSlow()) {
+      return true;
+    }
+    List<SettingLoad> own =
+        loads.stream().filter(load -> !load.misses(term) || !load.isExcused()).toList();
+    // On a host that pauses, some slow loads show no cause; they do not outweigh those that do.
+    long ownMisses = own.stream().filter(load -> load.misses(term)).count();
+    boolean mostlyOwn = ownMisses >= loads.size() - own.size();
+    return (isMax() || mostlyOwn) && (isBrokenBy(own) || typical(own) == Outcome.NOT_MET);
+  }
+
+  /** Pauses lengthen the tail; they do not explain a median beyond the limit in every block. */
+  private boolean isAlwaysTooSlow() {
+    return blocks.size() >= TimeBudget.MIN_BLOCKS
+        && blocks.stream().noneMatch(load -> term.allows(load.ns(Slo.Statistic.P50)))
+        && blocks.stream()
+            .anyMatch(load ->
+                load.held() && !load.disturbed() && load.interference() != Interference.COMPILER);
+  }
+
+  private boolean isMax() {
+    return term.statistic() == Slo.Statistic.MAX;
+  }
+}

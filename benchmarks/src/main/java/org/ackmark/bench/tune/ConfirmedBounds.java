@@ -1,0 +1,62 @@
+package org.ackmark.bench.tune;
+
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.ackmark.bench.objective.Slo;
+import org.ackmark.results.Objective.Outcome;
+
+/** Finds looser objectives that the loads of a setting meet, by the usual rules. Pure. */
+final class ConfirmedBounds {
+  private static final MathContext TWO_DIGITS_UP = new MathContext(2, RoundingMode.UP);
+
+  private ConfirmedBounds() {}
+
+  /** Returns the objective with higher limits, and with lower percentiles, as far as each is met. */
+  static List<Slo> of(VerifiedSetting setting) {
+    if (setting.slo().isEmpty()) {
+      return List.of();
+    }
+    Slo higher = new Slo(setting.terms().map(term -> raised(term, setting)).toList());
+    Optional<Slo> lower =
+        List.of(Slo.Statistic.values()).reversed().stream()
+            .map(most -> new Slo(setting.terms().map(t -> capped(t, most)).distinct().toList()))
+            .filter(slo -> meets(setting, slo))
+            .findFirst();
+    return Stream.concat(Stream.of(higher).filter(slo -> meets(setting, slo)), lower.stream())
+        .filter(slo -> !slo.equals(setting.slo().get()))
+        .toList();
+  }
+
+  private static Slo.Term raised(Slo.Term term, VerifiedSetting setting) {
+    long worstNs =
+        Stream.concat(Tails.measured(setting.loads()).stream(), setting.sharedStalls().stream())
+            .mapToLong(load -> load.ns(term.statistic()))
+            .max()
+            .orElse(0);
+    long limitNs =
+        BigDecimal.valueOf(BoundVerdict.CLEAR * worstNs).round(TWO_DIGITS_UP).longValue();
+    return term.allows(worstNs) ? term : new Slo.Term(term.statistic(), limitNs, false);
+  }
+
+  private static Slo.Term capped(Slo.Term term, Slo.Statistic most) {
+    return term.statistic().compareTo(most) <= 0
+        ? term
+        : new Slo.Term(most, term.limitNs(), term.inclusive());
+  }
+
+  private static boolean meets(VerifiedSetting setting, Slo slo) {
+    VerifiedSetting judged =
+        new VerifiedSetting(
+            setting.finalist(),
+            Optional.of(slo),
+            setting.loads().stream().map(load -> load.under(slo)).toList(),
+            List.of(),
+            setting.sharedStalls().stream().filter(it -> slo.exceedsMax(it.response())).toList(),
+            setting.brokenPromise());
+    return judged.outcome() == Outcome.MET;
+  }
+}

@@ -1,0 +1,37 @@
+package org.ackmark.bench.tune;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.ackmark.bench.objective.Interference;
+
+/**
+ * Holds a stall beyond a bound on the maximum against every setting that it might as well have hit.
+ * Otherwise the other finalist, or the next rate, would be recommended for its luck. Pure.
+ */
+final class SharedStalls {
+  private SharedStalls() {}
+
+  /** Returns the setting with the stalls of the other settings and rates that were verified. */
+  static VerifiedSetting addedTo(VerifiedSetting setting, List<VerifiedSetting> all) {
+    return setting.withSharedStalls(
+        all.stream()
+            .filter(other -> !other.finalist().equals(setting.finalist()))
+            .flatMap(other -> stalls(other, setting.finalist().ratePerSecond()))
+            .toList());
+  }
+
+  /** A stall in most loads belongs to their setting, and one at a higher rate may be overload. */
+  private static Stream<SettingLoad> stalls(VerifiedSetting other, long ratePerSecond) {
+    List<SettingLoad> stalled =
+        other.loads().stream()
+            .filter(load -> other.slo().filter(slo -> slo.exceedsMax(load.response())).isPresent())
+            .toList();
+    boolean rare = 2 * stalled.size() <= other.loads().size();
+    boolean busier = other.finalist().ratePerSecond() > ratePerSecond;
+    return stalled.stream()
+        .filter(load -> {
+          boolean paused = load.interference() == Interference.PAUSES;
+          return busier ? paused && (rare || stalled.size() == 1) : paused || rare;
+        });
+  }
+}

@@ -1,0 +1,42 @@
+package org.ackmark.bench.tune;
+
+import java.util.List;
+import org.ackmark.bench.objective.Slo;
+import org.ackmark.results.latency.LatencyHistogram;
+
+/** Takes a statistic over all records of several loads, so that none can be outvoted. Pure. */
+final class Tails {
+  private Tails() {}
+
+  /**
+   * Returns the statistic of the merged histograms; 0 if no load has response times. If a histogram
+   * is missing, returns the value of the worst load, which is an upper bound.
+   */
+  static long ns(List<SettingLoad> loads, Slo.Statistic statistic) {
+    List<SettingLoad> measured = measured(loads);
+    if (statistic == Slo.Statistic.MAX || !haveHistograms(measured)) {
+      return measured.stream().mapToLong(load -> load.ns(statistic)).max().orElse(0);
+    }
+    LatencyHistogram all =
+        LatencyHistogram.merged(measured.stream().map(SettingLoad::histogram).toList());
+    Long ns = statistic.of(all.latency());
+    return ns == null ? all.maxNs() : ns;
+  }
+
+  /** Returns whether {@link #ns} is the percentile itself, and not only an upper bound. */
+  static boolean isExact(List<SettingLoad> loads, Slo.Statistic percentile) {
+    List<SettingLoad> measured = measured(loads);
+    return haveHistograms(measured)
+        && measured.stream().mapToLong(load -> load.histogram().count()).sum()
+            >= percentile.minCount();
+  }
+
+  /** Returns the loads that have response times. */
+  static List<SettingLoad> measured(List<SettingLoad> loads) {
+    return loads.stream().filter(load -> !load.failed()).toList();
+  }
+
+  private static boolean haveHistograms(List<SettingLoad> loads) {
+    return !loads.isEmpty() && loads.stream().allMatch(load -> load.histogram() != null);
+  }
+}

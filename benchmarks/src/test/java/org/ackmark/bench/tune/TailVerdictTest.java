@@ -1,0 +1,170 @@
+package org.ackmark.bench.tune;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.IntFunction;
+import org.ackmark.bench.objective.Interference;
+import org.ackmark.bench.objective.Requirement;
+import org.ackmark.results.Latency;
+import org.ackmark.results.Objective.Outcome;
+import org.ackmark.results.crash.Losses;
+import org.ackmark.results.files.RunDirectory;
+import org.ackmark.results.json.Redactor;
+import org.ackmark.results.latency.HistogramFiles;
+import org.ackmark.results.latency.LatencyHistogram;
+import org.ackmark.results.latency.LatencyInterval;
+import org.ackmark.results.latency.Timing;
+import org.ackmark.results.text.TableStyle;
+import org.ackmark.results.tune.TuneResult;
+import org.ackmark.results.tune.TuneText;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** No stall may be outvoted, hidden or blamed on the wrong cause. */
+class TailVerdictTest {
+  private static final long MS = 1_000_000;
+  private static final String MAX = "max<500ms,800/s";
+  private static final String P99 = "p99<10ms,800/s";
+  private static final SettingLoad QUICK = stalled(0, null);
+  private static final SettingLoad STALLED = stalled(30, null);
+  private static final SettingLoad PAUSED = stalled(30, Interference.PAUSES);
+
+  /** Returns a load in which that share of the records takes 900 ms, and the others 2 ms. */
+  private static SettingLoad stalled(long percent, Interference cause) {
+    LatencyHistogram times = new LatencyHistogram();
+    times.record(2 * MS, 24 * (100 - percent));
+    if (percent > 0) {
+      times.record(900 * MS, 24 * percent);
+    }
+    return new SettingLoad(0, 800, times.latency(), null, false, cause, times);
+  }
+
+  /** Tunes on a machine whose loads of the verification, counted from 0, are given. */
+  private static TuneResult tune(String requirement, IntFunction<SettingLoad> loads) {
+    Requirement asked = Requirement.parse(requirement);
+    Candidates all =
+        Candidates.of(asked, new Candidates.Facts(200_000, null, 4096), Optional.empty());
+    TimeBudget budget = new TimeBudget(asked, 1_200_000 * MS);
+    SimulatedTrials machine = new SimulatedTrials(1, 0).model(_ -> 2e6).verifying(loads);
+    return new TuneRecords(all.space(), budget, Losses.unknown())
+        .of(machine.tune(all, budget.budgetNs(), Map.of()));
+  }
+
+  private static IntFunction<SettingLoad> inFirstBlock(SettingLoad load) {
+    return number -> number < TimeBudget.FINALISTS ? load : QUICK;
+  }
+
+  private static String text(TuneResult result) {
+    return TuneText.render(result, TableStyle.plain().withWidth(2_000));
+  }
+
+  private static void assertAnswer(Outcome outcome, String part, TuneResult result) {
+    assertEquals(outcome, result.outcome(), text(result));
+    assertTrue(text(result).contains(part), text(result));
+  }
+
+  @Test
+  void shouldNotJudgeOrQuoteTheMaximumByTheTypicalBlock() {
+    assertAnswer(Outcome.NOT_MET, "max 900 ms", tune(MAX, inFirstBlock(STALLED)));
+    assertAnswer(Outcome.MET, "max 900 ms", tune("max<1s,800/s", inFirstBlock(STALLED)));
+  }
+
+  @Test
+  void shouldNotDiluteAStallWithMoreBlocks() {
+    TuneResult result = tune(P99, inFirstBlock(STALLED));
+    assertAnswer(Outcome.NOT_MET, "p99 900 ms", result);
+    assertEquals(TimeBudget.MIN_BLOCKS, result.best().blocks());
+    assertAnswer(Outcome.MET, "took 900 ms", tune(P99, inFirstBlock(stalled(2, null))));
+  }
+
+  @Test
+  void shouldNotConfirmAPercentileWhoseHistogramIsLost() {
+    SettingLoad lost = new SettingLoad(0, 800, stalled(2, null).response(), null, false);
+    assertAnswer(Outcome.INCONCLUSIVE, "p99 900 ms", tune(P99, inFirstBlock(lost)));
+  }
+
+  @Test
+  void shouldNotOutvoteAFailedLoad() {
+    SettingLoad failed = new SettingLoad(0, 800, Latency.none(), "the log hung", false);
+    assertAnswer(Outcome.NOT_MET, "the log hung", tune("800/s", inFirstBlock(failed)));
+    assertAnswer(Outcome.NOT_MET, "the log hung", tune(MAX, inFirstBlock(failed)));
+    SettingLoad behind = new SettingLoad(0, 800, QUICK.response(), "missed its rate", false);
+    assertAnswer(Outcome.MET, "Taken alone, 1 of", tune(MAX, inFirstBlock(behind)));
+  }
+
+  @Test
+  void shouldNotLetAStallExcuseItselfAsADisturbance() {
+    String named = "1 disturbed block: the slowest commit took 900 ms";
+    assertAnswer(Outcome.INCONCLUSIVE, named, tune(MAX, inFirstBlock(STALLED.disturbed(true))));
+    assertAnswer(Outcome.INCONCLUSIVE, named, tune(P99, inFirstBlock(PAUSED.disturbed(true))));
+    assertAnswer(Outcome.MET, named, tune(P99, inFirstBlock(STALLED.disturbed(true))));
+  }
+
+  @Test
+  void shouldNotRecommendTheFinalistThatAStallHappenedToSpare() {
+    for (SettingLoad stall : List.of(STALLED, PAUSED, PAUSED.disturbed(true))) {
+      for (int hit : List.of(0, 1, 4, 9)) {
+        assertAnswer(Outcome.INCONCLUSIVE, "900 ms", tune(MAX, n -> n == hit ? stall : QUICK));
+      }
+    }
+    IntFunction<SettingLoad> alwaysTheSecond = n -> n % 4 == 1 || n % 4 == 2 ? STALLED : QUICK;
+    assertAnswer(Outcome.MET, "max 2.00 ms", tune(MAX, alwaysTheSecond));
+  }
+
+  @Test
+  void shouldNotEscapeAPauseByTryingAnotherRate() {
+    for (int hit : List.of(0, 1, 12)) {
+      assertAnswer(Outcome.INCONCLUSIVE, "900 ms", tune("max<500ms", n -> n == hit ? PAUSED : QUICK));
+    }
+    assertAnswer(Outcome.MET, "max 2.00 ms", tune("max<500ms", n -> n == 12 ? STALLED : QUICK));
+  }
+
+  @Test
+  void shouldNotSayNoWherePausesDecide() {
+    TuneResult result = tune(P99, _ -> stalled(3, Interference.PAUSES));
+    assertAnswer(Outcome.INCONCLUSIVE, "Pauses of this machine decide", result);
+    assertAnswer(Outcome.INCONCLUSIVE, "--slo 'p99<1200ms' and --slo 'p95<10ms' at 800/s", result);
+    assertEquals(Outcome.NOT_MET, tune(P99, _ -> stalled(3, null)).outcome());
+  }
+
+  @Test
+  void shouldNotBlamePausesForASlowMedian() {
+    TuneResult result = tune("p99<1ms,800/s", _ -> PAUSED);
+    assertEquals(Outcome.NOT_MET, result.outcome());
+    assertFalse(text(result).contains("Pauses"), text(result));
+  }
+
+  @Test
+  void shouldNotSayNoBecauseOfTheCompiler() {
+    SettingLoad slow = stalled(60, Interference.COMPILER);
+    SettingLoad missed =
+        new SettingLoad(0, 800, slow.response(), "missed", false, Interference.COMPILER, null);
+    assertAnswer(Outcome.INCONCLUSIVE, "JIT compiler decides", tune(P99, _ -> slow));
+    assertAnswer(Outcome.INCONCLUSIVE, "JIT compiler decides", tune("800/s", _ -> missed));
+    assertAnswer(Outcome.MET, "5 blocks", tune(P99, _ -> stalled(0, Interference.COMPILER)));
+  }
+
+  @Test
+  void shouldNotMergeServiceTimesOrFailOnATornFile(@TempDir Path run) throws Exception {
+    RunDirectory results = RunDirectory.createAt(run, Redactor.none());
+    Instant now = Instant.parse("2026-01-31T12:00:00Z");
+    HistogramFiles.writeLog(
+        run.resolve("whole.hlog"),
+        List.of(
+            new LatencyInterval(Timing.SERVICE, now, now.plusSeconds(1), QUICK.histogram()),
+            new LatencyInterval(Timing.RESPONSE, now, now.plusSeconds(1), STALLED.histogram())));
+    Files.writeString(run.resolve("torn.hlog"), "Tag=response,1");
+    assertEquals(STALLED.response(), LoadTrials.responses(results, "whole").latency());
+    assertNull(LoadTrials.responses(results, "torn"));
+    assertNull(LoadTrials.responses(results, "absent"));
+  }
+}
