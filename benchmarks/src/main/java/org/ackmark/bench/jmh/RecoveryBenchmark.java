@@ -1,5 +1,7 @@
 package org.ackmark.bench.jmh;
 
+import org.ackmark.bench.machine.PageCache;
+import org.openjdk.jmh.infra.BenchmarkParams;
 import org.ackmark.bench.measure.Records;
 import org.ackmark.bench.measure.Assignment;
 import java.io.IOException;
@@ -28,8 +30,8 @@ import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * Measures how long a log is unavailable after its process has crashed. Opens it once, in a new JVM
- * and with its files in the page cache, as a restarted process would.
+ * Measures how long a log is unavailable after a crash. Opens it once, in a new JVM
+ * and with its files evicted from the page cache, as after a reboot.
  *
  * <pre>
  *   ackmark jmh RecoveryBenchmark -p logBytes=268435456
@@ -59,7 +61,7 @@ public class RecoveryBenchmark {
 
     /** Writes the log, and copies its files before it is closed. */
     @Setup(Level.Trial)
-    public void crash() throws Exception {
+    public void crash(BenchmarkParams params) throws Exception {
       Assignment assignment =
           assignment(directory ->
               Assignment.byHand(
@@ -68,6 +70,9 @@ public class RecoveryBenchmark {
       spec = assignment.log().spec();
       crashed = directory.resolve("crashed");
       writeCrashed(assignment, directory.resolve("log"), crashed);
+      if (!rules(spec, params, false).compatible() && !PageCache.evict(crashed)) {
+        assignment.leaveRemark("its files stayed in the page cache; after a reboot it takes longer");
+      }
     }
 
     @TearDown(Level.Trial)

@@ -73,7 +73,7 @@ public abstract class WritersState extends HarnessState {
   /** Performs the operation once, or rests if the group is closed. */
   final void once( Writer writer, Control control) throws Exception {
     if (group.isOpen()) {
-      work.once(writer);
+      writer.perform(work);
     } else {
       rest.take(control);
     }

@@ -79,7 +79,7 @@ public record Assignment(
    * Leaves a sentence about a disturbance for the process that records the observation, in place of
    * an earlier one. It is in a file beside the log, because JMH transfers only numbers.
    */
-  void leaveRemark(String sentence) {
+  public void leaveRemark(String sentence) {
     try {
       Files.writeString(remarkFile(), sentence);
     } catch (IOException e) {

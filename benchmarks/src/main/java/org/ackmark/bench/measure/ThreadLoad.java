@@ -28,7 +28,7 @@ final class ThreadLoad implements Load {
   private void run(Writer writer) {
     try {
       do {
-        work.once(writer);
+        writer.perform(work);
       } while (group.isOpen());
     } catch (Exception | Error e) {
       group.fail(e);

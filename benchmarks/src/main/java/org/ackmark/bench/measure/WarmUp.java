@@ -13,12 +13,18 @@ public record WarmUp(boolean automatic, long ns) {
   public static final WarmUp AUTO = new WarmUp(true, 0);
   public static final WarmUp NONE = fixed(0);
 
-  /** HotSpot optimises a method after 5,000 to 15,000 calls, and some run only once for a group. */
+  /** The usual length on two cores for a single log in a fresh JVM. */
+ private static final long COLD_NS = 6_000_000_000L;
+
+/** The usual length in a JVM that has run the load before. */
+ public static final long WARM_NS = 1_000_000_000L;
+
+/** HotSpot optimises a method after 5,000 to 15,000 calls, and some run only once for a group. */
   static final long COMMITS = 50_000;
 
   private static final long SECOND_NS = 1_000_000_000;
   private static final long LAST_ITERATION_NS = 200_000_000;
-  private static final int MAX_FACTOR = 6;
+  private static final int MAX_FACTOR = 5;
 
   public static WarmUp fixed(long ns) {
     return new WarmUp(false, ns);
@@ -35,7 +41,7 @@ public record WarmUp(boolean automatic, long ns) {
    * @param coldJvm whether the JVM has not run such a load before
    */
   public long expectedNs(LogSpec log, boolean coldJvm) {
-    return automatic ? Math.max(ns, coldJvm ? coldNs(log) : SECOND_NS) : ns;
+    return automatic ? Math.max(ns, coldJvm ? coldNs(log) : WARM_NS) : ns;
   }
 
   /** Returns the time after which it ends even if the compiler still works. */
@@ -46,7 +52,7 @@ public record WarmUp(boolean automatic, long ns) {
   /** Each replica in its own process compiles the same code again, and Ratis brings gRPC. */
   private static long coldNs(LogSpec log) {
     if (log.replication().isEmpty()) {
-      return 5 * SECOND_NS;
+      return COLD_NS;
     }
     if (log.name().equals(LogSpec.RATIS)) {
       return 60 * SECOND_NS;

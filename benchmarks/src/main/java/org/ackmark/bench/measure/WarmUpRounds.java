@@ -71,9 +71,11 @@ final class WarmUpRounds {
       Reading now = read();
       long elapsedNs = now.atNs - restingSince.atNs;
       CompilerTime used = now.compiler.since(restingSince.compiler);
-      if (!rests(used, Math.max(elapsedNs, REST_NS))) {
-        // A load would take the processor from the compiler, and use up the bytes.
-        subject.awaitCompiler(deadlineNs);
+      if (!rests(used, Math.max(elapsedNs, Math.max(restNs, REST_NS)))) {
+        // The load goes on, unless it takes the compiler's processor or would use up the bytes.
+        if (2 * used.waitingNs() > used.runningNs() || subject.hasWritten(byteShare / 4)) {
+          subject.awaitCompiler(deadlineNs);
+        }
         restingSince = read();
       } else if (subject.commits() < commits) {
         restingSince = now;

@@ -128,6 +128,8 @@ final class Warmer {
     log.use(kind, false);
     rounds.until(minEndNs, BYTE_SHARE / 2);
     long deadlineNs = startNs + Math.max(maxNs - spentNs, maxNs / 2);
-    cutShort = !rounds.untilWarm(0, WarmUpRounds.REST_NS, deadlineNs, BYTE_SHARE) && log.hasWritten(BYTE_SHARE);
+    // Code that waits for the disk has not run in memory, and collects its calls only now.
+ long restNs = (cold ? 2 : 1) * WarmUpRounds.REST_NS;
+ cutShort = !rounds.untilWarm(0, restNs, deadlineNs, BYTE_SHARE) && log.hasWritten(BYTE_SHARE);
   }
 }

@@ -47,7 +47,9 @@ public final class Worker implements AutoCloseable {
     List<String> flags = new ArrayList<>(JavaCommand.inherited());
     // The collection between two trials must not shrink the heap below that of a fresh JVM.
     flags.addFirst("-Xms" + ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getInit());
-    this.command = JavaCommand.of(classPath, flags, main.getName(), List.of());
+    flags.add("-XX:CompileCommand=quiet");
+ flags.add("-XX:CompileCommand=dontinline," + Writer.class.getName() + "::perform");
+this.command = JavaCommand.of(classPath, flags, main.getName(), List.of());
   }
 
   /** Returns a worker of this build. */

@@ -1,5 +1,6 @@
 package org.ackmark.bench.measure;
 
+import java.io.IOException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.nio.ByteBuffer;
 import java.util.SplittableRandom;
@@ -34,6 +35,14 @@ public final class Writer {
 
   Bytes value() {
     return records.nextValue();
+  }
+
+  /**
+   * Performs one operation. Workers never inline this method, so that JMH's threads run the code
+   * that was compiled for the threads of the warm-up.
+   */
+  public void perform(WriterOperation work) throws IOException, InterruptedException {
+    work.once(this);
   }
 
   /** Returns a random number from 0 to {@code bound - 1}. */

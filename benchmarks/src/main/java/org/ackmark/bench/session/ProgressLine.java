@@ -53,10 +53,7 @@ public final class ProgressLine {
     console.overwrite(what);
   }
 
-  /** Leaves a time that will not recur out of the estimate. */
-  public void discount(long ns) {
-    startNs += ns;
-  }
+
 
   public void note(String sentence) {
     clear();

@@ -15,7 +15,7 @@ import org.ackmark.results.latency.LatencyInterval;
 import org.ackmark.results.latency.Timing;
 
 /**
- * Trials on this machine: each is an observation of the run, made in its own JVM between two
+ * Trials on this machine: each is an observation of the run, made between two
  * probes. For one thread.
  */
 final class LoadTrials implements SettingTrials {
@@ -49,7 +49,7 @@ final class LoadTrials implements SettingTrials {
       List<LatencyInterval> intervals = HistogramFiles.readLog(results.file(name + ".hlog"));
       LatencyHistogram all = LatencyInterval.merged(intervals, Timing.RESPONSE);
       return all.count() == 0 ? null : all;
-    } catch (ResultsException | NoSuchElementException e) {
+    } catch (ResultsException e) {
       return null; // a crash may have torn the file; the worst block then stands in for all
     }
   }

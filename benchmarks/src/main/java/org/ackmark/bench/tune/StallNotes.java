@@ -59,7 +59,7 @@ record StallNotes(VerifiedSetting setting) {
                 + " Try dedicated processors."
             : "The JIT compiler decides, not the setting: it made %s of %s loads miss."
                     .formatted(compiling, all.size())
-                + " Try a larger --time, or more processors.");
+                + " Try again, or on more processors.");
   }
 
   private String confirmed() {

@@ -1,5 +1,6 @@
 package org.ackmark.bench.tune;
 
+import org.ackmark.bench.measure.WarmUp;
 import org.ackmark.bench.objective.ReplicaTerms;
 import org.ackmark.bench.objective.Requirement;
 import org.ackmark.bench.objective.Slo;
@@ -38,32 +39,16 @@ record TimeBudget(Requirement requirement, long budgetNs) {
   /** The margin for random arrivals in standard deviations; 1 load in 3 million exceeds it. */
   private static final int DEVIATIONS = 5;
 
-  private static final long WARM_UP_NS = 1_000_000_000;
+  
 
-  /** Replicas on other hosts compile their code meanwhile. */
-  private static final long WARM_UP_ON_HOSTS_NS = 15_000_000_000L;
-
-  /** In emulated zones the network takes most of a commit's time, and compiled code less. */
-  private static final long WARM_UP_IN_PROCESSES_NS = 6_000_000_000L;
-
-  /** The planned time for starting a JVM, preparing files, probing and settling. */
-  private static final long SETUP_NS = 3_000_000_000L;
+  /** The planned time for preparing files, probing, settling, and a share of warming up a fresh JVM. */
+ private static final long SETUP_NS = 3_000_000_000L;
 
   private static final long MIN_WINDOW_NS = 1_000_000_000;
   private static final long MAX_WINDOW_NS = 5_000_000_000L;
   private static final int WINDOWS_PER_BUDGET = 100;
 
-  /** Returns how long each load runs before it is measured. */
-  long warmUpNs() {
-    return switch (requirement
-        .replicas()
-        .map(ReplicaTerms::placement)
-        .orElse(Placement.ONE_PROCESS)) {
-      case ONE_PROCESS -> WARM_UP_NS;
-      case PROCESSES, NAMESPACES -> WARM_UP_IN_PROCESSES_NS;
-      case HOSTS -> WARM_UP_ON_HOSTS_NS;
-    };
-  }
+
 
   /** Returns the time that is kept for {@link ZoneLoads}, after the verification. */
   long zonesNs() {
@@ -81,7 +66,7 @@ record TimeBudget(Requirement requirement, long budgetNs) {
 
   /** Returns the planned time of a load outside of its window. */
   long overheadNs() {
-    return warmUpNs() + SETUP_NS;
+    return WarmUp.WARM_NS + SETUP_NS;
   }
 
   /** Returns how long a load is measured: longer where few records arrive. */
@@ -103,7 +88,7 @@ record TimeBudget(Requirement requirement, long budgetNs) {
 
   /** Returns the planned time of the verification with this many blocks, without a search. */
   long verificationNs(long blocks) {
-    return LOSSES_NS + blocks * FINALISTS * (overheadNs() + blockWindowNs()) + zonesNs() + END_NS;
+    return LOSSES_NS +  blocks * FINALISTS * (overheadNs() + blockWindowNs()) + zonesNs() + END_NS;
   }
 
   /** Returns the shortest time in which an answer is possible. */

@@ -1,5 +1,8 @@
 package org.ackmark.bench.tune;
 
+import java.util.Set;
+import java.util.HashSet;
+import org.ackmark.bench.measure.WarmWorkers;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +31,10 @@ final class TimedTrials implements SettingTrials {
   private final SettingTrials trials;
   private final TimeBudget budget;
   private final LongSupplier elapsedNs;
-  private final List<Long> overheadsNs = new ArrayList<>();
+  private final List<Long> warmOverheadsNs = new ArrayList<>();
+  private final List<Long> coldOverheadsNs = new ArrayList<>(); // of the first loads of JVMs
+  private final List<Long> blockOverheadsNs = new ArrayList<>(); // of the verification
+  private final Set<String> warmJvms = new HashSet<>();
 
   /** Creates trials for a command that has run for {@code elapsedNs}. */
   TimedTrials(SettingTrials trials, TimeBudget budget, LongSupplier elapsedNs) {
@@ -46,7 +52,11 @@ final class TimedTrials implements SettingTrials {
             .orElseGet(() -> SettingLoad.stopped(ratePerSecond));
     long overheadNs = elapsedNs.getAsLong() - startNs - budget.windowNs(stage, ratePerSecond);
     if (overheadNs > 0) { // a resumed run reads its earlier loads in no time
-      overheadsNs.add(overheadNs);
+      boolean cold = warmJvms.add(WarmWorkers.key(candidate.log()));
+      (cold ? coldOverheadsNs : warmOverheadsNs).add(overheadNs);
+      if (stage == Stage.VERIFICATION) {
+        blockOverheadsNs.add(overheadNs);
+      }
     }
     return load;
   }
@@ -54,6 +64,9 @@ final class TimedTrials implements SettingTrials {
   @Override
   public void renewFiles() throws IOException {
     trials.renewFiles();
+ if (renewsJvms()) {
+ warmJvms.clear();
+}
   }
 
   @Override
@@ -93,7 +106,7 @@ final class TimedTrials implements SettingTrials {
 
   /** Returns the time that is not reserved for the verification. */
   long searchLeftNs() {
-    long loadNs = (long) (VERIFICATION_FACTOR * overheadNs()) + budget.blockWindowNs();
+    long loadNs = blockOverheadNs() + budget.blockWindowNs();
     long spareNs = TimeBudget.MIN_BLOCKS * loadNs;
     if (budget.requirement().ratePerSecond().isPresent()) { // else it verifies a second rate
       spareNs = Math.min(spareNs, (long) (SPARE_SHARE * budget.budgetNs()));
@@ -115,16 +128,31 @@ final class TimedTrials implements SettingTrials {
   }
 
   long loadNs(Stage stage, long ratePerSecond) {
-    double factor = stage == Stage.VERIFICATION ? VERIFICATION_FACTOR : 1;
-    return (long) (factor * overheadNs()) + budget.windowNs(stage, ratePerSecond);
+    return (stage == Stage.VERIFICATION ? blockOverheadNs() : overheadNs()) + budget.windowNs(stage, ratePerSecond);
   }
 
+  /** Returns the time beside the window of a load in a warm JVM. */
   private long overheadNs() {
-    if (overheadsNs.size() < 2) { // the first load also creates the files of the search
-      return Math.max(budget.overheadNs(), overheadsNs.isEmpty() ? 0 : overheadsNs.getFirst() / 2);
+    long firstNs = coldOverheadsNs.isEmpty() || !renewsJvms() ? 0 : coldOverheadsNs.getLast() / 2;
+    return recentNs(warmOverheadsNs, Math.max(budget.overheadNs(), firstNs));
+  }
+
+  /** Each block has fresh JVMs, and two finalists of one variant share theirs. */
+  private long blockOverheadNs() {
+    int loads = blockOverheadsNs.size();
+    if (loads >= TimeBudget.FINALISTS) {
+      return blockOverheadsNs.stream().skip(loads - TimeBudget.FINALISTS).reduce(0L, Long::sum) / TimeBudget.FINALISTS;
     }
-    List<Long> recent =
-        overheadsNs.subList(Math.max(1, overheadsNs.size() - RECENT_LOADS), overheadsNs.size());
-    return (long) Quartiles.of(recent.stream().mapToDouble(Long::doubleValue).toArray()).median();
+    long firstNs = renewsJvms() ? recentNs(coldOverheadsNs, overheadNs()) : overheadNs();
+    return (long) (VERIFICATION_FACTOR * (firstNs + overheadNs()) / 2);
+  }
+
+  private boolean renewsJvms() {
+    return budget.requirement().replicas().isEmpty();
+  }
+
+  private static long recentNs(List<Long> timesNs, long otherwiseNs) {
+    double[] recent = timesNs.reversed().stream().limit(RECENT_LOADS).mapToDouble(Long::doubleValue).toArray();
+    return recent.length == 0 ? otherwiseNs : (long) Quartiles.of(recent).median();
   }
 }

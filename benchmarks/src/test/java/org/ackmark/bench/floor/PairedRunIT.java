@@ -1,5 +1,7 @@
 package org.ackmark.bench.floor;
 
+import org.ackmark.bench.measure.WarmUp;
+import org.ackmark.bench.replicas.Disks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -36,7 +38,7 @@ class PairedRunIT {
   private static final long SLICE_NS = 100_000_000;
 
   private static final PairedLoad SYNC =
-      new PairedLoad(LogSpec.of(WalOptions.of(Variant.SYNC)), ThreadKind.PLATFORM, 1, 1024);
+      new PairedLoad(LogSpec.of(WalOptions.of(Variant.SYNC).withSegmentBytes(16 << 20)), ThreadKind.PLATFORM, 1, 1024);
 
   private final List<String> turns = Collections.synchronizedList(new ArrayList<>());
 
@@ -58,7 +60,7 @@ class PairedRunIT {
   @Test
   void groupThatSharesNoSyncOrIsComparedWithTheFloorOfOneRecord() throws Exception {
     PairedLoad load =
-        new PairedLoad(LogSpec.of(WalOptions.of(Variant.GROUP)), ThreadKind.CALLBACKS, 8, 1024);
+        new PairedLoad(LogSpec.of(WalOptions.of(Variant.GROUP).withSegmentBytes(16 << 20)), ThreadKind.CALLBACKS, 8, 1024);
     assertEquals(8 * 1024, load.groupBytes());
     List<Pair> pairs = run(load, done -> {}).pairs();
     for (Pair pair : pairs) {
@@ -71,7 +73,7 @@ class PairedRunIT {
   @Test
   void virtualWritersThatCommitNothing() throws Exception {
     PairedLoad load =
-        new PairedLoad(LogSpec.of(WalOptions.of(Variant.MEMORY)), ThreadKind.VIRTUAL, 4, 100);
+        new PairedLoad(LogSpec.of(WalOptions.of(Variant.MEMORY).withSegmentBytes(16 << 20)), ThreadKind.VIRTUAL, 4, 100);
     for (Pair pair : run(load, done -> {}).pairs()) {
       assertTrue(pair.commitsPerSecond() > 0, pair::toString);
       assertEquals(0, pair.syncsPerCommit(), pair::toString);
@@ -79,23 +81,19 @@ class PairedRunIT {
   }
 
   @Test
-  void logThatNeverSyncsAndGrowsWithEachPair() throws Exception {
+  void logThatNeverSyncsAndLeavesItsPagesToTheFloor() throws Exception {
     PairedLoad load =
-        new PairedLoad(LogSpec.of(WalOptions.of(Variant.BUFFERED)), ThreadKind.PLATFORM, 1, 100);
-    List<Long> keptRecords = new ArrayList<>();
-    try (DiskFolder folder = new DiskFolder()) {
-      PosixDisk disk = new PosixDisk(Files.createDirectory(folder.path().resolve("log")));
-      SingleLog sides = SingleLog.open(new PosixDisk(folder.path()), disk, load);
-      Wal log = sides.log();
-      Pairing pairing =
-          new PairedRun(load, _ -> sides)
-              .run(PAIRS, SLICE_NS, _ -> keptRecords.add(log.appendedLsn() + 1 - log.firstLsn()));
+        new PairedLoad(LogSpec.of(WalOptions.of(Variant.BUFFERED).withSegmentBytes(16 << 20)), ThreadKind.PLATFORM, 1, 100);
+    List<Long> unsyncedRecords = new ArrayList<>();
+    try (DiskFolder folder = new DiskFolder(); Sides sides = Sides.open(folder.path(), load, WarmUp.NONE, PosixDisk::new)) {
+      Wal log = sides.trial().target().log();
+      Pairing pairing = new PairedRun(load, sides).run(PAIRS, SLICE_NS, _ -> unsyncedRecords.add(log.appendedLsn() - log.durableLsn()));
       for (Pair pair : pairing.pairs()) {
         assertTrue(pair.commitsPerSecond() > 0, pair::toString);
-        assertEquals(0, pair.syncsPerCommit(), "the cleaning is not measured");
+        assertTrue(pair.syncsPerCommit() > 0, "the cleaning is part of the cost");
       }
     }
-    assertEquals(List.of(0L), keptRecords.stream().distinct().toList());
+    assertEquals(List.of(0L), unsyncedRecords.stream().distinct().toList());
   }
 
   @Test
@@ -122,7 +120,7 @@ class PairedRunIT {
             Protocol.LOG, quorum, Placement.PROCESSES, Link.PLAIN, Fault.NONE, null, null);
     PairedLoad load =
         new PairedLoad(
-            LogSpec.of(WalOptions.of(Variant.SYNC)).on(Optional.of(written)),
+            LogSpec.of(WalOptions.of(Variant.SYNC).withSegmentBytes(16 << 20)).on(Optional.of(written)),
             ThreadKind.PLATFORM,
             1,
             1024);
@@ -138,13 +136,12 @@ class PairedRunIT {
             Protocol.LOG, quorum, Placement.PROCESSES, Link.PLAIN, Fault.NONE, null, null);
     PairedLoad load =
         new PairedLoad(
-            LogSpec.of(WalOptions.of(Variant.GROUP)).on(Optional.of(replication)),
+            LogSpec.of(WalOptions.of(Variant.GROUP).withSegmentBytes(16 << 20)).on(Optional.of(replication)),
             ThreadKind.CALLBACKS,
             8,
             1024);
-    try (DiskFolder folder = new DiskFolder()) {
-      Pairing pairing =
-          new PairedRun(load, each -> ReplicatedLog.open(folder.path(), each))
+    try (DiskFolder folder = new DiskFolder(); Sides sides = Sides.open(folder.path(), load, WarmUp.fixed(10 * SLICE_NS), PosixDisk::new)) {
+ Pairing pairing = new PairedRun(load, sides)
               .run(PAIRS, SLICE_NS, done -> {});
       for (Pair pair : pairing.pairs()) {
         assertTrue(pair.commitsPerSecond() > 0 && pair.floorNs() > 0, pair::toString);
@@ -162,11 +159,9 @@ class PairedRunIT {
 
   private Pairing run(PairedLoad load, IntConsumer progress)
       throws IOException, InterruptedException {
-    try (DiskFolder folder = new DiskFolder()) {
-      PosixDisk log = new PosixDisk(Files.createDirectory(folder.path().resolve("log")));
-      WatchedDisk watchedFloor = new WatchedDisk(new PosixDisk(folder.path()), () -> turn("floor"));
-      WatchedDisk watchedLog = new WatchedDisk(log, () -> turn("log"));
-      return new PairedRun(load, each -> SingleLog.open(watchedFloor, watchedLog, each))
+    Disks watched = path -> new WatchedDisk(new PosixDisk(path), () -> turn(path.endsWith("log") ? "log" : "floor"));
+ try (DiskFolder folder = new DiskFolder(); Sides sides = Sides.open(folder.path(), load, WarmUp.NONE, watched)) {
+ return new PairedRun(load, sides)
           .run(PAIRS, SLICE_NS, progress);
     }
   }

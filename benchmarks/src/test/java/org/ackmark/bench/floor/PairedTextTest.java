@@ -22,9 +22,9 @@ class PairedTextTest {
   private static final Pairing PAIRING =
       new Pairing(
           List.of(
-              new Pair(26_000, 240_000, 0.125, 0.78),
-              new Pair(27_000, 250_000, 0.126, 0.80),
-              new Pair(28_000, 260_000, 0.127, 0.82)),
+              new Pair(26_000, 240_000, 0.125, 0.78, 0),
+              new Pair(27_000, 250_000, 0.126, 0.80, 0),
+              new Pair(28_000, 260_000, 0.127, 0.82, 0)),
           List.of());
 
   @Test

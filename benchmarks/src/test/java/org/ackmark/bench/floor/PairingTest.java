@@ -15,7 +15,7 @@ class PairingTest {
 
   @Test
   void efficiencyThatForgetsTheWritersOrTheFloor() {
-    Pair pair = Pair.of(4_000, 500_000_000, 500, 250_000, 8);
+    Pair pair = Pair.of(4_000, 500_000_000, 500, 250_000, 8, 0);
     assertEquals(8_000, pair.commitsPerSecond(), EXACT);
     assertEquals(0.125, pair.syncsPerCommit(), EXACT);
     assertEquals(250_000, pair.floorNs(), EXACT);
@@ -34,7 +34,7 @@ class PairingTest {
 
   @Test
   void oneMetricThatIsSortedByAnother() {
-    Pairing pairing = new Pairing(List.of(new Pair(1, 30, 7, 5), new Pair(3, 10, 9, 4)), List.of());
+    Pairing pairing = new Pairing(List.of(new Pair(1, 30, 7, 5, 0), new Pair(3, 10, 9, 4, 0)), List.of());
     assertEquals(2, pairing.commitsPerSecond().median(), EXACT);
     assertEquals(20, pairing.floorNs().median(), EXACT);
     assertEquals(8, pairing.syncsPerCommit().median(), EXACT);
@@ -47,9 +47,9 @@ class PairingTest {
     Pairing pairing =
         new Pairing(
             List.of(
-                Pair.of(100, 1_000_000_000, 100, 8e6, 1),
-                Pair.of(100, 1_000_000_000, 100, 8e6, 1),
-                Pair.of(50, 1_000_000_000, 50, 16e6, 1)),
+                Pair.of(100, 1_000_000_000, 100, 8e6, 1, 0),
+                Pair.of(100, 1_000_000_000, 100, 8e6, 1, 0),
+                Pair.of(50, 1_000_000_000, 50, 16e6, 1, 0)),
             List.of());
     assertEquals(new Quartiles(0.8, 0.8, 0.8), pairing.efficiency());
   }
@@ -61,7 +61,7 @@ class PairingTest {
     assertEquals(250, parts.syncNs(), EXACT);
     assertEquals(500, parts.queueNs(), EXACT);
     assertEquals(parts.manyNs(), parts.networkNs() + parts.syncNs() + parts.queueNs(), EXACT);
-    Pair pair = new Pair(1, 1, 1, 1);
+    Pair pair = new Pair(1, 1, 1, 1, 0);
     Pairing drifting =
         new Pairing(List.of(pair, pair), List.of(parts, new CommitParts(1900, 1400, 1150, 0)));
     assertEquals(new Quartiles(250, 250, 250), drifting.part(CommitParts::syncNs), "of each pair");
@@ -77,7 +77,7 @@ class PairingTest {
 
   private static Quartiles efficiency(double... values) {
     return new Pairing(
-            DoubleStream.of(values).mapToObj(value -> new Pair(1, 1, 1, value)).toList(), List.of())
+            DoubleStream.of(values).mapToObj(value -> new Pair(1, 1, 1, value, 0)).toList(), List.of())
         .efficiency();
   }
 }

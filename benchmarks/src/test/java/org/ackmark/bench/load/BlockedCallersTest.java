@@ -1,5 +1,6 @@
 package org.ackmark.bench.load;
 
+import org.ackmark.results.latency.Timing;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -25,16 +26,17 @@ class BlockedCallersTest {
   @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "EVENT_LOOP")
   void shouldTimeEveryRecordWithEachKindOfThread(ThreadKind kind) throws IOException {
     SystemTicker ticker = new SystemTicker();
-    try (Wal log = Wal.open(new SimDisk("log"), GROUP);
-        InFlight inFlight = new InFlight(log, ticker, 100, kind, CALLERS)) {
+    Wal log = Wal.open(new SimDisk("log"), GROUP);
+ TestedFlight flight = TestedFlight.on(log, ticker, kind, CALLERS);
+ try (log; InFlight inFlight = flight.inFlight()) {
       inFlight.begin(Long.MAX_VALUE);
       for (int i = 0; i < RECORDS; i++) {
         inFlight.send(ticker.nowNs());
       }
       inFlight.drain();
-      LatencyHistogram service = inFlight.service().take();
+      LatencyHistogram service = flight.take(Timing.SERVICE);
       assertEquals(RECORDS, service.count());
-      assertEquals(RECORDS, inFlight.response().take().count());
+      assertEquals(RECORDS, flight.take(Timing.RESPONSE).count());
       assertEquals(RECORDS, inFlight.acknowledgedInTime());
       assertEquals(RECORDS, log.durableLsn() - log.firstLsn() + 1);
       assertTrue(
@@ -48,7 +50,7 @@ class BlockedCallersTest {
   void shouldEndTheLoadWhenTheLogFails(ThreadKind kind) throws IOException {
     SystemTicker ticker = new SystemTicker();
     Wal log = Wal.open(new SimDisk("log"), GROUP);
-    try (InFlight inFlight = new InFlight(log, ticker, 100, kind, CALLERS)) {
+    try (InFlight inFlight = TestedFlight.on(log, ticker, kind, CALLERS).inFlight()) {
       inFlight.begin(Long.MAX_VALUE);
       log.close();
       assertThrows(

@@ -74,9 +74,9 @@ class LoadCommandIT {
   @Test
   void shouldWarmProcessesUpLongerByDefault() throws IOException {
     JsonNode tree = dryRun("--processes", "3", "--level", "written,synced");
-    assertEquals(15_000_000_000L, tree.get("warmUpNs").longValue());
+    assertEquals("auto", tree.get("warmUp").textValue());
     assertEquals(6, tree.get("replications").size(), tree::toString); // W from 1 to 3, two levels
-    assertEquals(2_000_000_000L, dryRun("--quorum", "3/2/2").get("warmUpNs").longValue());
+    assertEquals("auto", dryRun("--quorum", "3/2/2").get("warmUp").textValue());
     assertEquals(
         1_000_000_000L, dryRun("--processes", "3", "--warm-up", "1s").get("warmUpNs").longValue());
   }

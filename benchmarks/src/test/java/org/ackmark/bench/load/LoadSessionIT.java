@@ -1,5 +1,8 @@
 package org.ackmark.bench.load;
 
+import org.ackmark.bench.measure.WarmUp;
+import org.ackmark.wal.ChildJvm;
+import org.openjdk.jmh.annotations.Measurement;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -272,7 +275,7 @@ class LoadSessionIT {
         plan.ratesPerSecond(),
         plan.slo(),
         plan.windowNs(),
-        plan.warmUpNs(),
+        plan.warmUp(),
         plan.recordBytes(),
         plan.threads(),
         plan.bound(),
@@ -324,7 +327,7 @@ class LoadSessionIT {
         rates,
         Optional.ofNullable(slo),
         WINDOW_NS,
-        100 * MS,
+        WarmUp.fixed(100 * MS),
         1000,
         ThreadKind.CALLBACKS,
         64,

@@ -1,5 +1,7 @@
 package org.ackmark.bench.load;
 
+import org.ackmark.bench.measure.Warmth;
+import org.ackmark.bench.measure.WarmUp;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -64,7 +66,7 @@ class LoadTextTest {
         ratesPerSecond,
         slo,
         5_000_000_000L,
-        0,
+        WarmUp.fixed(0),
         1024,
         ThreadKind.CALLBACKS,
         4096,
@@ -89,7 +91,7 @@ class LoadTextTest {
             500L,
             perSecond,
             COUNTS,
-            evidence(response));
+            evidence(response), new Warmth(0.0, 0, 100_000, false));
     LogSpec group = plan.subjects().getFirst();
     LoadMetrics metrics =
         new LoadMetrics(plan, group, rate, 0, 0, Instant.ofEpochMilli(0), result, null);

@@ -1,5 +1,6 @@
 package org.ackmark.bench.load;
 
+import org.ackmark.bench.measure.WarmUp;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -79,7 +80,7 @@ class PastTrialsTest {
         List.of(),
         Optional.empty(),
         1_000_000,
-        0,
+        WarmUp.fixed(0),
         1000,
         ThreadKind.CALLBACKS,
         64,

@@ -1,5 +1,6 @@
 package org.ackmark.bench.load;
 
+import org.ackmark.results.latency.Timing;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -78,13 +79,14 @@ class StalledLogTest {
   @EnumSource(Arrival.class)
   void shouldBeHiddenFromAClosedLoop(Arrival arrival) throws IOException {
     FakeLog log = new FakeLog(ticker, SERVICE_NS).stallingAppendAt(STALL_AT_NS, STALL_NS);
-    InFlight inFlight = new InFlight(log, ticker, 100, ThreadKind.CALLBACKS, 1);
+    TestedFlight flight = TestedFlight.on(log, ticker, ThreadKind.CALLBACKS, 1);
+InFlight inFlight = flight.inFlight();
     inFlight.begin(WINDOW_NS);
     while (ticker.nowNs() < WINDOW_NS) {
       inFlight.send(ticker.nowNs());
       inFlight.drain();
     }
-    LatencyHistogram closed = inFlight.service().take();
+    LatencyHistogram closed = flight.take(Timing.SERVICE);
     assertTrue(closed.count() > 9_000, "records");
     assertEquals(1, slower(closed, 2 * MS));
     assertEquals(1.0, closed.quantileNs(Quantile.P99).getAsLong() / (double) MS, 0.1);
@@ -97,22 +99,18 @@ class StalledLogTest {
     assertEquals(400, p99Ms, 20); // 1 % of 100,000 records are the slowest 1,000 of 5,000
   }
 
-  @Test
-  void shouldNotWaitForeverForRoomInALogThatStopped() {
-    FakeLog log = new FakeLog(ticker, SERVICE_NS).stallingSyncAt(STALL_AT_NS, 100 * SECOND);
-    IOException stopped = assertThrows(IOException.class, () -> load(log, Arrival.CONSTANT, 1000));
-    assertEquals("1000 records were not acknowledged within 60 s", stopped.getMessage());
-  }
+
 
   private void load(FakeLog log, Arrival arrival, int bound) throws IOException {
-    InFlight inFlight = new InFlight(log, ticker, 100, ThreadKind.CALLBACKS, bound);
+    TestedFlight flight = TestedFlight.on(log, ticker, ThreadKind.CALLBACKS, bound);
+InFlight inFlight = flight.inFlight();
     long startNs = ticker.nowNs();
     inFlight.begin(startNs + WINDOW_NS);
     OpenLoop loop = new OpenLoop(ticker, inFlight);
     loop.run(arrival.at(RATE, SEED), startNs, startNs + WINDOW_NS, SECOND);
     inFlight.drain();
-    service = inFlight.service().take();
-    response = inFlight.response().take();
+    service = flight.take(Timing.SERVICE);
+    response = flight.take(Timing.RESPONSE);
     assertEquals(loop.offered(), response.count(), "every record is timed");
     assertEquals(100_000, (double) loop.offered(), 1000);
   }

@@ -1,6 +1,6 @@
 package org.ackmark.bench.measure;
 
-import static org.ackmark.bench.jmh.UsageMeterTest.assignment;
+import static org.ackmark.bench.measure.UsageMeterTest.assignment;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 

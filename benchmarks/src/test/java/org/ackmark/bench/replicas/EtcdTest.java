@@ -1,5 +1,6 @@
 package org.ackmark.bench.replicas;
 
+import org.ackmark.bench.measure.WarmUp;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -86,6 +87,6 @@ class EtcdTest {
         List.of("group", "ratis", "etcd"), points.stream().map(p -> p.log().name()).toList());
     assertEquals(
         List.of(1_000_000L, 2_000_000L, 1_000_000L),
-        points.stream().map(profile.limits()::warmUpNsOf).toList());
+        points.stream().map(profile.limits()::warmUpOf).map(WarmUp::ns).toList());
   }
 }

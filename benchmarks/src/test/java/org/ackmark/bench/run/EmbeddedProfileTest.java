@@ -201,9 +201,7 @@ class EmbeddedProfileTest {
   private static Estimate estimate(String name) {
     Profile profile = ProfileReader.read(name);
     Schedule schedule = Schedule.of(profile, 1);
-    return KeptJvm.of(profile, List.of())
-        .map(kept -> Estimate.ofKept(kept, schedule, CostModel.TYPICAL))
-        .orElseGet(() -> Estimate.of(profile, schedule, CostModel.TYPICAL));
+    return Estimate.of(profile, JvmReuse.of(profile, List.of()), schedule, CostModel.TYPICAL);
   }
 
   private static void assertJson(Object value) {

@@ -1,5 +1,6 @@
 package org.ackmark.bench.run;
 
+import java.util.ArrayList;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
@@ -18,8 +19,8 @@ class EstimateTest {
     Estimate estimate = estimate("log.preallocation=recycled");
     // start 1 s + fill 48 MiB at 64 MiB/s + warm-up 1.5 s + 1 s + settle 0.5 s, and two probes
     assertEquals(4_750_000_000L + 2 * 3_000_000_000L, estimate.timeNs());
-    // 256 MiB, as much to warm up, 16 MiB beside, segments for 320 MiB and five more, two probes
-    assertEquals((528L << 20) + (400L << 20) + 2_000_000, estimate.maxBytes());
+    // 256 MiB, as much to warm up, 16 MiB beside, segments for 192 MiB and five more, two probes
+    assertEquals((528L << 20) + (272L << 20) + 2_000_000, estimate.maxBytes());
   }
 
   @Test
@@ -65,7 +66,7 @@ class EstimateTest {
   @Test
   void saysItInOneLine() {
     assertEquals(
-        "1 observation, about 11 s, at most 930 MiB written", estimate("blocks=1").summary());
+        "1 observation, about 11 s, at most 802 MiB written", estimate("blocks=1").summary());
     assertEquals(
         "2 observations, about 1 h, at most 954 MiB written",
         new Estimate(estimate("blocks=2").schedule(), 3_620_000_000_000L, 1_000_000_000).summary());
@@ -76,8 +77,10 @@ class EstimateTest {
   }
 
   private static Estimate estimate(String variant, List<String> overrides) {
-    Profile quick = ProfileReader.read("quick", overrides).onlyVariants(List.of(variant));
+    List<String> all = new ArrayList<>(List.of("observation.warmUp=1500ms", "observation.bytes=256MiB"));
+ all.addAll(overrides);
+ Profile quick = ProfileReader.read("quick", all).onlyVariants(List.of(variant));
     Point first = quick.points().getFirst();
-    return Estimate.of(quick, Schedule.of(List.of(first), quick.blocks(), 1), COST);
+    return Estimate.of(quick, JvmReuse.of(quick, List.of()), Schedule.of(List.of(first), quick.blocks(), 1), COST);
   }
 }

@@ -1,5 +1,8 @@
 package org.ackmark.bench.run;
 
+import org.ackmark.bench.measure.TrialRules;
+import org.ackmark.bench.measure.Worker;
+import org.ackmark.bench.measure.WarmUp;
 import org.ackmark.bench.measure.Assignment;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -34,19 +37,19 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class JmhForkIT {
   /** All tests share one host, as the observations of a run do. */
-  private static final ArmHost HOST = ArmHost.own(List.of());
+  private static final ArmHost HOST = new ArmHost(Worker.of(HostMain.class), List.of(), true);
 
-  private static final Limits LIMITS = new Limits(300_000_000L, 64L << 20, 100_000_000L);
-  private static final Limits LONG = new Limits(2_000_000_000L, 64L << 20, 100_000_000L);
-  private static final Limits TINY = new Limits(300_000_000L, 64L << 10, 50_000_000L);
+  private static final Limits LIMITS = new Limits(300_000_000L, 64L << 20, WarmUp.fixed(100_000_000L));
+  private static final Limits LONG = new Limits(2_000_000_000L, 64L << 20, WarmUp.fixed(100_000_000L));
+  private static final Limits TINY = new Limits(300_000_000L, 64L << 10, WarmUp.fixed(50_000_000L));
 
   @AfterAll
-  static void endHost() throws IOException {
-    HOST.close();
+  static void endHost() throws Exception {
+    HOST.worker().close();
   }
 
   @Test
-  void syncThatDoesNotSyncOncePerCommit() throws IOException {
+  void syncThatDoesNotSyncOncePerCommit() throws Exception {
     ForkResult result = run(point(Variant.SYNC, Benchmark.COMMIT, ThreadKind.PLATFORM, 1), LIMITS);
     long commits = result.count(ForkMetric.COMMITS);
     long syncs = result.count(ForkMetric.SYNCS);
@@ -57,7 +60,7 @@ class JmhForkIT {
   }
 
   @Test
-  void closingOfTheLogThatIsChargedToItsCommits() throws IOException {
+  void closingOfTheLogThatIsChargedToItsCommits() throws Exception {
     ForkResult result =
         run(point(Variant.BUFFERED, Benchmark.COMMIT, ThreadKind.PLATFORM, 1), TINY);
     assertEquals(0, result.count(ForkMetric.SYNCS), result::toString);
@@ -71,7 +74,7 @@ class JmhForkIT {
   }
 
   @Test
-  void growingLogThatIsChargedForDeletingItsSegments() throws IOException {
+  void growingLogThatIsChargedForDeletingItsSegments() throws Exception {
     WalOptions options =
         WalOptions.of(Variant.GROUP)
             .withSegmentBytes(16 << 10)
@@ -87,14 +90,14 @@ class JmhForkIT {
   }
 
   @Test
-  void groupThatDoesNotShareItsSyncs() throws IOException {
+  void groupThatDoesNotShareItsSyncs() throws Exception {
     ForkResult result = run(point(Variant.GROUP, Benchmark.COMMIT, ThreadKind.CALLBACKS, 8), LONG);
     assertTrue(result.metrics().get(ForkMetric.SYNCS_PER_COMMIT) < 0.9, result::toString);
     assertTrue(result.count(ForkMetric.COMMITS) >= 8, result::toString);
   }
 
   @Test
-  void eventLoopThatLosesWritersOrSharesNoSyncs() throws IOException {
+  void eventLoopThatLosesWritersOrSharesNoSyncs() throws Exception {
     ForkResult result =
         run(point(Variant.GROUP, Benchmark.COMMIT, ThreadKind.EVENT_LOOP, 8), LIMITS);
     double syncsPerCommit = result.metrics().get(ForkMetric.SYNCS_PER_COMMIT);
@@ -102,7 +105,7 @@ class JmhForkIT {
   }
 
   @Test
-  void iterationThatRunsOnBeyondItsBytesOrScoreThatCountsTheRest() throws IOException {
+  void iterationThatRunsOnBeyondItsBytesOrScoreThatCountsTheRest() throws Exception {
     try (DiskFolder folder = new DiskFolder()) {
       Path json = folder.path().resolve("jmh.json");
       ForkResult result =
@@ -121,7 +124,7 @@ class JmhForkIT {
   }
 
   @Test
-  void virtualThreadsOnTheStoreThatPutNothing() throws IOException {
+  void virtualThreadsOnTheStoreThatPutNothing() throws Exception {
     ForkResult result =
         run(point(Variant.MEMORY, Benchmark.STORE_PUT, ThreadKind.VIRTUAL, 4), LIMITS);
     assertTrue(result.count(ForkMetric.COMMITS) > 0, result::toString);
@@ -129,7 +132,7 @@ class JmhForkIT {
 
   /** The syncs of all replicas are counted. */
   @Test
-  void replicasThatDoNotSync() throws IOException {
+  void replicasThatDoNotSync() throws Exception {
     Point one = replicated("log-1-1-1-synced", Benchmark.COMMIT, ThreadKind.CALLBACKS);
     Point three = replicated("log-3-1-3-synced", Benchmark.COMMIT, ThreadKind.CALLBACKS);
     double bytesOfOne = run(one, LONG).metrics().get(ForkMetric.BYTES_PER_COMMIT);
@@ -140,7 +143,7 @@ class JmhForkIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"log-3-2-2-synced", "abd-3-2-2-synced", "lww-3-1-1-written"})
-  void replicatedStoreThatPutsNothing(String replication) throws IOException {
+  void replicatedStoreThatPutsNothing(String replication) throws Exception {
     Point point = replicated(replication, Benchmark.STORE_PUT, ThreadKind.VIRTUAL);
     ForkResult result = run(point, LIMITS);
     assertTrue(result.count(ForkMetric.COMMITS) > 0, result::toString);
@@ -148,7 +151,7 @@ class JmhForkIT {
 
   /** A majority of three has synced what is acknowledged, and all of them sync in the end. */
   @Test
-  void ratisThatAcknowledgesWhatItHasNotSynced() throws IOException {
+  void ratisThatAcknowledgesWhatItHasNotSynced() throws Exception {
     Point point = ofRatis("ratis-3-2-2-synced-forced", Benchmark.STORE_PUT, 1);
     ForkResult result = run(point, LIMITS);
     assertTrue(result.count(ForkMetric.COMMITS) > 0, result::toString);
@@ -157,7 +160,7 @@ class JmhForkIT {
 
   /** The negative control of the count of syncs. */
   @Test
-  void ratisInMemoryThatCountsSyncs() throws IOException {
+  void ratisInMemoryThatCountsSyncs() throws Exception {
     ForkResult result = run(ofRatis("ratis-3-2-2-received", Benchmark.STORE_MIX, 4), LONG);
     assertTrue(result.count(ForkMetric.COMMITS) > 0, result::toString);
     assertTrue(result.count(ForkMetric.OPERATIONS) > 0, result::toString);
@@ -173,7 +176,7 @@ class JmhForkIT {
   }
 
   @Test
-  void replicatedStoreThatGetsNothing() throws IOException {
+  void replicatedStoreThatGetsNothing() throws Exception {
     Point point = replicated("abd-3-2-2-synced", Benchmark.STORE_GET, ThreadKind.PLATFORM);
     ForkResult result = run(point, LIMITS);
     assertTrue(result.count(ForkMetric.OPERATIONS) > 0, result::toString);
@@ -182,7 +185,7 @@ class JmhForkIT {
   /** All three replicas are reachable, and none is slow. */
   @ParameterizedTest
   @CsvSource({"abd-3-2-2-synced, 3", "abd-3-2-2-synced-hedged-10s, 2"})
-  void hedgingThatChangesNothingOnTheNetwork(String replication, double asked) throws IOException {
+  void hedgingThatChangesNothingOnTheNetwork(String replication, double asked) throws Exception {
     ForkResult result = run(replicated(replication, Benchmark.STORE_GET, ThreadKind.VIRTUAL), LONG);
     assertTrue(result.count(ForkMetric.OPERATIONS) > 0, result::toString);
     assertEquals(asked, result.metrics().get(ForkMetric.REQUESTS_PER_OPERATION), 0.45);
@@ -194,7 +197,7 @@ class JmhForkIT {
   }
 
   @Test
-  void recoveryThatFindsNoRecord() throws IOException {
+  void recoveryThatFindsNoRecord() throws Exception {
     ForkResult result =
         run(point(Variant.GROUP, Benchmark.RECOVERY, ThreadKind.PLATFORM, 1), LIMITS);
     assertTrue(result.score() > 0, result::toString);
@@ -212,14 +215,14 @@ class JmhForkIT {
         .with(Parameter.LOG_BYTES, 1 << 20);
   }
 
-  private static ForkResult run(Point point, Limits limits) throws IOException {
+  private static ForkResult run(Point point, Limits limits) throws Exception {
     try (DiskFolder folder = new DiskFolder()) {
       return run(folder, folder.path().resolve("jmh.json"), point, limits);
     }
   }
 
   private static ForkResult run(DiskFolder folder, Path json, Point point, Limits limits)
-      throws IOException {
+      throws Exception {
     Path data = Files.createDirectory(folder.path().resolve("data"));
     Assignment assignment =
         new Assignment(
@@ -233,10 +236,11 @@ class JmhForkIT {
             limits.warmUpBytes(),
             limits.bytes(),
             null);
-    Path output = folder.path().resolve("jmh.txt");
+    WarmUp warmUp = limits.warmUp();
+Path output = folder.path().resolve("jmh.txt");
     ForkResult result =
         new JmhFork(HOST, json, output, limits.bytes())
-            .run(point, assignment, limits, limits.timeNs());
+            .run(point, assignment, TrialRules.of(warmUp, LogSpace.isCleaned(point) && point.log().syncs()), new JmhFork.Iterations(warmUp.lastIterationNs(), limits.timeNs(), 1));
     assertNull(result.failure(), () -> result.failure());
     return result;
   }

@@ -1,5 +1,8 @@
 package org.ackmark.bench.run;
 
+import org.ackmark.bench.profile.Profile;
+import org.ackmark.bench.profile.ProfileReader;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
@@ -19,6 +22,18 @@ class SpaceNeedTest {
       long with = neededBytes(folder, List.of(PlainFileProvider.NAME));
       assertEquals(5 * MIB * 5 / 4, with - without, "4 MiB measured, 1 MiB to warm up, padding");
     }
+  }
+
+  @Test
+  void shouldNotNeedMoreSpaceForALongerWarmUp() {
+    String[] longer = {"observation.warmUp=1h", "observation.warmUpBytes=1TiB"};
+    assertEquals(storedBytes(), storedBytes(longer));
+    assertTrue(storedBytes("log.preallocation=zero-filled") > storedBytes(), "a log that grows");
+  }
+
+  private static long storedBytes(String... overrides) {
+    Profile quick = ProfileReader.read("quick", List.of(overrides));
+    return quick.points().stream().filter(point -> point.log().hasFiles()).mapToLong(point -> new LogSpace(point, quick.limits(), false).maxBytes()).sum();
   }
 
   private static long neededBytes(DiskFolder folder, List<String> foreignLogs) throws Exception {

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NoSuchElementException;
 import java.util.stream.IntStream;
 import org.HdrHistogram.AbstractHistogram;
 import org.HdrHistogram.EncodableHistogram;
@@ -106,7 +107,7 @@ public final class HistogramFiles {
             Instant.ofEpochMilli(read.getEndTimeStamp()),
             histogram);
       }
-    } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
+    } catch (IllegalArgumentException | IndexOutOfBoundsException | NoSuchElementException e) {
       throw new ResultsException(file, line, "not an interval of a histogram log", e);
     }
     throw new ResultsException(file, line, "not an interval of a histogram log");

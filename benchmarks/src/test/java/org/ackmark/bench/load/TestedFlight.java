@@ -1,0 +1,23 @@
+package org.ackmark.bench.load;
+
+import org.ackmark.results.latency.Timing;
+import org.ackmark.bench.measure.Target;
+import org.ackmark.bench.measure.Assignment;
+import org.ackmark.results.ThreadKind;
+import org.ackmark.bench.measure.WriterGroup;
+import org.ackmark.wal.Wal;
+import org.ackmark.results.latency.LatencyHistogram;
+/** Records in flight on a log, and their times, without a trial around them. */
+record TestedFlight(InFlight inFlight, WriterGroup group) {
+  static TestedFlight on(Wal log, Ticker ticker, ThreadKind kind, int bound) {
+    WriterGroup group = new WriterGroup(100, false);
+    Target target = Target.of(Assignment.byHand("group", "none", "data", 100, bound, 0, 0, 0), log);
+    return new TestedFlight(new InFlight(target, group, ticker, kind, bound), group);
+  }
+
+  LatencyHistogram take(Timing timing) {
+    LatencyHistogram times = new LatencyHistogram();
+    group.takeTimes(timing, times);
+    return times;
+  }
+}

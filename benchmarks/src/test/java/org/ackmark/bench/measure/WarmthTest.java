@@ -1,0 +1,31 @@
+package org.ackmark.bench.measure;
+
+import org.ackmark.results.Cost;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.ackmark.results.Limit;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+class WarmthTest {
+  private static final Cost BUSY = Cost.counted(8_000L, 8_000.0, 1.0).withUsage(null, 100_000.0);
+  private static final Cost WAITING = Cost.counted(100L, 100.0, 1.0).withUsage(null, 100_000.0);
+
+  @Test
+  void shouldNameTheCompilerAboveFivePercentOfACore() {
+    assertEquals(Optional.empty(), new Warmth(0.05, 1, 50_000, false).doubt(BUSY));
+    assertEquals(Limit.Cause.COMPILER, new Warmth(0.051, 1, 50_000, false).limit(BUSY).orElseThrow().cause());
+  }
+
+  @Test
+  void shouldNotPassUncompiledCodeUnlessTheLogMostlyWaits() {
+    assertTrue(new Warmth(0.0, 1, 500, false).doubt(BUSY).isPresent());
+    assertEquals(Optional.empty(), new Warmth(0.0, 1, 500, false).doubt(WAITING));
+  }
+
+  @Test
+  void shouldNeitherPassNorBlameACompilerThatWasNotSeen() {
+    Warmth unknown = new Warmth(null, 1, 50_000, false);
+    assertTrue(unknown.doubt(BUSY).isPresent());
+    assertEquals(Optional.empty(), unknown.limit(BUSY));
+  }
+}

@@ -1,0 +1,104 @@
+package org.ackmark.bench.measure;
+
+import org.ackmark.bench.subject.LogSpec;
+import org.ackmark.wal.Variant;
+import org.ackmark.wal.WalOptions;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.ackmark.bench.process.JavaCommand;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class WorkerIT {
+  private static final String IMPOSSIBLE = "\0"; // no process can have it in its command line
+
+  /** Asks a worker that can't start, in a JVM with its own folder for temporary files. */
+  static final class Unstartable {
+    public static void main(String[] arguments) throws Exception {
+      try (Worker worker = new Worker(IMPOSSIBLE, Echo.class)) {
+        System.out.println(worker.call(new Word("hello"), 0).failure());
+      }
+    }
+  }
+
+  record Word(String text) {}
+
+  /** Answers with its process ID, unless it is told to fail. */
+  static final class Echo {
+    public static void main(String[] arguments) throws Exception {
+      System.out.println("a line that is no answer");
+      WorkerLoop.serve(Word.class, word -> {
+        switch (word.text) {
+          case "throw" -> throw new IOException("no space");
+          case "die" -> Runtime.getRuntime().halt(7);
+          case "hang" -> Thread.sleep(Long.MAX_VALUE);
+          default -> {}
+        }
+        return new Word(Long.toString(ProcessHandle.current().pid()));
+      });
+    }
+  }
+
+  @Test
+  void shouldReuseItsJvmOnlyUntilARequestFails() throws Exception {
+    try (Worker worker = Worker.of(Echo.class)) {
+      long first = pid(worker);
+      assertEquals(first, pid(worker));
+      assertEquals("IOException: no space", worker.call(new Word("throw"), 0).failure());
+      assertNotEquals(first, pid(worker));
+      String died = worker.call(new Word("die"), 0).failure();
+      assertTrue(died.startsWith("its JVM ended with code 7"), died);
+    }
+  }
+
+  @Test
+  void shouldKillAJvmThatNeverAnswers() throws Exception {
+    try (Worker worker = Worker.of(Echo.class)) {
+      long pid = pid(worker);
+      String failure = worker.callWithin(new Word("hang"), 100_000_000).failure();
+      assertTrue(failure.startsWith("its JVM had not answered"), failure);
+      assertTrue(ProcessHandle.of(pid).isEmpty());
+    }
+  }
+
+  @Test
+  void shouldNotShareAJvmAmongVariantsOrKeepMoreThanFitIntoMemory() throws Exception {
+    try (WarmWorkers workers = new WarmWorkers(Echo.class, 2)) {
+      long sync = pid(workers.of(LogSpec.of(WalOptions.of(Variant.SYNC))));
+      long group = pid(workers.of(LogSpec.of(WalOptions.of(Variant.GROUP))));
+      assertNotEquals(sync, group);
+      assertEquals(sync, pid(workers.of(LogSpec.of(WalOptions.of(Variant.SYNC)))));
+      workers.of(LogSpec.of(WalOptions.of(Variant.ASYNC)));
+      assertTrue(ProcessHandle.of(group).isEmpty());
+      assertTrue(ProcessHandle.of(sync).isPresent());
+    }
+  }
+
+  private static long pid(Worker worker) throws Exception {
+    return worker.call(new Word("hello"), 0).result().get("text").asLong();
+  }
+
+  @Test
+  void shouldLeaveNoFileBehindIfItsJvmCanNotStart(@TempDir Path folder) throws IOException {
+    List<String> flags =
+        Stream.concat(JavaCommand.inherited().stream(), Stream.of("-Djava.io.tmpdir=" + folder))
+            .toList();
+    Process jvm =
+        new ProcessBuilder(JavaCommand.of(flags, Unstartable.class.getName(), List.of()))
+            .redirectError(ProcessBuilder.Redirect.INHERIT)
+            .start();
+    String said = new String(jvm.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertTrue(said.startsWith("can't communicate with the measuring JVM"), said);
+    try (Stream<Path> left = Files.list(folder)) {
+      assertEquals(List.of(), left.toList());
+    }
+  }
+}

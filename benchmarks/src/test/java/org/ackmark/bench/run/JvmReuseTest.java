@@ -1,0 +1,74 @@
+package org.ackmark.bench.run;
+
+import org.ackmark.bench.measure.WarmUp;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.ackmark.bench.profile.Point;
+import org.ackmark.bench.profile.Profile;
+import org.ackmark.bench.profile.ProfileReader;
+import org.junit.jupiter.api.Test;
+
+class JvmReuseTest {
+  @Test
+  void shouldNotKeepNodesThatAFaultKills() {
+    String processes = "workloads.placement=processes";
+    String three = "workloads.quorum=3/2/2";
+    assertTrue(kept(processes, three, "workloads.fault=none,slow"));
+    assertFalse(kept(processes, three, "workloads.fault=none,down"));
+  }
+
+  @Test
+  void shouldNotWarmUpForManyShortBlocksIfAFaultKills() {
+    assertEquals("1 of 1000 ms", blocks("back"));
+    assertEquals("6 of 600 ms", blocks("slow"));
+    assertEquals("3 of 200 ms", blocks("down", "blocks=3", "observation.time=200ms"));
+  }
+
+  private static String blocks(String fault, String... given) {
+    List<String> overrides = new ArrayList<>(List.of(given));
+    overrides.add("workloads.placement=processes");
+    overrides.add("workloads.quorum=3/2/2");
+    overrides.add("workloads.fault=" + fault);
+    Profile profile = KillingFaults.read("quorum", overrides);
+    return profile.blocks() + " of " + profile.limits().timeNs() / 1_000_000 + " ms";
+  }
+
+  @Test
+  void shouldNotKeepNodesWhoseFoldersAreDeleted() {
+    assertFalse(kept("log.preallocation=append"));
+  }
+
+  @Test
+  void shouldWarmUpAgainAfterAFailureHasEndedTheJvm() {
+    Profile quorum = ProfileReader.read("quorum");
+    JvmReuse reuse = JvmReuse.of(quorum, List.of());
+    Point point = quorum.points().getLast();
+    assertEquals(quorum.keptWarmUpNs(), reuse.warmUp(point, quorum.limits(), true).ns());
+    assertEquals(WarmUp.AUTO, reuse.warmUp(point, quorum.limits(), false));
+  }
+
+  @Test
+  void shouldNotShareJvmsAmongBlocksThatAnIntervalCountsAsIndependent() {
+    assertTrue(JvmReuse.of(ProfileReader.read("quick"), List.of()).acrossBlocks());
+    assertFalse(JvmReuse.of(ProfileReader.read("gate"), List.of()).acrossBlocks());
+  }
+
+  @Test
+  void shouldNotReuseJvmsForComparedBuildsOrAFixedWarmUp() {
+    Profile quick = ProfileReader.read("quick");
+    Point point = quick.points().getFirst();
+    assertTrue(JvmReuse.of(quick, List.of()).includes(point));
+    assertFalse(JvmReuse.of(quick, new ArmChoice(Optional.empty(), List.of(), true).arms()).includes(point));
+    assertFalse(JvmReuse.of(ProfileReader.read("quick", List.of("observation.warmUp=3s")), List.of()).includes(point));
+  }
+
+  private static boolean kept(String... overrides) {
+    Profile profile = ProfileReader.read("quorum", List.of(overrides));
+    return JvmReuse.of(profile, List.of()).includes(profile.points().getFirst());
+  }
+}
