@@ -103,6 +103,20 @@ public record Observation(
         histogram);
   }
 
+  /** Returns whether it is marked only because its code was not fully compiled. */
+  public boolean cold() {
+    return status == Status.DISTURBED && reason.contains(Limit.Cause.COMPILER.words());
+  }
+
+  /**
+   * Returns whether it ran under the conditions of its block. A burst of the JIT compiler is noise
+   * of one JVM that hits all builds alike, so comparisons use such values while they are a
+   * minority.
+   */
+  public boolean comparable() {
+    return status == Status.OK || cold();
+  }
+
   /** Returns the reason for a status other than {@link Status#OK}, or null. */
   public String why() {
     return skipped != null ? skipped : reason;

@@ -1,10 +1,5 @@
 package org.ackmark.bench.command;
 
-import org.ackmark.bench.measure.Watchdog;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeoutException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.ExecutionException;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URL;
@@ -15,11 +10,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.ServiceConfigurationError;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.machine.doctor.WorkDirectory;
+import org.ackmark.bench.measure.Watchdog;
 import org.ackmark.bench.process.ClassPath;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.bench.subject.Logs;
@@ -70,8 +70,9 @@ final class OwnLogs {
    *
    * @throws UsageException if a log throws anything
    */
-  static void requireOpening(Collection<LogProvider> logs, Path directory) throws IOException, InterruptedException {
- if (logs.isEmpty()) {
+  static void requireOpening(Collection<LogProvider> logs, Path directory)
+      throws IOException, InterruptedException {
+    if (logs.isEmpty()) {
       return;
     }
     try (WorkDirectory work = WorkDirectory.claim(directory)) {
@@ -84,17 +85,20 @@ final class OwnLogs {
   }
 
   private static void tryOpening(LogProvider log, Path folder) throws InterruptedException {
-    FutureTask<Void> attempt = new FutureTask<>(() -> {
-      log.open(folder).close();
-      return null;
-    });
+    FutureTask<Void> attempt =
+        new FutureTask<>(() -> {
+          log.open(folder).close();
+          return null;
+        });
     Thread.ofPlatform().daemon().name("ackmark-opening").start(attempt);
     try {
       attempt.get(Watchdog.timeoutNs(), TimeUnit.NANOSECONDS);
     } catch (TimeoutException e) {
       attempt.cancel(true); // its trials will fail with a thread dump, and the others can go on
     } catch (ExecutionException e) {
-      throw new UsageException("log '%s' can't be opened in a new folder: %s".formatted(log.name(), why(e.getCause())), e);
+      throw new UsageException(
+          "log '%s' can't be opened in a new folder: %s".formatted(log.name(), why(e.getCause())),
+          e);
     }
   }
 

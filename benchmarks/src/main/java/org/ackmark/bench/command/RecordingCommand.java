@@ -90,7 +90,8 @@ public abstract class RecordingCommand extends ResultCommand {
    *
    * @throws UsageException if a log throws anything
    */
-  protected final void requireOpening(Collection<LogProvider> own) throws IOException, InterruptedException {
+  protected final void requireOpening(Collection<LogProvider> own)
+      throws IOException, InterruptedException {
     OwnLogs.requireOpening(own, directory.path());
   }
 

@@ -8,7 +8,6 @@ import java.util.OptionalInt;
 import java.util.stream.IntStream;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.replicas.Hosts;
-import org.ackmark.bench.replicas.Placement;
 import org.ackmark.bench.replicas.Protocol;
 import org.ackmark.bench.replicas.Replication;
 import org.ackmark.bench.replicas.Zones;
@@ -21,7 +20,6 @@ import picocli.CommandLine.Option;
 
 /** The options that replicate the logs and stores of a profile, or the log of a load. */
 public final class ReplicationOptions {
-  
 
   @Option(
       names = "--quorum",
@@ -147,7 +145,7 @@ public final class ReplicationOptions {
     Optional<Zones> zoned = zones.zones(places.hostsFile);
     if (replicas.isPresent()) {
       maxReplicas().ifPresent(n -> places.require(n, "--quorum " + String.join(",", quorums)));
-      
+
       add(overrides, "placement", List.of(places.placement().label()));
     }
     add(overrides, "quorum", quorums.isEmpty() ? impliedQuorums(replicas, zoned) : quorums);
@@ -166,8 +164,6 @@ public final class ReplicationOptions {
     add(overrides, "protocol", engine.protocol().map(this::only).orElse(protocols));
     return overrides;
   }
-
-
 
   private boolean hasZones() {
     return zones.source(places.hostsFile).isPresent();

@@ -24,7 +24,7 @@ final class PairedJson {
     tree.put("syncsPerCommit", pairing.syncsPerCommit());
     tree.put(load.fair() ? "efficiency" : "ratio", pairing.efficiency());
     tree.put("compilerCores", pairing.compilerCores());
-tree.put("pairs", pairing.pairs());
+    tree.put("pairs", pairing.pairs());
     if (!pairing.parts().isEmpty()) {
       tree.put("p50Ns", pairing.part(CommitParts::manyNs));
       tree.put("networkNs", pairing.part(CommitParts::networkNs));

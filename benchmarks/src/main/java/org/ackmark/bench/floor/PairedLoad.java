@@ -22,10 +22,10 @@ record PairedLoad(LogSpec log, ThreadKind kind, int writers, int recordBytes) {
   }
 
   ClosedLoop loop(int inFlight) {
- return new ClosedLoop(kind, inFlight, ClosedLoop.COMMIT);
-}
+    return new ClosedLoop(kind, inFlight, ClosedLoop.COMMIT);
+  }
 
-Variant variant() {
+  Variant variant() {
     return log.options().orElseThrow().variant();
   }
 

@@ -1,6 +1,5 @@
 package org.ackmark.bench.floor;
 
-import org.ackmark.bench.measure.WarmUp;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.EnumSet;
@@ -14,6 +13,7 @@ import org.ackmark.bench.input.Quantity;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.machine.doctor.WorkDirectory;
 import org.ackmark.bench.machine.probe.DirectTrial;
+import org.ackmark.bench.measure.WarmUp;
 import org.ackmark.bench.replicas.Placement;
 import org.ackmark.bench.replicas.Protocol;
 import org.ackmark.bench.replicas.Replication;
@@ -129,7 +129,7 @@ final class PairedOptions {
   }
 
   ProbeEstimate estimate(PairedLoad load) {
-    
+
     return new ProbeEstimate(
         "%s against the floor, in %s pairs".formatted(load.variant().label(), pairs),
         PairedRun.durationNs(load, pairs, SLICE_NS),
@@ -146,19 +146,19 @@ final class PairedOptions {
     long seconds = estimate.timeNs() / 1_000_000_000 + 1;
     terminal.err().println("warming up, then " + pairs + " pairs: about " + seconds + " s");
     Pairing pairing;
- try (Sides sides = Sides.open(folder, load, WarmUp.AUTO, PosixDisk::new)) {
- pairing = new PairedRun(load, sides)
-            .run(
-                pairs,
-                SLICE_NS,
-                done -> terminal.overwrite(done > 0 ? "pair " + done + "/" + pairs : "warming up"));
-}
+    try (Sides sides = Sides.open(folder, load, WarmUp.AUTO, PosixDisk::new)) {
+      pairing =
+          new PairedRun(load, sides)
+              .run(
+                  pairs,
+                  SLICE_NS,
+                  done ->
+                      terminal.overwrite(done > 0 ? "pair " + done + "/" + pairs : "warming up"));
+    }
     terminal.overwrite("");
     String text = PairedText.render(load, pairing, terminal.style());
     terminal.out().print(json ? PairedJson.render(load, pairing) : text);
   }
-
-
 
   private static void requireDirect(Variant variant, Path folder) throws IOException {
     if (variant.fileMethod() == null || !variant.fileMethod().direct()) {

@@ -1,15 +1,16 @@
 package org.ackmark.bench.floor;
 
-import org.ackmark.bench.measure.Load;
-import org.ackmark.results.latency.Timing;
-import org.ackmark.bench.measure.Sample;
 import java.io.IOException;
-import org.ackmark.bench.measure.WarmUp;
 import java.util.ArrayList;
-import org.ackmark.bench.machine.probe.Slice;
-import org.ackmark.bench.measure.Trial;
 import java.util.List;
 import java.util.function.IntConsumer;
+import org.ackmark.bench.machine.probe.Slice;
+import org.ackmark.bench.measure.Load;
+import org.ackmark.bench.measure.Sample;
+import org.ackmark.bench.measure.Trial;
+import org.ackmark.bench.measure.WarmUp;
+import org.ackmark.results.latency.Timing;
+
 /**
  * Alternates slices of a log and of its floor in one process. For a replicated log, adds slices of
  * the same log without syncs.
@@ -46,7 +47,8 @@ final class PairedRun {
    * @param progress receives the number of completed pairs; 0 or less during the warm-up
    * @throws InterruptedException if the calling thread was interrupted
    */
-  Pairing run(int pairs, long sliceNs, IntConsumer progress) throws IOException, InterruptedException {
+  Pairing run(int pairs, long sliceNs, IntConsumer progress)
+      throws IOException, InterruptedException {
     List<Pairing.Pair> measured = new ArrayList<>();
     List<Pairing.CommitParts> parts = new ArrayList<>();
     for (int i = -UNCOUNTED_PAIRS; i < pairs; i++) {
@@ -60,7 +62,14 @@ final class PairedRun {
       Slice before = sides.floor(sliceNs / 2);
       Sample many = slice(trial, trial.load(), sliceNs);
       double floorNs = before.plus(sides.floor(sliceNs / 2)).meanNs();
-      measured.add(Pairing.Pair.of(many.work().commits(), many.work().activeNs(), many.counters().syncs(), floorNs, load.writers(), many.warmth().compilerCores()));
+      measured.add(
+          Pairing.Pair.of(
+              many.work().commits(),
+              many.work().activeNs(),
+              many.counters().syncs(),
+              floorNs,
+              load.writers(),
+              many.warmth().compilerCores()));
       if (load.hasParts()) {
         parts.add(parts(many, sliceNs, i % 2 == 0));
       }
@@ -70,14 +79,20 @@ final class PairedRun {
   }
 
   /** Measures the parts of a commit. The order of the slices alternates from pair to pair. */
-  private Pairing.CommitParts parts(Sample many, long sliceNs, boolean aloneFirst) throws IOException, InterruptedException {
+  private Pairing.CommitParts parts(Sample many, long sliceNs, boolean aloneFirst)
+      throws IOException, InterruptedException {
     Sample first = aloneFirst ? slice(trial, alone, sliceNs) : null;
     Sample unsynced = slice(sides.unsynced(), sides.unsynced().load(), sliceNs);
     Sample synced = aloneFirst ? first : slice(trial, alone, sliceNs);
-    return new Pairing.CommitParts(p50Ns(many), p50Ns(synced), p50Ns(unsynced), (double) unsynced.counters().syncs() / unsynced.work().commits());
+    return new Pairing.CommitParts(
+        p50Ns(many),
+        p50Ns(synced),
+        p50Ns(unsynced),
+        (double) unsynced.counters().syncs() / unsynced.work().commits());
   }
 
-  private static Sample slice(Trial of, Load writers, long sliceNs) throws IOException, InterruptedException {
+  private static Sample slice(Trial of, Load writers, long sliceNs)
+      throws IOException, InterruptedException {
     Sample sample = of.measure(writers, sliceNs, false);
     if (sample.counters() == null || sample.warmth().compilerCores() == null) {
       throw new IOException("a replica has stopped answering");

@@ -1,10 +1,10 @@
 package org.ackmark.bench.floor;
 
-import org.ackmark.bench.measure.Warmth;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.DoubleFunction;
 import org.ackmark.bench.floor.Pairing.CommitParts;
+import org.ackmark.bench.measure.Warmth;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Quartiles;
 import org.ackmark.results.text.Columns;
@@ -55,7 +55,9 @@ final class PairedText {
     notes(load, pairing).forEach(text::paragraph);
     double compilerCores = pairing.compilerCores().median();
     if (compilerCores > Warmth.MAX_COMPILER_CORES) {
-      text.paragraph("~ The JIT compiler used %s of a core beside the log; more --pairs outlast it.".formatted(Quantities.percent(100 * compilerCores)));
+      text.paragraph(
+          "~ The JIT compiler used %s of a core beside the log; more --pairs outlast it."
+              .formatted(Quantities.percent(100 * compilerCores)));
     }
     return text.shown();
   }

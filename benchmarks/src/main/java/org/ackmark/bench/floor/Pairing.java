@@ -29,11 +29,23 @@ record Pairing(List<Pair> pairs, List<CommitParts> parts) {
    * @param efficiency commits/s × floor ÷ writers
    * @param compilerCores cores that the JIT compilers used during the slice of the log
    */
-  record Pair(double commitsPerSecond, double floorNs, double syncsPerCommit, double efficiency, double compilerCores) {
+  record Pair(
+      double commitsPerSecond,
+      double floorNs,
+      double syncsPerCommit,
+      double efficiency,
+      double compilerCores) {
 
-    static Pair of(long commits, long elapsedNs, long syncs, double floorNs, int writers, double compilerCores) {
+    static Pair of(
+        long commits,
+        long elapsedNs,
+        long syncs,
+        double floorNs,
+        int writers,
+        double compilerCores) {
       double rate = commits * 1e9 / elapsedNs;
-      return new Pair(rate, floorNs, (double) syncs / commits, rate * floorNs / 1e9 / writers, compilerCores);
+      return new Pair(
+          rate, floorNs, (double) syncs / commits, rate * floorNs / 1e9 / writers, compilerCores);
     }
   }
 
@@ -58,10 +70,10 @@ record Pairing(List<Pair> pairs, List<CommitParts> parts) {
   }
 
   Quartiles compilerCores() {
- return quartiles(Pair::compilerCores);
-}
+    return quartiles(Pair::compilerCores);
+  }
 
-Quartiles part(ToDoubleFunction<CommitParts> metric) {
+  Quartiles part(ToDoubleFunction<CommitParts> metric) {
     return Quartiles.of(parts.stream().mapToDouble(metric).toArray());
   }
 

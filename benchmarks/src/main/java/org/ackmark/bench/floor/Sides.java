@@ -1,24 +1,25 @@
 package org.ackmark.bench.floor;
 
-import org.ackmark.wal.Level;
-import org.ackmark.bench.subject.OpenedLog;
-import org.ackmark.wal.WalOptions;
-import org.ackmark.bench.replicas.QuorumFloor;
 import java.io.IOException;
-import org.ackmark.wal.Variant;
-import org.ackmark.bench.measure.WarmUp;
-import org.ackmark.bench.subject.LogSpec;
-import org.ackmark.bench.machine.probe.Slice;
-import org.ackmark.bench.machine.probe.Floor;
-import org.ackmark.bench.measure.Assignment;
-import org.ackmark.bench.replicas.Disks;
-import org.ackmark.bench.replicas.Replicas;
-import org.ackmark.bench.measure.TrialRules;
-import org.ackmark.bench.measure.Trial;
-import org.ackmark.bench.subject.LogFiles;
-import org.ackmark.wal.io.Disk;
 import java.nio.file.Path;
+import org.ackmark.bench.machine.probe.Floor;
+import org.ackmark.bench.machine.probe.Slice;
+import org.ackmark.bench.measure.Assignment;
+import org.ackmark.bench.measure.Trial;
+import org.ackmark.bench.measure.TrialRules;
+import org.ackmark.bench.measure.WarmUp;
+import org.ackmark.bench.replicas.Disks;
+import org.ackmark.bench.replicas.QuorumFloor;
+import org.ackmark.bench.replicas.Replicas;
+import org.ackmark.bench.subject.LogFiles;
+import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.bench.subject.MeasuredLog;
+import org.ackmark.bench.subject.OpenedLog;
+import org.ackmark.wal.Level;
+import org.ackmark.wal.Variant;
+import org.ackmark.wal.WalOptions;
+import org.ackmark.wal.io.Disk;
+
 /**
  * A warm log and the floor with which it is compared. The floor of a single log writes a group of
  * all writers to the same disk with the same calls. That of a replicated log is a sync on all
@@ -28,7 +29,7 @@ final class Sides implements AutoCloseable {
   private static final long FLOOR_FILE_BYTES = 64L << 20;
 
   /** The most that a log writes in a slice, after which any log can be cleaned. */
- private static final long SLICE_BYTES = 1L << 30;
+  private static final long SLICE_BYTES = 1L << 30;
 
   private final Trial trial;
   private Floor floor; // null for a replicated log
@@ -40,10 +41,17 @@ final class Sides implements AutoCloseable {
   }
 
   /** Opens both in an empty directory, and blocks while the log warms up. */
-  static Sides open(Path folder, PairedLoad load, WarmUp warmUp, Disks disks) throws IOException, InterruptedException {
+  static Sides open(Path folder, PairedLoad load, WarmUp warmUp, Disks disks)
+      throws IOException, InterruptedException {
     LogFiles files = new LogFiles(load.log());
     LogSpec prepared = files.prepare(folder, files.cleanedBytes(SLICE_BYTES));
-    Sides sides = new Sides(Trial.open(assignment(prepared, folder, load), TrialRules.of(warmUp, true), log -> OpenedLog.log(log, disks), load.loop(load.writers())));
+    Sides sides =
+        new Sides(
+            Trial.open(
+                assignment(prepared, folder, load),
+                TrialRules.of(warmUp, true),
+                log -> OpenedLog.log(log, disks),
+                load.loop(load.writers())));
     try {
       sides.openOthers(folder, load, warmUp, disks);
       return sides;
@@ -54,7 +62,8 @@ final class Sides implements AutoCloseable {
     }
   }
 
-  private void openOthers(Path folder, PairedLoad load, WarmUp warmUp, Disks disks) throws IOException, InterruptedException {
+  private void openOthers(Path folder, PairedLoad load, WarmUp warmUp, Disks disks)
+      throws IOException, InterruptedException {
     Replicas replicas = trial.target().opened().replicas();
     if (replicas == null) {
       Disk disk = disks.in(folder);
@@ -66,18 +75,25 @@ final class Sides implements AutoCloseable {
     quorumFloor = replicas.floor(Math.toIntExact(load.groupBytes())).orElseThrow();
     if (load.hasParts()) {
       LogSpec buffered = LogSpec.of(WalOptions.of(Variant.BUFFERED)).on(load.log().replication());
-      unsynced = Trial.open(assignment(buffered, folder, load), TrialRules.of(warmUp, true), log -> OpenedLog.on(replicas.again(log.options(), Level.WRITTEN), false), load.loop(1));
+      unsynced =
+          Trial.open(
+              assignment(buffered, folder, load),
+              TrialRules.of(warmUp, true),
+              log -> OpenedLog.on(replicas.again(log.options(), Level.WRITTEN), false),
+              load.loop(1));
     }
   }
 
   private static Assignment assignment(LogSpec log, Path folder, PairedLoad load) {
-    return Assignment.ofCommits(MeasuredLog.of(log, folder, load.recordBytes(), null, null, null), load.writers());
+    return Assignment.ofCommits(
+        MeasuredLog.of(log, folder, load.recordBytes(), null, null, null), load.writers());
   }
 
   /** Returns the size of all files that exist at the same time, in bytes. */
   static long occupiedBytes(PairedLoad load) {
     LogFiles files = new LogFiles(load.log());
-    return FLOOR_FILE_BYTES + (load.hasParts() ? 2 : 1) * files.neededBytes(files.cleanedBytes(SLICE_BYTES));
+    return FLOOR_FILE_BYTES
+        + (load.hasParts() ? 2 : 1) * files.neededBytes(files.cleanedBytes(SLICE_BYTES));
   }
 
   Trial trial() {
@@ -91,12 +107,17 @@ final class Sides implements AutoCloseable {
 
   /** Measures the floor for this long. The log must be idle meanwhile. */
   Slice floor(long durationNs) throws IOException, InterruptedException {
-    return floor != null ? floor.slice(durationNs) : new Slice(1, Math.round(quorumFloor.slice(durationNs).totalNs()));
+    return floor != null
+        ? floor.slice(durationNs)
+        : new Slice(1, Math.round(quorumFloor.slice(durationNs).totalNs()));
   }
 
   @Override
   public void close() throws IOException {
-    try (trial; Floor _ = floor; QuorumFloor _ = quorumFloor; Trial _ = unsynced) {
+    try (trial;
+        Floor _ = floor;
+        QuorumFloor _ = quorumFloor;
+        Trial _ = unsynced) {
       // closes all, even if one fails
     }
   }

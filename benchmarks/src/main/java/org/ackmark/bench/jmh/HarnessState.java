@@ -1,26 +1,27 @@
 package org.ackmark.bench.jmh;
 
-import org.openjdk.jmh.infra.IterationParams;
-import org.ackmark.bench.subject.OpenedLog;
-import org.ackmark.bench.measure.Load;
-import org.ackmark.bench.measure.ClosedLoop;
 import java.io.IOException;
 import java.nio.file.Files;
-import org.ackmark.bench.measure.WarmUp;
-import org.ackmark.bench.subject.LogSpec;
-import java.util.function.Function;
-import java.util.Optional;
-import org.openjdk.jmh.runner.IterationType;
-import org.ackmark.bench.replicas.Disks;
-import org.ackmark.bench.measure.TrialRules;
-import org.ackmark.bench.measure.Trial;
-import org.ackmark.bench.subject.Handicap;
-import org.openjdk.jmh.infra.BenchmarkParams;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.ackmark.bench.measure.Assignment;
-import org.ackmark.bench.process.JvmAssignment;
+import org.ackmark.bench.measure.ClosedLoop;
+import org.ackmark.bench.measure.Load;
+import org.ackmark.bench.measure.Trial;
+import org.ackmark.bench.measure.TrialRules;
+import org.ackmark.bench.measure.WarmUp;
 import org.ackmark.bench.process.Folders;
+import org.ackmark.bench.process.JvmAssignment;
+import org.ackmark.bench.replicas.Disks;
+import org.ackmark.bench.subject.Handicap;
+import org.ackmark.bench.subject.LogSpec;
+import org.ackmark.bench.subject.OpenedLog;
+import org.openjdk.jmh.infra.BenchmarkParams;
+import org.openjdk.jmh.infra.IterationParams;
+import org.openjdk.jmh.runner.IterationType;
+
 /**
  * The common part of the benchmarks' states: lets JMH's iterations drive a {@link Trial}. Takes the
  * JVM's assignment, or the state's own parameters if started by hand. Runs each iteration as a
@@ -51,16 +52,23 @@ class HarnessState {
     if (workspace != null) {
       return TrialRules.of(params.getWarmup().getCount() == 0 ? WarmUp.NONE : WarmUp.AUTO, !store);
     }
-    return JvmAssignment.given(TrialRules.PROPERTY, TrialRules.class).orElseGet(() -> TrialRules.compatibleFor(log));
+    return JvmAssignment.given(TrialRules.PROPERTY, TrialRules.class)
+        .orElseGet(() -> TrialRules.compatibleFor(log));
   }
 
   /** Opens the log or the store that the loop works on, and blocks while it warms up. */
-  final void openTrial(BenchmarkParams params, Function<String, Assignment> byHand, ClosedLoop loop) throws IOException, InterruptedException {
+  final void openTrial(BenchmarkParams params, Function<String, Assignment> byHand, ClosedLoop loop)
+      throws IOException, InterruptedException {
     Assignment assignment = assignment(byHand);
     boolean store = loop.work().startsWith("store-");
     Disks disks = Handicap.GIVEN::disk;
     table = assignment.turns() == null ? null : Path.of(assignment.turns());
-    trial = Trial.open(assignment, rules(assignment.log().spec(), params, store), log -> store ? OpenedLog.store(log, disks) : OpenedLog.log(log, disks), loop);
+    trial =
+        Trial.open(
+            assignment,
+            rules(assignment.log().spec(), params, store),
+            log -> store ? OpenedLog.store(log, disks) : OpenedLog.log(log, disks),
+            loop);
   }
 
   final Trial trial() {

@@ -1,7 +1,7 @@
 package org.ackmark.bench.jmh;
 
-import org.ackmark.bench.measure.Writer;
 import java.util.concurrent.TimeUnit;
+import org.ackmark.bench.measure.Writer;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
 import org.openjdk.jmh.annotations.Fork;
@@ -32,7 +32,6 @@ import org.openjdk.jmh.infra.ThreadParams;
 @Measurement(iterations = 3, time = 2)
 public class LogBenchmark {
   public static class Log extends WritersState {
-    
 
     @Setup(Level.Trial)
     public void open(BenchmarkParams params) throws Exception {
@@ -53,7 +52,7 @@ public class LogBenchmark {
   /** Appends a record and waits until it is acknowledged. */
   @Benchmark
   public void commit(Log log, Caller caller, Control control) throws Exception {
-    log.once( caller.writer, control);
+    log.once(caller.writer, control);
   }
 
   /**
@@ -62,6 +61,6 @@ public class LogBenchmark {
    */
   @Benchmark
   public void append(Log log, Caller caller, Control control) throws Exception {
-    log.once( caller.writer, control);
+    log.once(caller.writer, control);
   }
 }

@@ -1,20 +1,19 @@
 package org.ackmark.bench.jmh;
 
-import java.util.stream.Stream;
-import org.ackmark.results.ThreadKind;
-import java.util.concurrent.locks.LockSupport;
-import org.openjdk.jmh.infra.BenchmarkParams;
 import java.io.IOException;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import org.ackmark.bench.measure.Assignment;
 import org.ackmark.bench.measure.ClosedLoop;
-import java.util.List;
 import org.ackmark.bench.replicas.Replication;
+import org.ackmark.results.ThreadKind;
 import org.openjdk.jmh.annotations.Level;
 import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
+import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.infra.Control;
 import org.openjdk.jmh.infra.IterationParams;
 
@@ -25,7 +24,7 @@ public class LoopState extends HarnessState {
   static final int BATCH = 64;
 
   /** The load never wakes JMH's thread: that would cost a fast log half a sync for each group. */
- private static final long POLL_INTERVAL_NS = 5_000_000;
+  private static final long POLL_INTERVAL_NS = 5_000_000;
 
   @Param({"memory", "sync", "group"})
   public String variant;
@@ -60,8 +59,17 @@ public class LoopState extends HarnessState {
 
   @Setup(Level.Trial)
   public void open(BenchmarkParams params) throws Exception {
-    ThreadKind threads = Stream.of(ThreadKind.values()).filter(kind -> kind.label().equals(threadKind)).findFirst().orElseThrow(() -> new IllegalArgumentException("threadKind=" + threadKind));
-    openTrial(params, directory -> Assignment.byHand(variant, replication, directory, recordBytes, writers, keys, getPercent, 0), new ClosedLoop(threads, writers, work));
+    ThreadKind threads =
+        Stream.of(ThreadKind.values())
+            .filter(kind -> kind.label().equals(threadKind))
+            .findFirst()
+            .orElseThrow(() -> new IllegalArgumentException("threadKind=" + threadKind));
+    openTrial(
+        params,
+        directory ->
+            Assignment.byHand(
+                variant, replication, directory, recordBytes, writers, keys, getPercent, 0),
+        new ClosedLoop(threads, writers, work));
   }
 
   @Setup(Level.Iteration)

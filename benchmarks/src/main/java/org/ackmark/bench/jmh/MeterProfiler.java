@@ -1,11 +1,11 @@
 package org.ackmark.bench.jmh;
 
-import java.util.concurrent.atomic.AtomicReference;
-import org.ackmark.bench.measure.Sample;
-import org.ackmark.bench.measure.Assignment;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
+import org.ackmark.bench.measure.Assignment;
+import org.ackmark.bench.measure.Sample;
 import org.ackmark.bench.process.JvmAssignment;
 import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.infra.IterationParams;
@@ -48,7 +48,8 @@ public final class MeterProfiler implements InternalProfiler {
     if (params.getType() == IterationType.MEASUREMENT) {
       writeHistograms(measured);
     }
-    return new SampleMetrics(measured).metrics().entrySet().stream().map(MeterProfiler::result).toList();
+    return new SampleMetrics(measured)
+        .metrics().entrySet().stream().map(MeterProfiler::result).toList();
   }
 
   private static ScalarResult result(Map.Entry<ForkMetric, Double> entry) {

@@ -1,15 +1,14 @@
 package org.ackmark.bench.jmh;
 
-import org.ackmark.bench.machine.PageCache;
-import org.openjdk.jmh.infra.BenchmarkParams;
-import org.ackmark.bench.measure.Records;
-import org.ackmark.bench.measure.Assignment;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.ackmark.bench.machine.PageCache;
+import org.ackmark.bench.measure.Assignment;
+import org.ackmark.bench.measure.Records;
 import org.ackmark.bench.replicas.Replication;
 import org.ackmark.bench.subject.Handicap;
 import org.ackmark.bench.subject.LogSpec;
@@ -28,10 +27,11 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
+import org.openjdk.jmh.infra.BenchmarkParams;
 
 /**
- * Measures how long a log is unavailable after a crash. Opens it once, in a new JVM
- * and with its files evicted from the page cache, as after a reboot.
+ * Measures how long a log is unavailable after a crash. Opens it once, in a new JVM and with its
+ * files evicted from the page cache, as after a reboot.
  *
  * <pre>
  *   ackmark jmh RecoveryBenchmark -p logBytes=268435456
@@ -71,7 +71,8 @@ public class RecoveryBenchmark {
       crashed = directory.resolve("crashed");
       writeCrashed(assignment, directory.resolve("log"), crashed);
       if (!rules(spec, params, false).compatible() && !PageCache.evict(crashed)) {
-        assignment.leaveRemark("its files stayed in the page cache; after a reboot it takes longer");
+        assignment.leaveRemark(
+            "its files stayed in the page cache; after a reboot it takes longer");
       }
     }
 

@@ -1,10 +1,11 @@
 package org.ackmark.bench.jmh;
 
-import org.ackmark.results.Latency;
 import java.util.EnumMap;
-import org.ackmark.results.latency.Timing;
-import org.ackmark.bench.measure.Sample;
 import java.util.Map;
+import org.ackmark.bench.measure.Sample;
+import org.ackmark.results.Latency;
+import org.ackmark.results.latency.Timing;
+
 /** A sample as named numbers, which is all that JMH transfers. */
 record SampleMetrics(Sample sample) {
   /** Returns the results as named numbers; unknown ones are absent. */
@@ -19,17 +20,17 @@ record SampleMetrics(Sample sample) {
     put(metrics, ForkMetric.LOST_CPU_PERCENT, sample.lostCpuPercent());
     put(metrics, ForkMetric.THROTTLED_NS, sample.throttledNs());
     sample.deviceFlushes().ifPresent(count -> put(metrics, ForkMetric.DEVICE_FLUSHES, count));
-    Latency latency = sample.times( Timing.SERVICE).latency();
+    Latency latency = sample.times(Timing.SERVICE).latency();
     put(metrics, ForkMetric.P50_NS, latency.p50Ns());
     put(metrics, ForkMetric.P99_NS, latency.p99Ns());
     put(metrics, ForkMetric.P999_NS, latency.p999Ns());
     put(metrics, ForkMetric.MAX_NS, latency.maxNs());
     putCosts(metrics, sample.work().commits());
     putReplicated(metrics);
- put(metrics, ForkMetric.COMPILER_CORES, sample.warmth().compilerCores());
- put(metrics, ForkMetric.WARM_UP_NS, sample.warmth().warmUpNs());
- put(metrics, ForkMetric.WARM_UP_COMMITS, sample.warmth().warmUpCommits());
- put(metrics, ForkMetric.WARM_UP_CUT_SHORT, sample.warmth().cutShort() ? 1 : 0);
+    put(metrics, ForkMetric.COMPILER_CORES, sample.warmth().compilerCores());
+    put(metrics, ForkMetric.WARM_UP_NS, sample.warmth().warmUpNs());
+    put(metrics, ForkMetric.WARM_UP_COMMITS, sample.warmth().warmUpCommits());
+    put(metrics, ForkMetric.WARM_UP_CUT_SHORT, sample.warmth().cutShort() ? 1 : 0);
     return metrics;
   }
 
@@ -54,7 +55,8 @@ record SampleMetrics(Sample sample) {
       putEach(metrics, ForkMetric.REQUESTS_PER_OPERATION, sample.requests(), operations);
     }
     if (sample.wireBytes() > 0) {
-      putEach(metrics, ForkMetric.WIRE_BYTES_PER_COMMIT, sample.wireBytes(), sample.work().commits());
+      putEach(
+          metrics, ForkMetric.WIRE_BYTES_PER_COMMIT, sample.wireBytes(), sample.work().commits());
     }
     if (sample.forecast() != null) {
       put(metrics, ForkMetric.PREDICTED_P50_NS, sample.forecast().p50Ns());

@@ -1,12 +1,11 @@
 package org.ackmark.bench.jmh;
 
-import org.ackmark.wal.store.LogStore;
-import org.ackmark.results.ThreadKind;
-import org.openjdk.jmh.infra.BenchmarkParams;
+import java.util.concurrent.TimeUnit;
 import org.ackmark.bench.measure.Assignment;
 import org.ackmark.bench.measure.ClosedLoop;
-import java.util.concurrent.TimeUnit;
 import org.ackmark.bench.replicas.Replication;
+import org.ackmark.results.ThreadKind;
+import org.ackmark.wal.store.LogStore;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
 import org.openjdk.jmh.annotations.Fork;
@@ -20,6 +19,7 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
+import org.openjdk.jmh.infra.BenchmarkParams;
 
 /**
  * Measures how long a store needs for a durable snapshot, after which its log can be truncated.
@@ -49,7 +49,8 @@ public class SnapshotBenchmark {
 
     @Setup(Level.Trial)
     public void open(BenchmarkParams params) throws Exception {
-      openTrial(params,
+      openTrial(
+          params,
           directory ->
               Assignment.byHand(variant, Replication.NONE, directory, recordBytes, 1, keys, 0, 0),
           new ClosedLoop(ThreadKind.PLATFORM, 1, "store-put"));

@@ -1,7 +1,7 @@
 package org.ackmark.bench.jmh;
 
-import org.ackmark.bench.measure.Writer;
 import java.util.concurrent.TimeUnit;
+import org.ackmark.bench.measure.Writer;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
 import org.openjdk.jmh.annotations.Fork;
@@ -39,8 +39,6 @@ public class StoreBenchmark {
     @Param("50")
     public int getPercent;
 
-    
-
     @Setup(Level.Trial)
     public void open(BenchmarkParams params) throws Exception {
       openTrial(params, "store-", keys, getPercent);
@@ -59,17 +57,17 @@ public class StoreBenchmark {
 
   @Benchmark
   public void put(Store store, Caller caller, Control control) throws Exception {
-    store.once( caller.writer, control);
+    store.once(caller.writer, control);
   }
 
   @Benchmark
   public void get(Store store, Caller caller, Control control) throws Exception {
-    store.once( caller.writer, control);
+    store.once(caller.writer, control);
   }
 
   /** Gets and puts in a fixed proportion. */
   @Benchmark
   public void mix(Store store, Caller caller, Control control) throws Exception {
-    store.once( caller.writer, control);
+    store.once(caller.writer, control);
   }
 }

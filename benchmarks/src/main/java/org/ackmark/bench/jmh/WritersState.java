@@ -1,15 +1,15 @@
 package org.ackmark.bench.jmh;
 
-import org.ackmark.bench.measure.WriterGroup;
-import org.ackmark.bench.measure.Load;
-import org.ackmark.bench.measure.WriterOperation;
-import org.ackmark.bench.measure.Writer;
-import org.ackmark.results.ThreadKind;
-import org.ackmark.bench.measure.Assignment;
-import org.ackmark.bench.measure.ClosedLoop;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import org.ackmark.bench.measure.Assignment;
+import org.ackmark.bench.measure.ClosedLoop;
+import org.ackmark.bench.measure.Load;
+import org.ackmark.bench.measure.Writer;
+import org.ackmark.bench.measure.WriterGroup;
+import org.ackmark.bench.measure.WriterOperation;
 import org.ackmark.bench.replicas.Replication;
+import org.ackmark.results.ThreadKind;
 import org.openjdk.jmh.annotations.Level;
 import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
@@ -18,8 +18,8 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.infra.Control;
-import org.openjdk.jmh.infra.ThreadParams;
 import org.openjdk.jmh.infra.IterationParams;
+import org.openjdk.jmh.infra.ThreadParams;
 
 /** A log or store that all writers share. JMH's threads are the writers. */
 @State(Scope.Benchmark)
@@ -37,13 +37,16 @@ public abstract class WritersState extends HarnessState {
   public String replication;
 
   private IdleThreads rest;
- private WriterGroup group;
- private WriterOperation work;
+  private WriterGroup group;
+  private WriterOperation work;
 
   /** Opens the trial for the benchmark method's operation, whose name follows the prefix. */
-  final void openTrial(BenchmarkParams params, String prefix, int keys, int getPercent) throws Exception {
-    String name = prefix + params.getBenchmark().substring(params.getBenchmark().lastIndexOf('.') + 1);
-    openTrial(params,
+  final void openTrial(BenchmarkParams params, String prefix, int keys, int getPercent)
+      throws Exception {
+    String name =
+        prefix + params.getBenchmark().substring(params.getBenchmark().lastIndexOf('.') + 1);
+    openTrial(
+        params,
         directory ->
             Assignment.byHand(
                 variant,
@@ -71,7 +74,7 @@ public abstract class WritersState extends HarnessState {
   }
 
   /** Performs the operation once, or rests if the group is closed. */
-  final void once( Writer writer, Control control) throws Exception {
+  final void once(Writer writer, Control control) throws Exception {
     if (group.isOpen()) {
       writer.perform(work);
     } else {
@@ -82,7 +85,7 @@ public abstract class WritersState extends HarnessState {
   @TearDown(Level.Iteration)
   public void end() throws Exception {
     rest.leave();
-end(rest);
+    end(rest);
   }
 
   @TearDown(Level.Trial)
@@ -100,13 +103,13 @@ end(rest);
     private static final long DRAIN_POLL_INTERVAL_NS = 100_000;
 
     private final WriterGroup group;
- private final int threads;
+    private final int threads;
     private final AtomicInteger resting = new AtomicInteger();
     private volatile boolean over;
 
     IdleThreads(WriterGroup group, int threads) {
- this.group = group;
- this.threads = threads;
+      this.group = group;
+      this.threads = threads;
     }
 
     /** Blocks until the group is open, or the iteration is over. */
@@ -134,7 +137,7 @@ end(rest);
     }
 
     /** Called when JMH's threads have left the iteration. */
- void leave() {
+    void leave() {
       over = true;
     }
   }

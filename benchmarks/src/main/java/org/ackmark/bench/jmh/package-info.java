@@ -10,7 +10,8 @@
  *
  * <p>The JVM receives its task as an {@link org.ackmark.bench.measure.Assignment}. It returns the
  * metrics as JMH's secondary results ({@link org.ackmark.bench.jmh.MeterProfiler}) and as histogram
- * files. Latency is never taken from JMH's own samples. The trial warms up in JMH's set-up, and one short warm-up iteration of JMH follows.
+ * files. Latency is never taken from JMH's own samples. The trial warms up in JMH's set-up, and one
+ * short warm-up iteration of JMH follows.
  *
  * <h2>Turns</h2>
  *

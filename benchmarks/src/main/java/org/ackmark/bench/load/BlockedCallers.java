@@ -1,16 +1,14 @@
 package org.ackmark.bench.load;
 
-import org.ackmark.bench.measure.WriterGroup;
-import org.ackmark.bench.measure.Target;
-import org.ackmark.bench.measure.Records;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.locks.LockSupport;
-import org.ackmark.wal.Wal;
+import org.ackmark.bench.measure.Records;
+import org.ackmark.bench.measure.Target;
+import org.ackmark.bench.measure.WriterGroup;
 
 /**
  * Callers that block: one thread for each record that may be in flight appends a record and waits
@@ -30,7 +28,8 @@ final class BlockedCallers implements InFlight.Callers {
   BlockedCallers(
       Target target,
       Ticker ticker,
-      WriterGroup group, int count,
+      WriterGroup group,
+      int count,
       Thread.Builder threads,
       InFlight inFlight) {
     this.target = target;
@@ -86,8 +85,8 @@ final class BlockedCallers implements InFlight.Callers {
       } catch (IOException e) {
         return e;
       } catch (RuntimeException e) {
- return new IOException(e.toString(), e);
-} catch (InterruptedException e) {
+        return new IOException(e.toString(), e);
+      } catch (InterruptedException e) {
         return new IOException("a caller was interrupted", e);
       }
     }

@@ -1,19 +1,15 @@
 package org.ackmark.bench.load;
 
-import org.ackmark.bench.measure.WriterGroup;
-import org.ackmark.bench.measure.Records;
-import org.ackmark.bench.measure.Writer;
-import org.ackmark.bench.measure.Target;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.util.SplittableRandom;
 import org.ackmark.bench.machine.limit.LongestSpans;
 import org.ackmark.bench.machine.limit.SlowCommits;
+import org.ackmark.bench.measure.Records;
+import org.ackmark.bench.measure.Target;
+import org.ackmark.bench.measure.Writer;
+import org.ackmark.bench.measure.WriterGroup;
 import org.ackmark.results.ThreadKind;
-import org.ackmark.results.latency.LatencyHistogram;
 import org.ackmark.results.latency.LatencyRecorder;
 import org.ackmark.wal.AckListener;
-import org.ackmark.wal.Wal;
 
 /**
  * Tracks the records in flight, and records the times of those that are acknowledged. The number in
@@ -21,11 +17,9 @@ import org.ackmark.wal.Wal;
  * late, and timed from when they were due.
  *
  * <p>Only the sender calls {@link #send}, {@link #giveUp} and {@link #drain}. The threads that
- * learn of acknowledgements call {@link #completed}.
- * Allocates nothing per record.
+ * learn of acknowledgements call {@link #completed}. Allocates nothing per record.
  */
 final class InFlight implements OpenLoop.Sender, AutoCloseable {
-  
 
   private static final long POLL_INTERVAL_NS = 50_000;
   private static final int MAX_SLOW = 20_000;
@@ -39,11 +33,11 @@ final class InFlight implements OpenLoop.Sender, AutoCloseable {
   private long blockedSends;
   private long blockedNs;
   private long givenUp;
- private final LatencyRecorder givenUpTimes;
+  private final LatencyRecorder givenUpTimes;
 
   // guarded by this; read without the lock only while no record is in flight
   private final Writer service;
- private final LatencyRecorder response;
+  private final LatencyRecorder response;
   private final LongestSpans slowest = new LongestSpans(MAX_SLOW);
   private long acknowledgedInTime;
 
@@ -56,24 +50,25 @@ final class InFlight implements OpenLoop.Sender, AutoCloseable {
     this.ticker = ticker;
     this.bound = bound;
     this.service = group.add();
- this.response = group.addResponses();
- this.givenUpTimes = group.addResponses();
+    this.response = group.addResponses();
+    this.givenUpTimes = group.addResponses();
     this.callers =
         switch (threads) {
           case CALLBACKS -> new CallbackCaller(target, ticker, group.records(), bound, this);
           case EVENT_LOOP -> throw new IllegalArgumentException("threads=" + threads.label());
-          case VIRTUAL -> new BlockedCallers(target, ticker, group, bound, Thread.ofVirtual(), this);
+          case VIRTUAL ->
+              new BlockedCallers(target, ticker, group, bound, Thread.ofVirtual(), this);
           case PLATFORM ->
               new BlockedCallers(target, ticker, group, bound, Thread.ofPlatform().daemon(), this);
         };
   }
 
   /**
-   * Resets all counts. No record may be in flight. Acknowledgements after the end of the
-   * window are timed, but do not count for the rate.
+   * Resets all counts. No record may be in flight. Acknowledgements after the end of the window are
+   * timed, but do not count for the rate.
    */
   void begin(long windowEndNs) {
-    
+
     slowest.clear();
     givenUp = 0;
     sent = 0;
@@ -99,7 +94,7 @@ final class InFlight implements OpenLoop.Sender, AutoCloseable {
   private void awaitRoom() throws IOException {
     long startNs = ticker.nowNs();
     while (sent - acknowledged >= bound && failure == null) {
-      
+
       ticker.awaitNs(ticker.nowNs() + POLL_INTERVAL_NS);
     }
     blockedSends++;
@@ -109,7 +104,7 @@ final class InFlight implements OpenLoop.Sender, AutoCloseable {
   @Override
   public void giveUp(long intended) {
     givenUp++;
- givenUpTimes.record(ticker.nowNs() - intended);
+    givenUpTimes.record(ticker.nowNs() - intended);
   }
 
   /**
@@ -145,15 +140,11 @@ final class InFlight implements OpenLoop.Sender, AutoCloseable {
     throwIfFailed();
   }
 
-
-
   private void throwIfFailed() throws IOException {
     if (failure != null) {
       throw new IOException("the log failed: " + failure.getMessage(), failure);
     }
   }
-
-
 
   /** Returns how many records were acknowledged before the end of the window. */
   long acknowledgedInTime() {
@@ -169,13 +160,9 @@ final class InFlight implements OpenLoop.Sender, AutoCloseable {
   }
 
   /** Returns how many records were never sent. They count with the time that they had waited. */
- long givenUp() {
+  long givenUp() {
     return givenUp;
   }
-
-
-
-
 
   /** Returns the slowest commits, with the notes that {@link SlowCommits} describes. */
   LongestSpans slowest() {

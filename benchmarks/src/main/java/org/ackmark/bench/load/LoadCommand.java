@@ -1,6 +1,5 @@
 package org.ackmark.bench.load;
 
-import org.ackmark.bench.measure.WarmUp;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,8 +12,8 @@ import org.ackmark.bench.command.ReplicationOptions;
 import org.ackmark.bench.command.TunedOption;
 import org.ackmark.bench.command.Within;
 import org.ackmark.bench.command.WorkloadOption;
-import org.ackmark.bench.input.Quantity;
 import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.measure.WarmUp;
 import org.ackmark.bench.objective.Slo;
 import org.ackmark.bench.session.SessionOptions;
 import org.ackmark.results.RunStatus;
@@ -50,7 +49,6 @@ import picocli.CommandLine.Option;
     })
 public final class LoadCommand extends RecordingCommand {
   static final String NAME = "load";
-  
 
   @Mixin private DoctorStrictness doctor;
   @Mixin private TunedOption tuned;

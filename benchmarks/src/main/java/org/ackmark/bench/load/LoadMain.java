@@ -1,33 +1,34 @@
 package org.ackmark.bench.load;
 
-import org.ackmark.wal.Level;
-import org.ackmark.bench.replicas.KeptNodes;
-import java.util.concurrent.TimeUnit;
-import org.ackmark.bench.subject.OpenedLog;
-import org.ackmark.bench.measure.Sample;
-import org.ackmark.bench.machine.limit.Span;
-import org.ackmark.bench.machine.limit.SlowCommits;
-import org.ackmark.bench.machine.MeasuredDirectory;
-import org.ackmark.results.latency.LatencyHistogram;
-import org.ackmark.bench.measure.TrialRules;
-import org.ackmark.bench.measure.Trial;
-import java.util.Map;
-import java.nio.file.Path;
-import org.ackmark.bench.subject.MeasuredLog;
-import org.ackmark.bench.objective.Slo;
-import org.ackmark.bench.measure.Load;
-import org.ackmark.bench.measure.WorkerLoop;
-import org.ackmark.results.latency.Timing;
 import java.io.IOException;
-import org.ackmark.results.Latency;
-import org.ackmark.wal.io.PosixDisk;
-import org.ackmark.results.latency.Quantile;
+import java.nio.file.Path;
 import java.util.EnumMap;
-import org.ackmark.bench.subject.Logs;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.machine.limit.MachineWatch;
+import org.ackmark.bench.machine.limit.SlowCommits;
+import org.ackmark.bench.machine.limit.Span;
 import org.ackmark.bench.measure.Assignment;
+import org.ackmark.bench.measure.Load;
+import org.ackmark.bench.measure.Sample;
+import org.ackmark.bench.measure.Trial;
+import org.ackmark.bench.measure.TrialRules;
+import org.ackmark.bench.measure.WorkerLoop;
+import org.ackmark.bench.objective.Slo;
+import org.ackmark.bench.replicas.KeptNodes;
+import org.ackmark.bench.subject.Logs;
+import org.ackmark.bench.subject.MeasuredLog;
+import org.ackmark.bench.subject.OpenedLog;
+import org.ackmark.results.Latency;
+import org.ackmark.results.latency.LatencyHistogram;
+import org.ackmark.results.latency.Quantile;
+import org.ackmark.results.latency.Timing;
+import org.ackmark.wal.Level;
+import org.ackmark.wal.io.PosixDisk;
+
 /** The main class of a worker that measures open loads: one trial for each request. */
 final class LoadMain {
   /**
@@ -35,11 +36,16 @@ final class LoadMain {
    *
    * @param likelyBytes bytes of records for which a foreign log should prepare
    */
-  record Request(Assignment assignment, TrialRules rules, OpenLoad.Offer offer, long windowNs, long likelyBytes) {}
+  record Request(
+      Assignment assignment,
+      TrialRules rules,
+      OpenLoad.Offer offer,
+      long windowNs,
+      long likelyBytes) {}
 
   private final Request request;
   private final Ticker ticker = new SystemTicker();
-  private WatchedDisk disk; // of the log that was opened last
+  private WatchedDisk disk; // of the measured log, not of one that only warms up
 
   private LoadMain(Request request) {
     this.request = request;
@@ -52,7 +58,8 @@ final class LoadMain {
 
   private LoadResult run() throws IOException, InterruptedException {
     System.setProperty(Logs.LIKELY_BYTES, Long.toString(request.likelyBytes));
-    try (Trial trial = Trial.open(request.assignment, request.rules, this::open, request.offer.by(ticker))) {
+    try (Trial trial =
+        Trial.open(request.assignment, request.rules, this::open, request.offer.by(ticker))) {
       OpenLoad load = (OpenLoad) trial.load();
       trial.measure(new WatchedLoad(load), request.rules.warmUp().lastIterationNs(), true);
       load.endWarmUp();
@@ -71,14 +78,19 @@ final class LoadMain {
   /** Other replicas may be elsewhere, so only the leader's disk is timed. */
   private OpenedLog open(MeasuredLog log) throws IOException, InterruptedException {
     Path own = log.ownFolder();
-    disk = new WatchedDisk(new PosixDisk(own), ticker, log.spec().level() == Level.SYNCED);
-    return OpenedLog.log(log, each -> each.equals(own) ? disk : new PosixDisk(each));
+    WatchedDisk watched =
+        new WatchedDisk(new PosixDisk(own), ticker, log.spec().level() == Level.SYNCED);
+    if (log.equals(request.assignment.log())) {
+      disk = watched;
+    }
+    return OpenedLog.log(log, each -> each.equals(own) ? watched : new PosixDisk(each));
   }
 
   /** One run of the load beside a watch of the machine, which finds what delays slow commits. */
   private final class WatchedLoad implements Load {
     private final OpenLoad load;
-    private final MeasuredDirectory directory = MeasuredDirectory.of(Path.of(request.assignment.log().directory()));
+    private final MeasuredDirectory directory =
+        MeasuredDirectory.of(Path.of(request.assignment.log().directory()));
     private MachineWatch watch;
     private MachineWatch.Seen seen;
     private WatchedDisk.Calls calls;
@@ -110,7 +122,10 @@ final class LoadMain {
       Map<Slo.Statistic, SlowCommits> slow = slow(inFlight.slowest().spans(), response.latency());
       SlowCommits tail = slow.get(Slo.Statistic.P999);
       Map<String, Long> counts = new HashMap<>(tail == null ? Map.of() : tail.metrics());
-      load.loop().lateness().quantileNs(Quantile.P99).ifPresent(ns -> counts.put("lateSendP99Ns", ns));
+      load.loop()
+          .lateness()
+          .quantileNs(Quantile.P99)
+          .ifPresent(ns -> counts.put("lateSendP99Ns", ns));
       counts.put("clampedValues", service.clampedCount() + response.clampedCount());
       counts.put("blockedSends", inFlight.blockedSends());
       counts.put("blockedNs", inFlight.blockedNs());
@@ -128,20 +143,27 @@ final class LoadMain {
           sample.counters().syncs(),
           sample.counters().writtenBytes(),
           sample.deviceFlushes().isPresent() ? sample.deviceFlushes().getAsLong() : null,
-          sample.perSecond().stream().limit(TimeUnit.NANOSECONDS.toSeconds(request.windowNs)).toList(),
+          sample.perSecond().stream()
+              .limit(TimeUnit.NANOSECONDS.toSeconds(request.windowNs))
+              .toList(),
           counts,
           new LoadEvidence(seen.use(), calls, slow),
           sample.warmth());
     }
 
-    /** Returns what the commits beyond each percentile waited for, where there are enough values. */
+    /**
+     * Returns what the commits beyond each percentile waited for, where there are enough values.
+     */
     private Map<Slo.Statistic, SlowCommits> slow(List<Span> slowest, Latency response) {
       long maxNs = slowest.stream().mapToLong(Span::lengthNs).max().orElse(0);
       Map<Slo.Statistic, SlowCommits> slow = new EnumMap<>(Slo.Statistic.class);
       for (Slo.Statistic metric : Slo.Statistic.values()) {
         Long fromNs = metric.of(response);
         if (fromNs != null) { // a histogram rounds up
-          slow.put(metric, seen.slowCommits(slowest, Math.min(fromNs, maxNs), disk.rolls(), disk.longestCalls()));
+          slow.put(
+              metric,
+              seen.slowCommits(
+                  slowest, Math.min(fromNs, maxNs), disk.rolls(), disk.longestCalls()));
         }
       }
       return slow;

@@ -91,7 +91,9 @@ record LoadMetrics(
         new RateVerdict(ratePerSecond, result.offered(), result.acknowledgedInTime());
     result.warmth().addTo(builder);
     builder.limit(result.warmth().limit(cost()).orElseGet(() -> limit(verdict.missed(), beforeNs)));
-    return verdict.missed() ? builder.missed(verdict.reason()) : result.warmth().doubt(cost()).map(builder::disturbed).orElseGet(builder::ok);
+    return verdict.missed()
+        ? builder.missed(verdict.reason())
+        : result.warmth().doubt(cost()).map(builder::disturbed).orElseGet(builder::ok);
   }
 
   private Limit limit(boolean missed, Long smallSyncNs) {

@@ -1,7 +1,5 @@
 package org.ackmark.bench.load;
 
-import java.util.stream.LongStream;
-import org.ackmark.bench.measure.WarmUp;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;
@@ -10,7 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.LongStream;
 import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.measure.WarmUp;
 import org.ackmark.bench.objective.Slo;
 import org.ackmark.bench.profile.Profile;
 import org.ackmark.bench.profile.ProfileReader;
@@ -78,9 +78,9 @@ public record LoadPlan(
   private static final int BESIDE_RECORD_BYTES = 48;
 
   /** Room for the commits that the JIT compiler needs, if they can't be made in memory. */
- private static final long SMALL_GROUPS_BYTES = 256L << 20;
+  private static final long SMALL_GROUPS_BYTES = 256L << 20;
 
-private static final int MAX_OUTSTANDING = 1 << 20;
+  private static final int MAX_OUTSTANDING = 1 << 20;
   private static final int MAX_THREADS = 4096;
 
   /** Creates a load with Poisson arrivals on logs whose settings no option has changed. */
@@ -104,7 +104,7 @@ private static final int MAX_OUTSTANDING = 1 << 20;
         ratesPerSecond,
         slo,
         windowNs,
-warmUp,
+        warmUp,
         recordBytes,
         threads,
         bound,
@@ -245,7 +245,7 @@ warmUp,
   }
 
   private LogFiles.Need need(LogSpec log) {
- long expectedBytes = bytesAtRates(log).max().orElse(RateRunner.UNKNOWN_BYTES);
+    long expectedBytes = bytesAtRates(log).max().orElse(RateRunner.UNKNOWN_BYTES);
     LogFiles files = new LogFiles(log);
     return new LogFiles.Need(
         files.folderName(), files.neededBytes(storedBytes(log, expectedBytes)));
@@ -264,7 +264,8 @@ warmUp,
 
   /** Returns the most bytes that a log writes at each of the given rates. */
   private LongStream bytesAtRates(LogSpec log) {
-    return ratesPerSecond.stream().mapToLong(rate -> warmUpBytes(log, rate) + logBytes(rate * (windowNs(rate) / 1e9)));
+    return ratesPerSecond.stream()
+        .mapToLong(rate -> warmUpBytes(log, rate) + logBytes(rate * (windowNs(rate) / 1e9)));
   }
 
   /** Returns the most bytes that a log writes while it warms up for a rate. */
@@ -275,11 +276,11 @@ warmUp,
 
   long timeNs() {
     return subjects.stream().mapToLong(this::timeNs).sum();
-}
+  }
 
- private long timeNs(LogSpec log) {
- long besideNs = warmUp.expectedNs(log, false) + BESIDE_NS;
- long firstNs = warmUp.expectedNs(log, true) - warmUp.expectedNs(log, false);
+  private long timeNs(LogSpec log) {
+    long besideNs = warmUp.expectedNs(log, false) + BESIDE_NS;
+    long firstNs = warmUp.expectedNs(log, true) - warmUp.expectedNs(log, false);
     long windowsNs =
         needsCapacity()
             ? ESTIMATE_NS + besideNs + ratesPerVariant() * windowNs
@@ -292,7 +293,8 @@ warmUp,
     if (needsCapacity()) {
       return OptionalLong.empty();
     }
-    return OptionalLong.of(subjects.stream().mapToLong(log -> log.replicas() * bytesAtRates(log).sum()).sum());
+    return OptionalLong.of(
+        subjects.stream().mapToLong(log -> log.replicas() * bytesAtRates(log).sum()).sum());
   }
 
   boolean replicated() {

@@ -1,8 +1,8 @@
 package org.ackmark.bench.load;
 
-import org.ackmark.bench.measure.Warmth;
 import java.util.List;
 import java.util.Map;
+import org.ackmark.bench.measure.Warmth;
 import org.ackmark.results.Latency;
 
 /**
@@ -35,7 +35,8 @@ record LoadResult(
     Long deviceFlushes,
     List<Double> perSecond,
     Map<String, Long> counts,
-    LoadEvidence evidence, Warmth warmth) {
+    LoadEvidence evidence,
+    Warmth warmth) {
   static LoadResult failed(String why) {
     return new LoadResult(
         why,
@@ -52,7 +53,8 @@ record LoadResult(
         null,
         List.of(),
         Map.of(),
-        null, null);
+        null,
+        null);
   }
 
   double achievedPerSecond() {

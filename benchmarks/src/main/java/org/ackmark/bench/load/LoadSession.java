@@ -1,14 +1,12 @@
 package org.ackmark.bench.load;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import org.ackmark.bench.machine.doctor.Diagnosis;
 import org.ackmark.bench.objective.Slo;
-import org.ackmark.bench.process.Folders;
 import org.ackmark.bench.session.BlockProbe;
 import org.ackmark.bench.session.Experiment;
 import org.ackmark.bench.session.ExperimentEnd;
@@ -73,7 +71,7 @@ public final class LoadSession implements Experiment {
     int rates = searches ? 0 : plan.subjects().size() * plan.ratesPerVariant();
     ProgressLine progress = new ProgressLine(recording.console(), rates, plan.timeNs());
     observer = new RateObserver(plan, probe, recording, progress);
- try (RateObserver _ = observer) {
+    try (RateObserver _ = observer) {
       for (LogSpec subject : plan.subjects()) {
         OptionalLong capacity = observer.capacity(subject);
         if (capacity.isPresent()) {
@@ -82,7 +80,6 @@ public final class LoadSession implements Experiment {
       }
     } finally {
       progress.clear();
-      
     }
     LoadOutcome outcome = outcome(RunStatus.COMPLETE, recording.results().path());
     return ExperimentEnd.of(outcome.observations()).with(outcome.objectives());

@@ -1,12 +1,13 @@
 package org.ackmark.bench.load;
 
-import java.util.function.LongSupplier;
-import org.ackmark.bench.measure.WriterGroup;
-import org.ackmark.bench.measure.Load;
 import java.io.IOException;
-import org.ackmark.results.ThreadKind;
-import org.ackmark.bench.measure.Target;
+import java.util.function.LongSupplier;
 import org.ackmark.bench.machine.TimerSlack;
+import org.ackmark.bench.measure.Load;
+import org.ackmark.bench.measure.Target;
+import org.ackmark.bench.measure.WriterGroup;
+import org.ackmark.results.ThreadKind;
+
 /** An open loop as the load of a trial. A thread of its own sends the records. */
 final class OpenLoad implements Load {
   /** Records due in the window are still sent for this long after it. */
@@ -23,7 +24,8 @@ final class OpenLoad implements Load {
    */
   record Offer(ThreadKind threads, int bound, Arrival arrival, long ratePerSecond, long seed) {
     Load.Kind by(Ticker ticker) {
-      Offer small = new Offer(threads, Math.min(bound, 4 * FEW_WRITERS), arrival, WARM_UP_PER_SECOND, seed);
+      Offer small =
+          new Offer(threads, Math.min(bound, 4 * FEW_WRITERS), arrival, WARM_UP_PER_SECOND, seed);
       return new Load.Kind() {
         @Override
         public String name() {
@@ -63,14 +65,18 @@ final class OpenLoad implements Load {
   public void start(long durationNs) {
     loop = new OpenLoop(ticker, inFlight);
     long seed = measured ? offer.seed : offer.seed + ++rounds;
-    sender = Thread.ofPlatform().daemon().name("ackmark-sender").start(() -> send(durationNs, seed));
+    sender =
+        Thread.ofPlatform().daemon().name("ackmark-sender").start(() -> send(durationNs, seed));
   }
 
   private void send(long durationNs, long seed) {
     try {
       TimerSlack.shorten();
       long startNs = ticker.nowNs();
-      LongSupplier arrivals = offer.ratePerSecond == 0 ? () -> ticker.nowNs() - startNs : offer.arrival.at(offer.ratePerSecond, seed);
+      LongSupplier arrivals =
+          offer.ratePerSecond == 0
+              ? () -> ticker.nowNs() - startNs
+              : offer.arrival.at(offer.ratePerSecond, seed);
       inFlight.begin(startNs + durationNs);
       loop.run(arrivals, startNs, startNs + durationNs, measured ? SEND_TIMEOUT_NS : 0);
       inFlight.drain();

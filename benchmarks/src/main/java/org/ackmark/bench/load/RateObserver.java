@@ -1,7 +1,6 @@
 package org.ackmark.bench.load;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.OptionalLong;
@@ -31,11 +30,8 @@ public final class RateObserver implements AutoCloseable {
   private final BlockRecord record;
   private final PastTrials past;
 
-  /**
-   * Creates an observer that continues where an earlier attempt was stopped.
-   */
-  public RateObserver(
-      LoadPlan plan, BlockProbe probe, Recording recording,  ProgressLine progress) {
+  /** Creates an observer that continues where an earlier attempt was stopped. */
+  public RateObserver(LoadPlan plan, BlockProbe probe, Recording recording, ProgressLine progress) {
     this.plan = plan;
     this.probe = probe;
     this.recording = recording;
@@ -101,7 +97,8 @@ public final class RateObserver implements AutoCloseable {
   }
 
   /**
-   * Makes the next load independent of the earlier ones, whose files may lie on a fast part of the device, and whose code may have been compiled well by chance.
+   * Makes the next load independent of the earlier ones, whose files may lie on a fast part of the
+   * device, and whose code may have been compiled well by chance.
    */
   public void renewFiles() throws IOException {
     if (past.isEmpty()) {
@@ -155,12 +152,12 @@ public final class RateObserver implements AutoCloseable {
   }
 
   /** Ends the measuring JVMs. The observations can still be read. */
- @Override
- public void close() throws IOException {
- runner.close();
-}
+  @Override
+  public void close() throws IOException {
+    runner.close();
+  }
 
-private Floors before() throws IOException {
+  private Floors before() throws IOException {
     if (record.before() == null) {
       record.begin(recording.probe(probe, record.size()));
     }

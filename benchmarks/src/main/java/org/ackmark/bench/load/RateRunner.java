@@ -1,40 +1,32 @@
 package org.ackmark.bench.load;
 
-import org.ackmark.bench.measure.TrialRules;
-import java.util.Map;
-import org.ackmark.bench.measure.Worker;
-import org.ackmark.bench.measure.Watchdog;
-import org.ackmark.bench.measure.WarmWorkers;
-import org.ackmark.bench.replicas.Replicas;
-import java.util.HashMap;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import org.ackmark.bench.measure.Assignment;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
+import java.util.Map;
 import java.util.stream.Stream;
-import org.ackmark.bench.machine.KernelFiles;
-import org.ackmark.bench.machine.LostCpu;
+import org.ackmark.bench.measure.Assignment;
+import org.ackmark.bench.measure.TrialRules;
+import org.ackmark.bench.measure.WarmWorkers;
+import org.ackmark.bench.measure.Watchdog;
+import org.ackmark.bench.measure.Worker;
 import org.ackmark.bench.process.Folders;
+import org.ackmark.bench.replicas.Replicas;
 import org.ackmark.bench.session.Recording;
 import org.ackmark.bench.subject.LogFiles;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.bench.subject.MeasuredLog;
-import org.ackmark.wal.Level;
-import org.ackmark.wal.Variant;
-import org.ackmark.wal.WalOptions;
 
 /**
  * Runs one load after another: prepares the segments of a log, calls a worker, and lets the device
  * settle. Blocks for each load. For one thread.
  */
 final class RateRunner implements AutoCloseable {
- private static final JsonMapper JSON = new JsonMapper();
+  private static final JsonMapper JSON = new JsonMapper();
 
   /** Size of the segments for a log whose rates are not known yet. */
   static final long UNKNOWN_BYTES = 1L << 30;
@@ -46,12 +38,10 @@ final class RateRunner implements AutoCloseable {
   private final WarmWorkers workers = new WarmWorkers(LoadMain.class);
   private final LoadPlan plan;
   private final Map<Path, Integer> used = new HashMap<>(); // the replicas in each folder
-  
 
   RateRunner(LoadPlan plan, Recording recording) {
     this.plan = plan;
     this.recording = recording;
-    
   }
 
   /**
@@ -65,9 +55,12 @@ final class RateRunner implements AutoCloseable {
    */
   Ended run(LogSpec log, long ratePerSecond, long windowNs, String name)
       throws IOException, InterruptedException {
-    
+
     long expectedBytes =
-        ratePerSecond == 0 ? UNKNOWN_BYTES : plan.warmUpBytes(log, ratePerSecond) + plan.logBytes(ratePerSecond * (windowNs / 1e9));
+        ratePerSecond == 0
+            ? UNKNOWN_BYTES
+            : plan.warmUpBytes(log, ratePerSecond)
+                + plan.logBytes(ratePerSecond * (windowNs / 1e9));
     long logBytes = plan.storedBytes(log, expectedBytes);
     LogFiles files = new LogFiles(log);
     Path folder = recording.folder(files.folderName());
@@ -76,23 +69,39 @@ final class RateRunner implements AutoCloseable {
     if (used.put(folder, log.replicas()) == null) {
       recording.settle(List.of(folder)); // wait for deletions and new segments
     }
-    MeasuredLog measured = MeasuredLog.of(prepared, folder, plan.recordBytes(), plan.session().hosts().orElse(null), recording.results().path(), name);
+    MeasuredLog measured =
+        MeasuredLog.of(
+            prepared,
+            folder,
+            plan.recordBytes(),
+            plan.session().hosts().orElse(null),
+            recording.results().path(),
+            name);
     Assignment assignment = Assignment.ofCommits(measured, plan.bound());
     LoadResult result =
-        call(log, new LoadMain.Request(
-            plan.warmUp().automatic() && ratePerSecond > 0 ? assignment.withWarmUpBytes(log.replicas() * plan.warmUpBytes(log, ratePerSecond)) : assignment,
-            TrialRules.of(plan.warmUp(), !plan.grows(log)),
-            new OpenLoad.Offer(plan.threads(), plan.bound(), plan.arrival(), ratePerSecond, plan.seed()),
-            windowNs,
-            Math.min(expectedBytes, MAX_PREPARED_BYTES)));
-    Double lostPercent = result.failure() == null ? result.evidence().machine().lostCpuPercent() : null;
+        call(
+            log,
+            new LoadMain.Request(
+                plan.warmUp().automatic() && ratePerSecond > 0
+                    ? assignment.withWarmUpBytes(
+                        log.replicas() * plan.warmUpBytes(log, ratePerSecond))
+                    : assignment,
+                TrialRules.of(plan.warmUp(), !plan.grows(log)),
+                new OpenLoad.Offer(
+                    plan.threads(), plan.bound(), plan.arrival(), ratePerSecond, plan.seed()),
+                windowNs,
+                Math.min(expectedBytes, MAX_PREPARED_BYTES)));
+    Double lostPercent =
+        result.failure() == null ? result.evidence().machine().lostCpuPercent() : null;
     recording.settle(List.of(folder));
     return new Ended(result, prepared, lostPercent);
   }
 
-  private LoadResult call(LogSpec log, LoadMain.Request request) throws IOException, InterruptedException {
+  private LoadResult call(LogSpec log, LoadMain.Request request)
+      throws IOException, InterruptedException {
     Worker worker = workers.of(log);
-    Worker.Answer answer = worker.call(request, plan.warmUp().maxNs(log, true) + request.windowNs());
+    Worker.Answer answer =
+        worker.call(request, plan.warmUp().maxNs(log, true) + request.windowNs());
     // A fixed warm-up must be the same for all loads, and nodes can't outlive their directories.
     if (!plan.warmUp().automatic() || (log.replication().isPresent() && !log.recycles())) {
       worker.close();
@@ -112,7 +121,8 @@ final class RateRunner implements AutoCloseable {
     }
     for (Map.Entry<Path, Integer> folder : used.entrySet()) {
       Path logs = folder.getKey().resolve("log");
-      for (Path each : plan.replicated() ? Replicas.folders(logs, folder.getValue()) : List.of(logs)) {
+      for (Path each :
+          plan.replicated() ? Replicas.folders(logs, folder.getValue()) : List.of(logs)) {
         Folders.delete(each);
       }
     }
@@ -129,6 +139,4 @@ final class RateRunner implements AutoCloseable {
       return files.map(Path::toFile).filter(File::isFile).mapToLong(File::length).sum();
     }
   }
-
-
 }

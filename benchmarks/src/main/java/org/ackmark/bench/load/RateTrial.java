@@ -1,9 +1,9 @@
 package org.ackmark.bench.load;
 
-import org.ackmark.results.Limit;
 import org.ackmark.bench.objective.Slo;
 import org.ackmark.bench.session.UsualConditions;
 import org.ackmark.results.Latency;
+import org.ackmark.results.Limit;
 import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Quantities;
@@ -62,7 +62,8 @@ public record RateTrial(Observation observation, boolean disturbed) {
 
   /**
    * Returns whether the rate was kept, and the objective met if {@code slo} is not null. A negative
-   * result under disturbed conditions or beside a working JIT compiler is inconclusive, and so is a failed load.
+   * result under disturbed conditions or beside a working JIT compiler is inconclusive, and so is a
+   * failed load.
    */
   Outcome outcome(Slo slo) {
     Outcome outcome =
@@ -71,8 +72,9 @@ public record RateTrial(Observation observation, boolean disturbed) {
           case MISSED -> Outcome.NOT_MET;
           case FAILED, SKIPPED -> Outcome.INCONCLUSIVE;
         };
-    boolean cold = observation.limit() != null && observation.limit().cause() == Limit.Cause.COMPILER;
- return (disturbed || cold) && outcome == Outcome.NOT_MET ? Outcome.INCONCLUSIVE : outcome;
+    boolean cold =
+        observation.limit() != null && observation.limit().cause() == Limit.Cause.COMPILER;
+    return (disturbed || cold) && outcome == Outcome.NOT_MET ? Outcome.INCONCLUSIVE : outcome;
   }
 
   String inWords(Slo slo) {

@@ -1,16 +1,17 @@
 package org.ackmark.bench.machine;
 
-import java.io.File;
-import java.io.InputStream;
-import java.util.List;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.util.concurrent.TimeUnit;
-import java.nio.file.Path;
-import java.lang.management.ManagementFactory;
 import com.sun.management.HotSpotDiagnosticMXBean;
-import java.lang.management.CompilationMXBean;
+import java.io.File;
 import java.io.FileInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.lang.management.CompilationMXBean;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
 /**
  * The time of the JIT compiler's threads: a reading, or the sum or difference of readings.
  *
@@ -34,7 +35,9 @@ public record CompilerTime(long runningNs, long waitingNs) {
       return sum;
     }
     CompilationMXBean compiler = ManagementFactory.getCompilationMXBean(); // null under -Xint
-    return compiler == null ? NONE : new CompilerTime(TimeUnit.MILLISECONDS.toNanos(compiler.getTotalCompilationTime()), 0);
+    return compiler == null
+        ? NONE
+        : new CompilerTime(TimeUnit.MILLISECONDS.toNanos(compiler.getTotalCompilationTime()), 0);
   }
 
   public CompilerTime plus(CompilerTime other) {
@@ -70,15 +73,18 @@ public record CompilerTime(long runningNs, long waitingNs) {
 
     /** The kernel forgets the time of a thread that ends, so jvm.options keeps them all. */
     private static boolean arePermanent() {
-      HotSpotDiagnosticMXBean jvm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
-      return jvm != null && jvm.getVMOption("UseDynamicNumberOfCompilerThreads").getValue().equals("false");
+      HotSpotDiagnosticMXBean jvm =
+          ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
+      return jvm != null
+          && jvm.getVMOption("UseDynamicNumberOfCompilerThreads").getValue().equals("false");
     }
 
     private static List<File> find() {
       Path tasks = Path.of("/proc/self/task");
       return KernelFiles.names(tasks).stream()
           .map(tasks::resolve)
-          .filter(task -> KernelFiles.text(task.resolve("comm")).orElse("").matches("C[12] Compiler.*|JVMCI.*"))
+          .filter(task ->
+              KernelFiles.text(task.resolve("comm")).orElse("").matches("C[12] Compiler.*|JVMCI.*"))
           .map(task -> task.resolve("schedstat").toFile())
           .filter(File::canRead)
           .toList();

@@ -24,7 +24,9 @@ public final class LostCpu {
     this.groups = CgroupFolders.read(files, MountTable.read(files));
   }
 
-  /** The processor time that some processes have used so far, and the time that they were denied. */
+  /**
+   * The processor time that some processes have used so far, and the time that they were denied.
+   */
   public record Times(long usedNs, long lostNs) {
     private OptionalDouble percentSince(Times earlier) {
       long lost = lostNs - earlier.lostNs;
@@ -41,14 +43,15 @@ public final class LostCpu {
    */
   public record Reading(Times machine, Map<Path, Times> groups) {
     /**
-     * Returns the lost share of the time requested since {@code earlier}: that of the most throttled
-     * group, and the stolen share of the rest. Empty if none was requested.
+     * Returns the lost share of the time requested since {@code earlier}: that of the most
+     * throttled group, and the stolen share of the rest. Empty if none was requested.
      */
     public OptionalDouble percentSince(Reading earlier) {
       double throttled =
           groups.keySet().stream()
               .filter(earlier.groups::containsKey)
-              .mapToDouble(each -> groups.get(each).percentSince(earlier.groups.get(each)).orElse(0))
+              .mapToDouble(
+                  each -> groups.get(each).percentSince(earlier.groups.get(each)).orElse(0))
               .max()
               .orElse(0);
       OptionalDouble stolen = machine.percentSince(earlier.machine);

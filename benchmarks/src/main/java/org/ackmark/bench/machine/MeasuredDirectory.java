@@ -126,8 +126,9 @@ public record MeasuredDirectory(
   }
 
   /**
-   * Returns the mean flushes since boot of the disks that have a volatile cache; empty if one counts
-   * none. A RAID passes a flush to all its members, so only this number compares with a log's syncs.
+   * Returns the mean flushes since boot of the disks that have a volatile cache; empty if one
+   * counts none. A RAID passes a flush to all its members, so only this number compares with a
+   * log's syncs.
    */
   public OptionalLong flushesPerDisk() {
     List<BlockDevice> flushed =
@@ -140,8 +141,8 @@ public record MeasuredDirectory(
   }
 
   /**
-   * Returns the {@linkplain #flushesPerDisk flushes per disk} if they show whether a log syncs. They
-   * do not on a disk without a volatile cache, because the kernel sends it no flushes.
+   * Returns the {@linkplain #flushesPerDisk flushes per disk} if they show whether a log syncs.
+   * They do not on a disk without a volatile cache, because the kernel sends it no flushes.
    */
   public OptionalLong syncFlushes() {
     return isWriteThrough() ? OptionalLong.empty() : flushesPerDisk();

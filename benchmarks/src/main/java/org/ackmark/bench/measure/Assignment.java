@@ -37,12 +37,23 @@ public record Assignment(
     String turns) {
   /** Returns an assignment of commits without a limit on bytes. */
   public static Assignment ofCommits(MeasuredLog log, int writers) {
-    return new Assignment(log.spec().name(), log, writers, 0, 0, 0, 0, Long.MAX_VALUE, Long.MAX_VALUE, null);
+    return new Assignment(
+        log.spec().name(), log, writers, 0, 0, 0, 0, Long.MAX_VALUE, Long.MAX_VALUE, null);
   }
 
   /** Returns a copy with another limit for the warm-up. */
   public Assignment withWarmUpBytes(long value) {
-    return new Assignment(label, log, writers, backgroundBytesPerSecond, keys, getPercent, logBytes, value, bytes, turns);
+    return new Assignment(
+        label,
+        log,
+        writers,
+        backgroundBytesPerSecond,
+        keys,
+        getPercent,
+        logBytes,
+        value,
+        bytes,
+        turns);
   }
 
   /** Returns the assignment for the parameters of JMH's own command line. */

@@ -21,15 +21,20 @@ record ByteLimit(long loggedBytes, long deviceBytes, long minLoggedBytes) {
     long recordBytes = assignment.log().recordBytes();
     LogFiles files = new LogFiles(log);
     long bytes = warmingUp ? assignment.warmUpBytes() : assignment.bytes();
-    double onDevice = warmingUp ? files.warmUpDeviceBytes(bytes, assignment.bytes(), recordBytes, assignment.writers()) : bytes * files.deviceFactor();
+    double onDevice =
+        warmingUp
+            ? files.warmUpDeviceBytes(bytes, assignment.bytes(), recordBytes, assignment.writers())
+            : bytes * files.deviceFactor();
 
-    return new ByteLimit(
-        bytes, (long) onDevice, recordBytes * MIN_RECORDS * log.replicas());
+    return new ByteLimit(bytes, (long) onDevice, recordBytes * MIN_RECORDS * log.replicas());
   }
 
   /** Returns a share of this limit. */
   ByteLimit times(double share) {
-    return new ByteLimit((long) (loggedBytes * share), (long) (deviceBytes * share), (long) (minLoggedBytes * share));
+    return new ByteLimit(
+        (long) (loggedBytes * share),
+        (long) (deviceBytes * share),
+        (long) (minLoggedBytes * share));
   }
 
   boolean isReached(long logged, LongSupplier onDevice) {

@@ -1,15 +1,12 @@
 package org.ackmark.bench.measure;
 
-import java.util.concurrent.TimeUnit;
-import java.nio.ByteBuffer;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.Supplier;
 import org.ackmark.wal.AckListener;
-import org.ackmark.wal.Wal;
 
 /**
  * A load without waiting threads: a fixed number of commits is always in flight. When one is
@@ -20,21 +17,21 @@ final class CallbackLoad implements Load {
   private static final long POLL_INTERVAL_NS = 1_000_000;
 
   private final Target target;
- private final WriterGroup group;
+  private final WriterGroup group;
   private final Writer writer;
- private final boolean concurrent;
+  private final boolean concurrent;
   private final Records firstRecords; // listeners already run while the load starts
-private final List<Slot> slots = new ArrayList<>();
+  private final List<Slot> slots = new ArrayList<>();
   private final AtomicInteger outstanding = new AtomicInteger();
 
   CallbackLoad(Target target, WriterGroup group, int slotCount) {
- this.target = target;
- this.group = group;
- // One histogram for all slots: the log would pay for the cache misses of one for each.
- this.writer = group.add();
- this.concurrent = target.acknowledgesConcurrently();
+    this.target = target;
+    this.group = group;
+    // One histogram for all slots: the log would pay for the cache misses of one for each.
+    this.writer = group.add();
+    this.concurrent = target.acknowledgesConcurrently();
     this.firstRecords = group.records();
-for (int i = 0; i < slotCount; i++) {
+    for (int i = 0; i < slotCount; i++) {
       slots.add(new Slot());
     }
   }
@@ -49,7 +46,7 @@ for (int i = 0; i < slotCount; i++) {
 
   @Override
   public void drain() throws InterruptedException {
- while (outstanding.get() > 0) {
+    while (outstanding.get() > 0) {
       TimeUnit.NANOSECONDS.sleep(POLL_INTERVAL_NS);
     }
   }
@@ -81,9 +78,10 @@ for (int i = 0; i < slotCount; i++) {
         end(failure);
         return;
       }
-      ByteBuffer record = concurrent ? countLocked(startNs, System.nanoTime()) : count(startNs, System.nanoTime());
- if (group.isOpen()) {
- next(record);
+      ByteBuffer record =
+          concurrent ? countLocked(startNs, System.nanoTime()) : count(startNs, System.nanoTime());
+      if (group.isOpen()) {
+        next(record);
       } else {
         outstanding.decrementAndGet();
       }
@@ -91,7 +89,7 @@ for (int i = 0; i < slotCount; i++) {
 
     private void next(ByteBuffer record) {
       try {
- submit(record);
+        submit(record);
       } catch (IOException | RuntimeException e) {
         end(e);
       }
@@ -99,7 +97,7 @@ for (int i = 0; i < slotCount; i++) {
 
     private void end(Exception cause) {
       group.fail(cause);
- outstanding.decrementAndGet();
+      outstanding.decrementAndGet();
     }
   }
 }

@@ -1,15 +1,16 @@
 package org.ackmark.bench.measure;
 
-import org.ackmark.wal.Level;
-import org.ackmark.wal.WalOptions;
-import org.ackmark.wal.WalCounters;
-import org.ackmark.bench.process.HelperThread;
-import org.ackmark.wal.Wal;
-import java.util.OptionalLong;
-import java.util.concurrent.locks.LockSupport;
 import java.io.IOException;
-import org.ackmark.bench.subject.LogSpec;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.ackmark.bench.process.HelperThread;
+import org.ackmark.bench.subject.LogSpec;
+import org.ackmark.wal.Level;
+import org.ackmark.wal.Wal;
+import org.ackmark.wal.WalCounters;
+import org.ackmark.wal.WalOptions;
+
 /**
  * Advances the low-water mark of a log under load, so that its segments are recycled. Does so once
  * for every two filled segments, because each mark costs the log a sync.
@@ -106,7 +107,8 @@ final class Cleaner implements AutoCloseable {
 
   private void moveLimit(WalCounters counted) {
     if (roomBytes > 0) {
-      long bytesEach = Math.max(recordBytes, counted.writtenBytes() / Math.max(1, counted.appends()));
+      long bytesEach =
+          Math.max(recordBytes, counted.writtenBytes() / Math.max(1, counted.appends()));
       maxLsn = log.firstLsn() + roomBytes / bytesEach + 1;
     }
   }

@@ -1,6 +1,7 @@
 package org.ackmark.bench.measure;
 
 import org.ackmark.results.ThreadKind;
+
 /**
  * Writers that each start their next operation when the last one has ended.
  *
@@ -12,7 +13,8 @@ public record ClosedLoop(ThreadKind threads, int writers, String work) implement
   public ClosedLoop {
     if (threads != ThreadKind.PLATFORM && threads != ThreadKind.VIRTUAL && !work.equals(COMMIT)) {
       throw new IllegalArgumentException(
-          "work=%s with threadKind=%s, which only commits; use threadKind=virtual".formatted(work, threads.label()));
+          "work=%s with threadKind=%s, which only commits; use threadKind=virtual"
+              .formatted(work, threads.label()));
     }
   }
 
@@ -28,8 +30,11 @@ public record ClosedLoop(ThreadKind threads, int writers, String work) implement
     return switch (threads) {
       case CALLBACKS -> new CallbackLoad(target, group, count);
       case EVENT_LOOP -> new EventLoopLoad(target, group, count);
-      case VIRTUAL -> new ThreadLoad(Thread.ofVirtual(), WriterOperation.named(work, target), group, count);
-      case PLATFORM -> new ThreadLoad(Thread.ofPlatform().daemon(), WriterOperation.named(work, target), group, count);
+      case VIRTUAL ->
+          new ThreadLoad(Thread.ofVirtual(), WriterOperation.named(work, target), group, count);
+      case PLATFORM ->
+          new ThreadLoad(
+              Thread.ofPlatform().daemon(), WriterOperation.named(work, target), group, count);
     };
   }
 }

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import org.ackmark.wal.AckListener;
-import org.ackmark.wal.Wal;
 
 /**
  * A load of one application thread with a fixed number of commits in flight. The log hands each
@@ -15,16 +14,16 @@ import org.ackmark.wal.Wal;
  */
 final class EventLoopLoad implements Load {
   private final Target target;
- private final WriterGroup group;
+  private final WriterGroup group;
   private final Writer writer;
   private final List<Slot> slots = new ArrayList<>();
   private final BlockingQueue<Slot> acknowledged;
   private Thread thread; // null while the load rests
 
   EventLoopLoad(Target target, WriterGroup group, int slotCount) {
- this.target = target;
- this.group = group;
- this.writer = group.add();
+    this.target = target;
+    this.group = group;
+    this.writer = group.add();
     this.acknowledged = new ArrayBlockingQueue<>(slotCount);
     for (int i = 0; i < slotCount; i++) {
       slots.add(new Slot());

@@ -1,9 +1,10 @@
 package org.ackmark.bench.measure;
 
-import org.ackmark.bench.process.HelperThread;
-import java.util.concurrent.locks.LockSupport;
-import java.lang.management.ManagementFactory;
 import com.sun.management.ThreadMXBean;
+import java.lang.management.ManagementFactory;
+import java.util.concurrent.locks.LockSupport;
+import org.ackmark.bench.process.HelperThread;
+
 /**
  * Watches a running iteration from its own thread: stops the writers at the limit on bytes, and
  * advances the time series.
@@ -15,9 +16,10 @@ final class IterationWatch {
   private static final long IDLE_POLL_INTERVAL_NS = 50_000_000;
 
   /** The device's count costs far more than the log's, so few polls read it. */
-  private static final int POLLS_PER_DEVICE_COUNT = 10;
+  private static final int POLLS_PER_DEVICE_COUNT = 20;
 
-  private static final ThreadMXBean THREADS = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
+  private static final ThreadMXBean THREADS =
+      ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
 
   private final Target target;
   private final WriterGroup group;
@@ -29,7 +31,8 @@ final class IterationWatch {
   private volatile boolean sawEnd;
   private long allocatedBytes; // written by the thread, read when it has ended
 
-  IterationWatch(Target target, WriterGroup group, UsageMeter usage, ByteLimit limit, TimeSeries series) {
+  IterationWatch(
+      Target target, WriterGroup group, UsageMeter usage, ByteLimit limit, TimeSeries series) {
     this.target = target;
     this.group = group;
     this.usage = usage;
@@ -44,7 +47,7 @@ final class IterationWatch {
       series.start();
       thread = new HelperThread("ackmark-watch", this::poll).start();
     } else {
-    thread.wake();
+      thread.wake();
     }
   }
 
@@ -66,7 +69,9 @@ final class IterationWatch {
   }
 
   private boolean isFull(boolean askDevice) {
-    return limit.loggedBytes() < Long.MAX_VALUE && limit.isReached(target.loggedBytes() - loggedBefore, askDevice ? usage::deviceBytes : () -> 0);
+    return limit.loggedBytes() < Long.MAX_VALUE
+        && limit.isReached(
+            target.loggedBytes() - loggedBefore, askDevice ? usage::deviceBytes : () -> 0);
   }
 
   boolean sawEnd() {

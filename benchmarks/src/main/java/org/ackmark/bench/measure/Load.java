@@ -1,6 +1,7 @@
 package org.ackmark.bench.measure;
 
 import java.io.IOException;
+
 /** The writers of a trial. It can be started again after it was drained. For one thread. */
 public interface Load extends AutoCloseable {
   /** The most operations in flight of a load with small groups. */

@@ -1,15 +1,16 @@
 package org.ackmark.bench.measure;
 
-import org.ackmark.bench.subject.OpenedLog;
-import java.util.OptionalLong;
 import java.io.IOException;
-import java.util.concurrent.atomic.AtomicLong;
-import org.ackmark.bench.machine.UsageCounter;
-import org.ackmark.bench.machine.MeasuredDirectory;
-import org.ackmark.bench.machine.CompilerTime;
 import java.nio.file.Path;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import org.ackmark.bench.machine.CompilerTime;
+import org.ackmark.bench.machine.MeasuredDirectory;
+import org.ackmark.bench.machine.UsageCounter;
+import org.ackmark.bench.subject.OpenedLog;
+
 /** An open log and the load on it, under a watchdog. For one thread. */
 final class LoadedLog implements WarmUpRounds.Subject, AutoCloseable {
   private static final long POLL_INTERVAL_NS = 10_000_000;
@@ -34,7 +35,8 @@ final class LoadedLog implements WarmUpRounds.Subject, AutoCloseable {
     this.watchdog = watchdog;
     this.commits = commits;
     this.warmUpLimit = ByteLimit.of(target.assignment(), target.spec(), true);
-    this.device = UsageCounter.of(MeasuredDirectory.of(Path.of(target.assignment().log().directory())));
+    this.device =
+        UsageCounter.of(MeasuredDirectory.of(Path.of(target.assignment().log().directory())));
     this.loggedAtStart = target.loggedBytes();
     this.onDeviceAtStart = device.deviceBytes().orElse(0);
   }
@@ -44,7 +46,13 @@ final class LoadedLog implements WarmUpRounds.Subject, AutoCloseable {
    *
    * @param commits counts the operations of all loads of this kind in the JVM
    */
-  static LoadedLog open(Assignment assignment, TrialRules rules, Trial.Opener opener, Watchdog watchdog, AtomicLong commits) throws IOException, InterruptedException {
+  static LoadedLog open(
+      Assignment assignment,
+      TrialRules rules,
+      Trial.Opener opener,
+      Watchdog watchdog,
+      AtomicLong commits)
+      throws IOException, InterruptedException {
     WriterGroup group = new WriterGroup(assignment.log().recordBytes(), rules.compatible());
     watchdog.watch("open");
     OpenedLog opened = opener.open(assignment.log());
@@ -52,9 +60,11 @@ final class LoadedLog implements WarmUpRounds.Subject, AutoCloseable {
       if (opened.store() != null) {
         AtomicLong puts = new AtomicLong();
         watchdog.watch("put", puts::get);
-        new StoreKeys(assignment.keys()).fill(opened.store(), group.records(), puts::incrementAndGet);
+        new StoreKeys(assignment.keys())
+            .fill(opened.store(), group.records(), puts::incrementAndGet);
       }
-      return new LoadedLog(new Target(assignment, opened, rules.cleans(), group), group, watchdog, commits);
+      return new LoadedLog(
+          new Target(assignment, opened, rules.cleans(), group), group, watchdog, commits);
     } catch (IOException | InterruptedException | RuntimeException e) {
       try (opened) {
         throw e;
@@ -122,11 +132,16 @@ final class LoadedLog implements WarmUpRounds.Subject, AutoCloseable {
     start(load, ns);
     await(ns, () -> target.loggedBytes() - loggedAtStart >= maxBytes);
     stop(load);
+    group.writers().getFirst().recorder().take(); // as a window does each second
   }
 
   @Override
   public boolean hasWritten(double byteShare) {
-    return warmUpLimit.times(byteShare).isReached(target.loggedBytes() - loggedAtStart, () -> device.deviceBytes().orElse(0) - onDeviceAtStart);
+    return warmUpLimit
+        .times(byteShare)
+        .isReached(
+            target.loggedBytes() - loggedAtStart,
+            () -> device.deviceBytes().orElse(0) - onDeviceAtStart);
   }
 
   @Override
@@ -166,7 +181,8 @@ final class LoadedLog implements WarmUpRounds.Subject, AutoCloseable {
   public void close() throws IOException {
     group.setOpen(false);
     watchdog.watch("close");
-    try (target; Load _ = load) {
+    try (target;
+        Load _ = load) {
       // closes both, even if one fails
     } finally {
       watchdog.rest();

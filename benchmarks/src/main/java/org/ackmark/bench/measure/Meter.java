@@ -1,21 +1,22 @@
 package org.ackmark.bench.measure;
 
-import org.ackmark.wal.WalCounters;
-import java.util.OptionalLong;
-import org.ackmark.bench.replicas.Outage;
-import java.util.Optional;
-import org.ackmark.bench.machine.MeasuredDirectory;
-import org.ackmark.bench.machine.CompilerTime;
-import java.nio.file.Path;
-import org.ackmark.bench.subject.MeasuredLog;
-import java.lang.management.ManagementFactory;
-import org.ackmark.bench.replicas.Forecast;
-import org.ackmark.bench.machine.LostCpu;
-import java.io.IOException;
-import org.ackmark.bench.machine.KernelFiles;
-import org.ackmark.bench.replicas.Protocol;
-import org.ackmark.bench.machine.UsageCounter;
 import com.sun.management.ThreadMXBean;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.ackmark.bench.machine.CompilerTime;
+import org.ackmark.bench.machine.KernelFiles;
+import org.ackmark.bench.machine.LostCpu;
+import org.ackmark.bench.machine.MeasuredDirectory;
+import org.ackmark.bench.machine.UsageCounter;
+import org.ackmark.bench.replicas.Forecast;
+import org.ackmark.bench.replicas.Outage;
+import org.ackmark.bench.replicas.Protocol;
+import org.ackmark.bench.subject.MeasuredLog;
+import org.ackmark.wal.WalCounters;
+
 /**
  * Counts what the writers, the log, the kernel and the JIT compiler do in one iteration after
  * another. The writers may rest any number of times within an iteration: time, commits and the
@@ -23,7 +24,8 @@ import com.sun.management.ThreadMXBean;
  * thread at a time.
  */
 final class Meter {
-  private static final ThreadMXBean THREADS = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
+  private static final ThreadMXBean THREADS =
+      ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
 
   private final Target target;
   private final WriterGroup group;
@@ -87,13 +89,16 @@ final class Meter {
     now.allocatedBytes += THREADS.getTotalThreadAllocatedBytes();
     Optional<CompilerTime> compiler = compilerTime();
     usage.pause();
-    now.compiler = now.compiler.flatMap(sum -> compiler.flatMap(after -> now.compilerBefore.map(after::since)).map(sum::plus));
+    now.compiler =
+        now.compiler.flatMap(
+            sum -> compiler.flatMap(after -> now.compilerBefore.map(after::since)).map(sum::plus));
     WorkInterval work = WorkInterval.of(group.writers(), System.nanoTime());
     now.work = now.work.plus(syncedAtNs.isPresent() ? work.until(syncedAtNs.getAsLong()) : work);
     OptionalLong flushes = flushes();
     now.flushes =
         flushes.isPresent() && now.flushesBefore.isPresent() && now.flushes.isPresent()
-            ? OptionalLong.of(now.flushes.getAsLong() + flushes.getAsLong() - now.flushesBefore.getAsLong())
+            ? OptionalLong.of(
+                now.flushes.getAsLong() + flushes.getAsLong() - now.flushesBefore.getAsLong())
             : OptionalLong.empty();
   }
 
@@ -113,7 +118,11 @@ final class Meter {
     WalCounters after = target.counters();
     Double lostCpuPercent = lostCpu.percentSince(ended.cpuBefore);
     long throttledNs = lostCpu.withheldNs() - ended.throttledBeforeNs;
-    Double compilerCores = ended.compiler.map(used -> (double) used.runningNs() / Math.max(1, ended.work.activeNs())).orElse(null);
+    Double compilerCores =
+        ended
+            .compiler
+            .map(used -> (double) used.runningNs() / Math.max(1, ended.work.activeNs()))
+            .orElse(null);
     return new Sample(
         ended.work,
         after == null || ended.countersBefore == null ? null : after.since(ended.countersBefore),

@@ -55,7 +55,8 @@ public final class RateDrops {
     List<Step> steps = new ArrayList<>();
     for (int i = 1; i < bounds.size() - 1; i++) {
       int at = bounds.get(i);
-      steps.add(new Step(at, mean(rates, bounds.get(i - 1), at), mean(rates, at, bounds.get(i + 1))));
+      steps.add(
+          new Step(at, mean(rates, bounds.get(i - 1), at), mean(rates, at, bounds.get(i + 1))));
     }
     return steps.stream().min(Comparator.comparingDouble(step -> step.after / step.before));
   }
@@ -125,8 +126,8 @@ public final class RateDrops {
   }
 
   /**
-   * Returns the rate of an interval, or that of its surroundings during a stall. The logarithms of a
-   * few stalled intervals would outweigh a small drop.
+   * Returns the rate of an interval, or that of its surroundings during a stall. The logarithms of
+   * a few stalled intervals would outweigh a small drop.
    */
   private static double withoutStall(double[] rates, int index) {
     int from = Math.max(0, index - MIN_INTERVALS + 1);

@@ -1,9 +1,10 @@
 package org.ackmark.bench.measure;
 
-import org.ackmark.wal.store.Bytes;
-import org.ackmark.bench.machine.RandomBytes;
 import java.nio.ByteBuffer;
+import org.ackmark.bench.machine.RandomBytes;
 import org.ackmark.bench.subject.Handicap;
+import org.ackmark.wal.store.Bytes;
+
 /** The records, or the values for a store, that one writer sends. Not thread-safe. */
 public final class Records {
   private final RandomBytes random;

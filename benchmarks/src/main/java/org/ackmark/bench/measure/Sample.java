@@ -1,14 +1,15 @@
 package org.ackmark.bench.measure;
 
-import org.ackmark.results.latency.LatencyInterval;
-import org.ackmark.bench.machine.Usage;
-import org.ackmark.wal.WalCounters;
-import org.ackmark.results.latency.Timing;
-import org.ackmark.bench.replicas.Forecast;
-import org.ackmark.results.latency.LatencyHistogram;
-import java.util.OptionalLong;
 import java.util.List;
+import java.util.OptionalLong;
+import org.ackmark.bench.machine.Usage;
+import org.ackmark.bench.replicas.Forecast;
 import org.ackmark.bench.replicas.Outage;
+import org.ackmark.results.latency.LatencyHistogram;
+import org.ackmark.results.latency.LatencyInterval;
+import org.ackmark.results.latency.Timing;
+import org.ackmark.wal.WalCounters;
+
 /**
  * The results of an iteration.
  *
@@ -33,8 +34,8 @@ public record Sample(
     long allocatedBytes,
     boolean endedAtBytes,
     List<LatencyInterval> intervals,
-List<Double> perSecond,
-Warmth warmth,
+    List<Double> perSecond,
+    Warmth warmth,
     Double lostCpuPercent,
     long throttledNs,
     Forecast forecast,

@@ -1,18 +1,19 @@
 package org.ackmark.bench.measure;
 
-import org.ackmark.wal.WalOptions;
-import java.util.regex.Matcher;
 import java.io.IOException;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Files;
-import org.ackmark.bench.replicas.Placement;
-import java.util.Optional;
-import org.ackmark.bench.machine.KernelFiles;
-import java.util.regex.Pattern;
-import java.nio.file.Path;
-import org.ackmark.bench.subject.MeasuredLog;
 import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.process.Folders;
+import org.ackmark.bench.replicas.Placement;
+import org.ackmark.bench.subject.MeasuredLog;
+import org.ackmark.wal.WalOptions;
+
 /**
  * A small log of the measured kind in shared memory, on which its code is warmed up. It runs the
  * same classes and system calls as on the disk, but its syncs take no time and wear nothing.
@@ -40,21 +41,52 @@ record ScratchLog(Assignment assignment) implements AutoCloseable {
     MeasuredLog log = real.log();
     int replicas = log.spec().replicas();
     long neededBytes = replicas * (cleaned ? CLEANED_NEED_BYTES : 4 * GROWING_BYTES);
-    boolean here = log.replication() == null || (log.replication().placement() == Placement.ONE_PROCESS && !log.replication().onEngine());
-    if (!here || !Files.isWritable(SHARED_MEMORY) || SHARED_MEMORY.toFile().getUsableSpace() < neededBytes || Runtime.getRuntime().maxMemory() < neededBytes) {
+    boolean here =
+        log.replication() == null
+            || (log.replication().placement() == Placement.ONE_PROCESS
+                && !log.replication().onEngine());
+    if (!here
+        || !Files.isWritable(SHARED_MEMORY)
+        || SHARED_MEMORY.toFile().getUsableSpace() < neededBytes
+        || Runtime.getRuntime().maxMemory() < neededBytes) {
       return Optional.empty();
     }
     removeLeftovers();
-    Path directory = Files.createTempDirectory(SHARED_MEMORY, PREFIX + ProcessHandle.current().pid() + "-");
-    MeasuredLog small = new MeasuredLog(small(log.options()), log.foreignLog(), directory.toString(), Math.min(log.recordBytes(), MAX_RECORD_BYTES), log.replication(), null, null, null);
+    Path directory =
+        Files.createTempDirectory(SHARED_MEMORY, PREFIX + ProcessHandle.current().pid() + "-");
+    MeasuredLog small =
+        new MeasuredLog(
+            small(log.options()),
+            log.foreignLog(),
+            directory.toString(),
+            Math.min(log.recordBytes(), MAX_RECORD_BYTES),
+            log.replication(),
+            null,
+            null,
+            null);
     long bytes = cleaned ? Long.MAX_VALUE : replicas * GROWING_BYTES;
-    return Optional.of(new ScratchLog(new Assignment(real.label(), small, real.writers(), 0, Math.min(real.keys(), MAX_KEYS), real.getPercent(), 0, bytes, 0, null)));
+    return Optional.of(
+        new ScratchLog(
+            new Assignment(
+                real.label(),
+                small,
+                real.writers(),
+                0,
+                Math.min(real.keys(), MAX_KEYS),
+                real.getPercent(),
+                0,
+                bytes,
+                0,
+                null)));
   }
 
   private static WalOptions small(WalOptions real) {
     return real.withSegmentBytes(Math.min(real.segmentBytes(), SEGMENT_BYTES))
         .withPreallocation(real.preallocation(), SPARE_SEGMENTS)
-        .withGroup(real.groupCapBytes(), Math.min(real.groupDelayNs(), MAX_GROUP_DELAY_NS), Math.min(real.groupSiblings(), 1));
+        .withGroup(
+            real.groupCapBytes(),
+            Math.min(real.groupDelayNs(), MAX_GROUP_DELAY_NS),
+            Math.min(real.groupSiblings(), 1));
   }
 
   /** Deletes the scratch logs of this user's JVMs that were killed. */
@@ -69,7 +101,8 @@ record ScratchLog(Assignment assignment) implements AutoCloseable {
 
   private static void removeIfOwn(Path directory) throws IOException {
     try {
-      if (Files.getOwner(directory, LinkOption.NOFOLLOW_LINKS).equals(Files.getOwner(Path.of("/proc/self")))) {
+      if (Files.getOwner(directory, LinkOption.NOFOLLOW_LINKS)
+          .equals(Files.getOwner(Path.of("/proc/self")))) {
         Folders.delete(directory);
       }
     } catch (NoSuchFileException e) {

@@ -18,12 +18,13 @@ record StoreKeys(int count) {
   }
 
   /** Puts a value under every key. Blocks until all puts are acknowledged. */
-  void fill(KeyValue store, Records values, Runnable progress) throws IOException, InterruptedException {
+  void fill(KeyValue store, Records values, Runnable progress)
+      throws IOException, InterruptedException {
     Semaphore room = new Semaphore(OUTSTANDING);
     AtomicReference<Throwable> failure = new AtomicReference<>();
     for (int i = 0; i < count; i++) {
       room.acquire();
- progress.run();
+      progress.run();
       CompletionStage<Boolean> put = store.putAsync(key(i), values.nextValue());
       put.whenComplete((done, e) -> {
         failure.compareAndSet(null, e);

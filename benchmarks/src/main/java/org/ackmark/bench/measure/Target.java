@@ -1,15 +1,16 @@
 package org.ackmark.bench.measure;
 
-import org.ackmark.bench.subject.OpenedLog;
-import org.ackmark.wal.WalCounters;
-import org.ackmark.wal.Wal;
-import java.util.OptionalLong;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import org.ackmark.bench.subject.LogSpec;
-import java.util.Optional;
 import java.nio.ByteBuffer;
+import java.util.Optional;
+import java.util.OptionalLong;
 import org.ackmark.bench.machine.CompilerTime;
+import org.ackmark.bench.subject.LogSpec;
+import org.ackmark.bench.subject.OpenedLog;
+import org.ackmark.wal.Wal;
+import org.ackmark.wal.WalCounters;
+
 /** The open log or store that a load works on. Any thread may append; one thread does the rest. */
 public final class Target implements AutoCloseable {
   private final Assignment assignment;
@@ -26,7 +27,10 @@ public final class Target implements AutoCloseable {
     this.opened = opened;
     this.log = opened.log();
     this.foreign = spec.provider().isPresent();
-    this.cleaner = cleans && log != null && spec.fileMethod().isPresent() ? new Cleaner(log, spec, assignment.log().recordBytes(), group) : null;
+    this.cleaner =
+        cleans && log != null && spec.fileMethod().isPresent()
+            ? new Cleaner(log, spec, assignment.log().recordBytes(), group)
+            : null;
   }
 
   /** Returns a target for a log that the caller has opened, and that is never cleaned. */
@@ -100,7 +104,9 @@ public final class Target implements AutoCloseable {
       return Optional.of(own);
     }
     try {
-      return replicaIsSilent ? Optional.empty() : Optional.of(own.plus(opened.replicas().compilerTime()));
+      return replicaIsSilent
+          ? Optional.empty()
+          : Optional.of(own.plus(opened.replicas().compilerTime()));
     } catch (IOException e) {
       replicaIsSilent = true; // each further request would wait for its timeout
       return Optional.empty();
@@ -117,7 +123,8 @@ public final class Target implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    try (opened; cleaner) {
+    try (opened;
+        cleaner) {
       // closes both, even if one fails
     }
   }

@@ -1,8 +1,9 @@
 package org.ackmark.bench.measure;
 
-import java.util.stream.Stream;
-import java.util.List;
 import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
 /** A load of threads, each of which repeats a blocking operation, and performs at least one. */
 final class ThreadLoad implements Load {
   private final Thread.Builder builder;

@@ -1,11 +1,12 @@
 package org.ackmark.bench.measure;
 
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.ackmark.results.latency.LatencyHistogram;
 import org.ackmark.results.latency.LatencyInterval;
 import org.ackmark.results.latency.Timing;
-import org.ackmark.results.latency.LatencyHistogram;
-import java.time.Instant;
-import java.util.List;
-import java.util.ArrayList;
+
 /**
  * The rate of each second of an iteration, and its latencies interval by interval, so that a drift
  * shows. For one thread at a time.

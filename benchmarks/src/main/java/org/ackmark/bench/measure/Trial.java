@@ -1,12 +1,13 @@
 package org.ackmark.bench.measure;
 
-import org.ackmark.bench.subject.OpenedLog;
-import org.ackmark.bench.replicas.Outage;
-import java.nio.file.Path;
-import org.ackmark.bench.subject.MeasuredLog;
-import org.ackmark.bench.replicas.Forecast;
 import java.io.IOException;
+import java.nio.file.Path;
+import org.ackmark.bench.replicas.Forecast;
+import org.ackmark.bench.replicas.Outage;
 import org.ackmark.bench.replicas.Replicas;
+import org.ackmark.bench.subject.MeasuredLog;
+import org.ackmark.bench.subject.OpenedLog;
+
 /**
  * One log under one load, from opening to closing; every command measures with it. An iteration
  * lasts from {@link #begin} to {@link #finish}, and counts only the time between each {@link
@@ -38,7 +39,8 @@ public final class Trial implements AutoCloseable {
     OpenedLog open(MeasuredLog log) throws IOException, InterruptedException;
   }
 
-  private Trial(Assignment assignment, TrialRules rules, Watchdog watchdog, Warmer warmer) throws IOException, InterruptedException {
+  private Trial(Assignment assignment, TrialRules rules, Watchdog watchdog, Warmer warmer)
+      throws IOException, InterruptedException {
     this.assignment = assignment;
     this.rules = rules;
     this.watchdog = watchdog;
@@ -49,17 +51,22 @@ public final class Trial implements AutoCloseable {
     this.backgroundWriter =
         assignment.backgroundBytesPerSecond() == 0
             ? null
-            : new BackgroundWriter(Path.of(assignment.log().directory(), "background"), assignment.backgroundBytesPerSecond(), log.group()::isOpen);
+            : new BackgroundWriter(
+                Path.of(assignment.log().directory(), "background"),
+                assignment.backgroundBytesPerSecond(),
+                log.group()::isOpen);
   }
 
   /**
    * Opens the log, and blocks while it warms up. The caller then runs the warm-up's {@link
    * WarmUp#lastIterationNs last iteration} in the same way as its windows.
    */
-  public static Trial open(Assignment assignment, TrialRules rules, Opener opener, Load.Kind kind) throws IOException, InterruptedException {
+  public static Trial open(Assignment assignment, TrialRules rules, Opener opener, Load.Kind kind)
+      throws IOException, InterruptedException {
     Watchdog watchdog = new Watchdog(assignment.log(), rules.stuckAfterNs());
     try {
-      return new Trial(assignment, rules, watchdog, new Warmer(assignment, rules, opener, kind, watchdog));
+      return new Trial(
+          assignment, rules, watchdog, new Warmer(assignment, rules, opener, kind, watchdog));
     } catch (IOException | InterruptedException | RuntimeException | Error e) {
       watchdog.close();
       throw e;
@@ -80,7 +87,8 @@ public final class Trial implements AutoCloseable {
   }
 
   /** Runs a whole iteration of a load on this log, and blocks meanwhile. */
-  public Sample measure(Load load, long durationNs, boolean warmUp) throws IOException, InterruptedException {
+  public Sample measure(Load load, long durationNs, boolean warmUp)
+      throws IOException, InterruptedException {
     begin(durationNs, warmUp);
     resume(load, durationNs);
     log.await(durationNs, () -> false);
@@ -94,7 +102,10 @@ public final class Trial implements AutoCloseable {
     warmingUp = warmUp;
     warmth = warmer.warmth();
     outage = replicas == null || warmUp ? null : replicas.outage(durationNs).orElse(null);
-    meter.begin(warmUp && !rules.compatible() ? limit.times(Warmer.LAST_BYTE_SHARE) : limit, durationNs, outage != null);
+    meter.begin(
+        warmUp && !rules.compatible() ? limit.times(Warmer.LAST_BYTE_SHARE) : limit,
+        durationNs,
+        outage != null);
     if (rules.warmUp().automatic() && assignment.turns() == null) {
       log.awaitCompiler(System.nanoTime() + MAX_COMPILER_WAIT_NS); // for the meter's own code
     }
@@ -134,8 +145,11 @@ public final class Trial implements AutoCloseable {
   /** A window that could not get enough operations in time stays as it is. */
   private void extend() throws IOException, InterruptedException {
     long endNs = System.nanoTime() + MAX_EXTENSION_NS;
-    for (WorkInterval work = meter.work(); work.timed() < rules.minOperations() && !meter.isFull(); work = meter.work()) {
-      long neededNs = (rules.minOperations() - work.timed()) * work.activeNs() / Math.max(1, work.timed());
+    for (WorkInterval work = meter.work();
+        work.timed() < rules.minOperations() && !meter.isFull();
+        work = meter.work()) {
+      long neededNs =
+          (rules.minOperations() - work.timed()) * work.activeNs() / Math.max(1, work.timed());
       if (work.timed() == 0 || neededNs > endNs - System.nanoTime()) {
         return;
       }
@@ -158,7 +172,9 @@ public final class Trial implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    try (watchdog; log; backgroundWriter) {
+    try (watchdog;
+        log;
+        backgroundWriter) {
       meter.abandon();
     }
   }

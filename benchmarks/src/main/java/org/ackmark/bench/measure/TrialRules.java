@@ -1,8 +1,9 @@
 package org.ackmark.bench.measure;
 
-import org.ackmark.results.latency.Quantile;
-import org.ackmark.bench.subject.LogSpec;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import org.ackmark.bench.subject.LogSpec;
+import org.ackmark.results.latency.Quantile;
+
 /**
  * How a trial is run. Other builds read its JSON, so fields may be added but not changed.
  *
@@ -14,7 +15,8 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
  * @param stuckAfterNs time without progress after which the log counts as stuck
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
-public record TrialRules(WarmUp warmUp, boolean cleans, long minOperations, boolean compatible, long stuckAfterNs) {
+public record TrialRules(
+    WarmUp warmUp, boolean cleans, long minOperations, boolean compatible, long stuckAfterNs) {
   /** The system property that passes the rules to a JVM of JMH. */
   public static final String PROPERTY = "ackmark.rules";
 
@@ -25,7 +27,8 @@ public record TrialRules(WarmUp warmUp, boolean cleans, long minOperations, bool
 
   /** Returns the rules for a comparison with a build that has no such engine. */
   public static TrialRules compatibleFor(LogSpec log) {
-    return new TrialRules(WarmUp.NONE, log.recycles() && log.syncs(), 0, true, Watchdog.timeoutNs());
+    return new TrialRules(
+        WarmUp.NONE, log.recycles() && log.syncs(), 0, true, Watchdog.timeoutNs());
   }
 
   /** Returns a copy whose windows are extended until they have a 99th percentile. */

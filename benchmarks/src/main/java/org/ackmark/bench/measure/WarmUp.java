@@ -3,6 +3,7 @@ package org.ackmark.bench.measure;
 import java.util.Map;
 import org.ackmark.bench.replicas.Placement;
 import org.ackmark.bench.subject.LogSpec;
+
 /**
  * How long a log runs before it is measured. {@link WarmUpRounds} applies it. Immutable.
  *
@@ -14,12 +15,12 @@ public record WarmUp(boolean automatic, long ns) {
   public static final WarmUp NONE = fixed(0);
 
   /** The usual length on two cores for a single log in a fresh JVM. */
- private static final long COLD_NS = 6_000_000_000L;
+  private static final long COLD_NS = 6_000_000_000L;
 
-/** The usual length in a JVM that has run the load before. */
- public static final long WARM_NS = 1_000_000_000L;
+  /** The usual length in a JVM that has run the load before. */
+  public static final long WARM_NS = 1_000_000_000L;
 
-/** HotSpot optimises a method after 5,000 to 15,000 calls, and some run only once for a group. */
+  /** HotSpot optimises a method after 5,000 to 15,000 calls, and some run only once for a group. */
   static final long COMMITS = 50_000;
 
   private static final long SECOND_NS = 1_000_000_000;

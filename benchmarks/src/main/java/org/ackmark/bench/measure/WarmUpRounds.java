@@ -1,7 +1,8 @@
 package org.ackmark.bench.measure;
 
-import org.ackmark.bench.machine.CompilerTime;
 import java.io.IOException;
+import org.ackmark.bench.machine.CompilerTime;
+
 /**
  * Runs a load in short rounds until its code is warm. The rounds matter: compiled code that has
  * never seen the writers stop and start is discarded when they first do. The rate is no criterion,
@@ -13,7 +14,8 @@ final class WarmUpRounds {
   /** The compiler rests if it stays below these shares of a core for this long under load. */
   static final long REST_NS = 500_000_000;
 
-  private static final double MAX_RUNNING_CORES = 0.03;
+  private static final int MIN_ALTERNATE_ROUNDS = 25;
+  private static final double MAX_RUNNING_CORES = 0.04;
   private static final double MAX_WAITING_CORES = 0.10;
 
   /** The log under a load, and the clocks; tests replace them. */
@@ -40,7 +42,15 @@ final class WarmUpRounds {
 
   private final Subject subject;
 
+  private final Subject alternate; // null for none
+
   WarmUpRounds(Subject subject) {
+    this(subject, null);
+  }
+
+  /** Creates rounds that alternate with those of another log, while that has half its bytes. */
+  WarmUpRounds(Subject subject, Subject alternate) {
+    this.alternate = alternate;
     this.subject = subject;
   }
 
@@ -64,9 +74,16 @@ final class WarmUpRounds {
    * Runs until the JVM has made this many commits, and the compiler has then rested for {@code
    * restNs}. Returns false if the deadline or the limit on bytes came first.
    */
-  boolean untilWarm(long commits, long restNs, long deadlineNs, double byteShare) throws IOException, InterruptedException {
+  boolean untilWarm(long commits, long restNs, long deadlineNs, double byteShare)
+      throws IOException, InterruptedException {
     Reading restingSince = read();
+    double alternateShare = 0;
     while (subject.nowNs() < deadlineNs && !subject.hasWritten(byteShare)) {
+      if (alternate != null && !alternate.hasWritten(byteShare / 2)) {
+        // A fast log may write only a little in each round, so that it takes part in many.
+        alternateShare += byteShare / 2 / MIN_ALTERNATE_ROUNDS;
+        alternate.run(ROUND_NS, alternateShare);
+      }
       subject.run(ROUND_NS, byteShare);
       Reading now = read();
       long elapsedNs = now.atNs - restingSince.atNs;
@@ -87,7 +104,8 @@ final class WarmUpRounds {
   }
 
   private static boolean rests(CompilerTime used, long elapsedNs) {
-    return used.runningNs() <= MAX_RUNNING_CORES * elapsedNs && used.waitingNs() <= MAX_WAITING_CORES * elapsedNs;
+    return used.runningNs() <= MAX_RUNNING_CORES * elapsedNs
+        && used.waitingNs() <= MAX_WAITING_CORES * elapsedNs;
   }
 
   private Reading read() throws InterruptedException {

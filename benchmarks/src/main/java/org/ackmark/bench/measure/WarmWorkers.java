@@ -1,14 +1,15 @@
 package org.ackmark.bench.measure;
 
-import java.util.LinkedHashMap;
-import java.io.IOException;
-import java.util.Objects;
-import org.ackmark.bench.subject.LogSpec;
-import java.util.HashMap;
-import org.ackmark.bench.subject.LogFiles;
-import java.util.Map;
-import java.lang.management.ManagementFactory;
 import com.sun.management.OperatingSystemMXBean;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import org.ackmark.bench.subject.LogFiles;
+import org.ackmark.bench.subject.LogSpec;
+
 /**
  * Workers that are reused, so that a log's code is compiled only once. Each single log has its own,
  * because another variant's calls would change how that code is compiled. For one thread.
@@ -28,7 +29,13 @@ public final class WarmWorkers implements AutoCloseable {
   private final Map<Worker, Long> idleCpuNs = new HashMap<>();
 
   public WarmWorkers(Class<?> main) {
-    this(main, Math.clamp(ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize() / MEMORY_PER_WORKER_BYTES, 1, MAX_WORKERS));
+    this(
+        main,
+        Math.clamp(
+            ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize()
+                / MEMORY_PER_WORKER_BYTES,
+            1,
+            MAX_WORKERS));
   }
 
   WarmWorkers(Class<?> main, int capacity) {
@@ -47,8 +54,8 @@ public final class WarmWorkers implements AutoCloseable {
   }
 
   /**
-   * Returns the worker for a log. Ends the least recently used one if memory is short, and those
-   * in which a closed log has left busy threads.
+   * Returns the worker for a log. Ends the least recently used one if memory is short, and those in
+   * which a closed log has left busy threads.
    */
   public Worker of(LogSpec log) throws IOException {
     Worker worker = Objects.requireNonNullElseGet(workers.remove(key(log)), () -> Worker.of(main));
@@ -57,7 +64,8 @@ public final class WarmWorkers implements AutoCloseable {
     for (Worker idle : workers.values()) {
       long cpuNs = idle.cpuNs();
       Long beforeNs = idleCpuNs.put(idle, cpuNs);
-      if (idle.running() && (excess-- > 0 || (beforeNs != null && cpuNs - beforeNs > MAX_IDLE_CPU_NS))) {
+      if (idle.running()
+          && (excess-- > 0 || (beforeNs != null && cpuNs - beforeNs > MAX_IDLE_CPU_NS))) {
         idle.close();
       }
     }

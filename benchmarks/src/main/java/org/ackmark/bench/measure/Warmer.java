@@ -1,19 +1,24 @@
 package org.ackmark.bench.measure;
 
 import java.io.IOException;
-import java.util.concurrent.ConcurrentHashMap;
-import org.ackmark.bench.subject.LogSpec;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.Optional;
-import org.ackmark.bench.subject.Logs;
-import java.util.Map;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import org.ackmark.bench.replicas.Replication;
+import org.ackmark.bench.subject.LogSpec;
+import org.ackmark.bench.subject.Logs;
+
 /**
- * Opens the log of a trial and warms it up. An automatic warm-up has two stages. The first time
- * that a JVM runs a kind of load, small groups make enough commits for the JIT compiler, on a {@link
- * ScratchLog} if there can be one. Then the real load runs on the real log until the compiler
- * rests. For one thread; single use.
+ * Opens the log of a trial and warms it up. The first time that a JVM runs a kind of load, an
+ * automatic warm-up needs many commits. Small groups make them on a {@link ScratchLog}, or else on
+ * the disk. Then the real load runs on the real log until the compiler rests.
+ *
+ * <p>Rounds in memory alternate with rounds on the disk. Code that was compiled without ever
+ * waiting for a disk is discarded when it first does, and would need its thousands of calls again.
+ * Another project's log may not allow two instances, so it has all its rounds in memory first. For
+ * one thread; single use.
  */
 final class Warmer {
   /** The share of the warm-up's bytes that is left for its last, metered iteration. */
@@ -35,14 +40,24 @@ final class Warmer {
   private long spentNs;
   private boolean cutShort;
 
-  Warmer(Assignment assignment, TrialRules rules, Trial.Opener opener, Load.Kind kind, Watchdog watchdog) {
+  Warmer(
+      Assignment assignment,
+      TrialRules rules,
+      Trial.Opener opener,
+      Load.Kind kind,
+      Watchdog watchdog) {
     LogSpec log = assignment.log().spec();
     this.assignment = assignment;
     this.rules = rules;
     this.opener = opener;
     this.kind = kind;
     this.watchdog = watchdog;
-    List<Object> code = List.of(log.name(), log.replication().map(Replication::protocol), log.replicas() > 1, kind.name());
+    List<Object> code =
+        List.of(
+            log.name(),
+            log.replication().map(Replication::protocol),
+            log.replicas() > 1,
+            kind.name());
     this.commits = COMMITS.computeIfAbsent(code, _ -> new AtomicLong());
     this.cold = commits.get() == 0;
     this.maxNs = rules.warmUp().maxNs(log, cold);
@@ -52,7 +67,16 @@ final class Warmer {
   LoadedLog open() throws IOException, InterruptedException {
     if (rules.warmUp().automatic() && cold) {
       long startNs = System.nanoTime();
-      warmInMemory(startNs + maxNs / 2);
+      inMemory(
+          startNs + maxNs / 2,
+          scratch -> {
+            // Closing a log must be in the compiler's profiles, or the next closing discards code.
+            scratch.run(4 * WarmUpRounds.ROUND_NS, BYTE_SHARE);
+            return isBuiltIn()
+                || new WarmUpRounds(scratch)
+                    .untilWarm(
+                        WarmUp.COMMITS, WarmUpRounds.ROUND_NS, startNs + maxNs / 2, BYTE_SHARE);
+          });
       spentNs = System.nanoTime() - startNs;
     }
     LoadedLog log = open(assignment);
@@ -88,14 +112,24 @@ final class Warmer {
     return LoadedLog.open(which, rules, opener, watchdog, commits);
   }
 
-  private void warmInMemory(long deadlineNs) throws InterruptedException {
-    String likelyBytes = System.setProperty(Logs.LIKELY_BYTES, Long.toString(ScratchLog.GROWING_BYTES));
-    boolean cleaned = rules.cleans() && assignment.log().foreignLog() == null;
+  private boolean isBuiltIn() {
+    return assignment.log().foreignLog() == null;
+  }
+
+  /** Work on a scratch log, which returns false if it needs another one. */
+  private interface Stage {
+    boolean run(LoadedLog scratch) throws IOException, InterruptedException;
+  }
+
+  private void inMemory(long deadlineNs, Stage stage) throws InterruptedException {
+    String likelyBytes =
+        System.setProperty(Logs.LIKELY_BYTES, Long.toString(ScratchLog.GROWING_BYTES));
+    boolean cleaned = rules.cleans() && isBuiltIn();
     try {
       boolean done = false;
       while (!done && System.nanoTime() < deadlineNs) {
         Optional<ScratchLog> scratch = ScratchLog.like(assignment, cleaned);
-        done = scratch.isEmpty() || warm(scratch.get(), deadlineNs);
+        done = scratch.isEmpty() || run(scratch.get(), stage);
       }
     } catch (IOException | RuntimeException e) {
       // tmpfs has no O_DIRECT before Linux 6.6, for example. A fault of the log shows again below.
@@ -105,10 +139,11 @@ final class Warmer {
     }
   }
 
-  private boolean warm(ScratchLog scratch, long deadlineNs) throws IOException, InterruptedException {
-    try (scratch; LoadedLog log = open(scratch.assignment())) {
+  private boolean run(ScratchLog scratch, Stage stage) throws IOException, InterruptedException {
+    try (scratch;
+        LoadedLog log = open(scratch.assignment())) {
       log.use(kind, true);
-      return new WarmUpRounds(log).untilWarm(WarmUp.COMMITS, 0, deadlineNs, BYTE_SHARE);
+      return stage.run(log);
     }
   }
 
@@ -121,15 +156,24 @@ final class Warmer {
       cutShort = !rounds.until(minEndNs, BYTE_SHARE);
       return;
     }
+    if (cold && isBuiltIn()) {
+      long endNs = startNs + maxNs / 2;
+      log.use(kind, false);
+      inMemory(
+          endNs,
+          scratch ->
+              new WarmUpRounds(scratch, log)
+                  .untilWarm(WarmUp.COMMITS, WarmUpRounds.REST_NS, endNs, BYTE_SHARE));
+    }
     if (cold && commits.get() < WarmUp.COMMITS) {
       log.use(kind, true);
       rounds.untilWarm(WarmUp.COMMITS, 0, startNs - spentNs + maxNs / 3, BYTE_SHARE / 2);
     }
     log.use(kind, false);
     rounds.until(minEndNs, BYTE_SHARE / 2);
-    long deadlineNs = startNs + Math.max(maxNs - spentNs, maxNs / 2);
-    // Code that waits for the disk has not run in memory, and collects its calls only now.
- long restNs = (cold ? 2 : 1) * WarmUpRounds.REST_NS;
- cutShort = !rounds.untilWarm(0, restNs, deadlineNs, BYTE_SHARE) && log.hasWritten(BYTE_SHARE);
+    long deadlineNs =
+        Math.max(startNs - spentNs + maxNs, System.nanoTime() + 2 * WarmUpRounds.REST_NS);
+    long restNs = (cold && !isBuiltIn() ? 3 : 1) * WarmUpRounds.REST_NS;
+    cutShort = !rounds.untilWarm(0, restNs, deadlineNs, BYTE_SHARE) && log.hasWritten(BYTE_SHARE);
   }
 }

@@ -1,10 +1,11 @@
 package org.ackmark.bench.measure;
 
-import org.ackmark.results.Cost;
 import java.util.Optional;
-import org.ackmark.results.Quantities;
-import org.ackmark.results.ObservationBuilder;
+import org.ackmark.results.Cost;
 import org.ackmark.results.Limit;
+import org.ackmark.results.ObservationBuilder;
+import org.ackmark.results.Quantities;
+
 /**
  * The evidence that a window measured compiled code. Immutable.
  *
@@ -41,17 +42,26 @@ public record Warmth(Double compilerCores, long warmUpNs, long warmUpCommits, bo
       return Optional.of("a replica did not report whether its JIT compiler worked");
     }
     if (compilerCores > MAX_COMPILER_CORES) {
-      return Optional.of("the JIT compiler used %s of a core in the window".formatted(Quantities.percent(100 * compilerCores)));
+      return Optional.of(
+          "the JIT compiler used %s of a core in the window"
+              .formatted(Quantities.percent(100 * compilerCores)));
     }
-    boolean busy =  cost.cpuNsPerCommit() != null && cost.cpuNsPerCommit() * cost.commitsPerSecond() / 1e9 >= MIN_BUSY_CORES;
+    boolean busy =
+        cost.cpuNsPerCommit() != null
+            && cost.cpuNsPerCommit() * cost.commitsPerSecond() / 1e9 >= MIN_BUSY_CORES;
     return busy && warmUpCommits < MIN_COMMITS
-        ? Optional.of("the warm-up had only %s, too few for the JIT compiler".formatted(Quantities.count(warmUpCommits, "commit")))
+        ? Optional.of(
+            "the warm-up had only %s, too few for the JIT compiler"
+                .formatted(Quantities.count(warmUpCommits, "commit")))
         : Optional.empty();
   }
 
   /** Returns the compiler as the limit, if there is a {@link #doubt} that points to it. */
   public Optional<Limit> limit(Cost cost) {
-    String advice = cutShort ? "Raise observation.warmUpBytes, which cut the warm-up short." : "Warm up for longer.";
+    String advice =
+        cutShort
+            ? "Raise observation.warmUpBytes, which cut the warm-up short."
+            : "Leave the warm-up automatic, or set a longer one.";
     return doubt(cost)
         .filter(_ -> compilerCores != null)
         .map(why -> new Limit(Limit.Cause.COMPILER, "The code was not warm: " + why + ".", advice));

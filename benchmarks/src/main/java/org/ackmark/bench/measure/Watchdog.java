@@ -1,18 +1,19 @@
 package org.ackmark.bench.measure;
 
-import java.util.function.LongSupplier;
-import org.ackmark.bench.process.HelperThread;
-import java.util.concurrent.locks.LockSupport;
-import java.io.IOException;
-import java.nio.file.Files;
-import org.ackmark.results.Quantities;
-import java.util.Optional;
-import org.ackmark.bench.machine.KernelFiles;
-import java.lang.management.ManagementFactory;
-import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
-import org.ackmark.bench.subject.MeasuredLog;
 import com.sun.management.HotSpotDiagnosticMXBean;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
+import org.ackmark.bench.machine.KernelFiles;
+import org.ackmark.bench.process.HelperThread;
+import org.ackmark.bench.subject.MeasuredLog;
+import org.ackmark.results.Quantities;
+
 /**
  * Ends this JVM if its log is stuck, because a stuck thread can't be ended in any other way. It
  * first saves a dump of all threads, and a sentence for the process that records the trial. A slow
@@ -91,7 +92,9 @@ public final class Watchdog implements AutoCloseable {
 
   private void halt(String name) {
     try {
-      String verdict = "the log was stuck in %s for %s; %s".formatted(name, Quantities.exactTime(POLLS * pollNs), dumpThreads());
+      String verdict =
+          "the log was stuck in %s for %s; %s"
+              .formatted(name, Quantities.exactTime(POLLS * pollNs), dumpThreads());
       System.err.println("ackmark: " + verdict);
       Files.writeString(verdictFile(log), verdict);
     } catch (IOException e) {
@@ -106,10 +109,15 @@ public final class Watchdog implements AutoCloseable {
   private String dumpThreads() {
     boolean recorded = log.runDirectory() != null;
     try {
-      Path file = recorded ? Path.of(log.runDirectory(), log.histogram() + ".threads.txt") : Files.createTempFile("ackmark-", ".threads.txt");
+      Path file =
+          recorded
+              ? Path.of(log.runDirectory(), log.histogram() + ".threads.txt")
+              : Files.createTempFile("ackmark-", ".threads.txt");
       Files.deleteIfExists(file);
       ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class)
-          .dumpThreads(file.toAbsolutePath().toString(), HotSpotDiagnosticMXBean.ThreadDumpFormat.TEXT_PLAIN);
+          .dumpThreads(
+              file.toAbsolutePath().toString(),
+              HotSpotDiagnosticMXBean.ThreadDumpFormat.TEXT_PLAIN);
       return "see the thread dump " + (recorded ? file.getFileName() : file);
     } catch (IOException e) {
       return "no thread dump could be saved: " + e.getMessage();

@@ -28,13 +28,15 @@ public record WorkInterval(long commits, long operations, long startNs, long act
   }
 
   /** Returns the operations whose times are recorded: the commits, if there are any. */
- long timed() {
- return commits > 0 ? commits : operations;
-}
+  long timed() {
+    return commits > 0 ? commits : operations;
+  }
 
-/** Returns a copy that lasts until {@code endNs}, unless it is empty or ends later. */
+  /** Returns a copy that lasts until {@code endNs}, unless it is empty or ends later. */
   WorkInterval until(long endNs) {
-    return activeNs == 0 ? this : new WorkInterval(commits, operations, startNs, Math.max(activeNs, endNs - startNs));
+    return activeNs == 0
+        ? this
+        : new WorkInterval(commits, operations, startNs, Math.max(activeNs, endNs - startNs));
   }
 
   WorkInterval plus(WorkInterval later) {

@@ -1,26 +1,27 @@
 package org.ackmark.bench.measure;
 
-import org.ackmark.bench.replicas.KeptNodes;
-import java.util.ArrayList;
-import java.io.BufferedReader;
-import java.util.Optional;
-import java.util.stream.Stream;
-import org.ackmark.bench.process.JavaCommand;
-import java.nio.file.Path;
-import java.lang.management.ManagementFactory;
-import java.util.concurrent.FutureTask;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.io.BufferedReader;
+import java.io.BufferedWriter;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.util.concurrent.TimeoutException;
+import java.nio.file.Path;
 import java.time.Duration;
-import org.ackmark.results.Quantities;
-import java.io.BufferedWriter;
+import java.util.ArrayList;
 import java.util.List;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import java.util.concurrent.TimeUnit;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
+import org.ackmark.bench.process.JavaCommand;
+import org.ackmark.bench.replicas.KeptNodes;
+import org.ackmark.results.Quantities;
+
 /**
  * A JVM that runs trials for this one, and has its flags. A request is a line of JSON on its
  * standard input, and the answer a line with {@code failure} and {@code result}; released builds
@@ -48,8 +49,8 @@ public final class Worker implements AutoCloseable {
     // The collection between two trials must not shrink the heap below that of a fresh JVM.
     flags.addFirst("-Xms" + ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getInit());
     flags.add("-XX:CompileCommand=quiet");
- flags.add("-XX:CompileCommand=dontinline," + Writer.class.getName() + "::perform");
-this.command = JavaCommand.of(classPath, flags, main.getName(), List.of());
+    flags.add("-XX:CompileCommand=dontinline," + Writer.class.getName() + "::perform");
+    this.command = JavaCommand.of(classPath, flags, main.getName(), List.of());
   }
 
   /** Returns a worker of this build. */
@@ -80,7 +81,9 @@ this.command = JavaCommand.of(classPath, flags, main.getName(), List.of());
     } catch (IOException | ExecutionException e) {
       return new Answer("can't communicate with the measuring JVM: " + e.getMessage(), null);
     } catch (TimeoutException e) {
-      return new Answer("its JVM had not answered after " + Quantities.duration(timeoutNs) + ", and was stopped", null);
+      return new Answer(
+          "its JVM had not answered after " + Quantities.duration(timeoutNs) + ", and was stopped",
+          null);
     } finally {
       if (answer == null || answer.failure != null) {
         close();
@@ -88,7 +91,8 @@ this.command = JavaCommand.of(classPath, flags, main.getName(), List.of());
     }
   }
 
-  private Answer exchange(Record request, long timeoutNs) throws IOException, InterruptedException, ExecutionException, TimeoutException {
+  private Answer exchange(Record request, long timeoutNs)
+      throws IOException, InterruptedException, ExecutionException, TimeoutException {
     start();
     BufferedWriter requests = process.outputWriter(StandardCharsets.UTF_8);
     requests.write(JSON.writeValueAsString(request));
@@ -96,10 +100,14 @@ this.command = JavaCommand.of(classPath, flags, main.getName(), List.of());
     requests.flush();
     BufferedReader answers = process.inputReader(StandardCharsets.UTF_8);
     // Native code and the JVM itself may print other lines.
-    FutureTask<Optional<String>> line = new FutureTask<>(() -> answers.lines().filter(it -> it.startsWith(ANSWER_START)).findFirst());
+    FutureTask<Optional<String>> line =
+        new FutureTask<>(
+            () -> answers.lines().filter(it -> it.startsWith(ANSWER_START)).findFirst());
     Thread.ofPlatform().daemon().name("ackmark-answer").start(line);
     Optional<String> answer = line.get(timeoutNs, TimeUnit.NANOSECONDS);
-    return answer.isPresent() ? JSON.readValue(answer.get(), Answer.class) : new Answer(howItEnded(), null);
+    return answer.isPresent()
+        ? JSON.readValue(answer.get(), Answer.class)
+        : new Answer(howItEnded(), null);
   }
 
   private void start() throws IOException {
@@ -124,7 +132,8 @@ this.command = JavaCommand.of(classPath, flags, main.getName(), List.of());
     int code = process.exitValue();
     String how = code > 128 ? "was killed by signal " + (code - 128) : "ended with code " + code;
     try (Stream<String> lines = Files.lines(errors, StandardCharsets.ISO_8859_1)) {
-      Optional<String> last = lines.filter(line -> line.matches("(?!WARNING)\\S.*")).reduce((_, later) -> later);
+      Optional<String> last =
+          lines.filter(line -> line.matches("(?!WARNING)\\S.*")).reduce((_, later) -> later);
       return "its JVM " + how + " and left no result" + last.map(line -> ": " + line).orElse("");
     }
   }
@@ -144,7 +153,11 @@ this.command = JavaCommand.of(classPath, flags, main.getName(), List.of());
     process = null;
     ended.descendants().forEach(ProcessHandle::destroyForcibly);
     // It has files open in the measured directory, but may hang in a call to a dead device.
-    ended.destroyForcibly().onExit().completeOnTimeout(ended, EXIT_TIMEOUT_S, TimeUnit.SECONDS).join();
+    ended
+        .destroyForcibly()
+        .onExit()
+        .completeOnTimeout(ended, EXIT_TIMEOUT_S, TimeUnit.SECONDS)
+        .join();
     Files.delete(errors);
     ScratchLog.removeLeftovers();
     KeptNodes.removeLeftovers(ended.pid());

@@ -1,16 +1,17 @@
 package org.ackmark.bench.measure;
 
-import java.io.InputStreamReader;
-import java.io.PrintStream;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.util.concurrent.BlockingQueue;
-import java.io.BufferedReader;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import org.ackmark.bench.process.ForkFailure;
+import java.io.BufferedReader;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import org.ackmark.bench.process.ForkFailure;
+
 /** The main loop of a {@link Worker}'s JVM. */
 public final class WorkerLoop {
   private static final JsonMapper JSON = new JsonMapper();
@@ -27,13 +28,16 @@ public final class WorkerLoop {
    * in the middle of a request: the parent may have been killed. All other output goes to standard
    * error.
    */
-  public static <R extends Record> void serve(Class<R> type, Handler<R> handler) throws IOException, InterruptedException {
-    PrintStream answers = new PrintStream(new FileOutputStream(FileDescriptor.out), true, StandardCharsets.UTF_8);
+  public static <R extends Record> void serve(Class<R> type, Handler<R> handler)
+      throws IOException, InterruptedException {
+    PrintStream answers =
+        new PrintStream(new FileOutputStream(FileDescriptor.out), true, StandardCharsets.UTF_8);
     System.setOut(System.err);
     BlockingQueue<String> requests = new LinkedBlockingQueue<>(); // one at a time
     Thread.ofPlatform().daemon().name("ackmark-parent").start(() -> read(requests));
     while (true) {
-      String answer = JSON.writeValueAsString(answer(handler, JSON.readValue(requests.take(), type)));
+      String answer =
+          JSON.writeValueAsString(answer(handler, JSON.readValue(requests.take(), type)));
       System.gc(); // the next trial inherits no garbage, and an idle worker holds little memory
       answers.println(answer);
     }
@@ -49,7 +53,9 @@ public final class WorkerLoop {
 
   private static void read(BlockingQueue<String> requests) {
     try {
-      new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)).lines().forEach(requests::add);
+      new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))
+          .lines()
+          .forEach(requests::add);
     } finally {
       ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly);
       System.exit(0); // JMH deletes its temporary files then

@@ -1,10 +1,9 @@
 package org.ackmark.bench.measure;
 
 import java.io.IOException;
-import java.util.concurrent.atomic.AtomicLong;
 import java.nio.ByteBuffer;
 import java.util.SplittableRandom;
-import org.ackmark.bench.subject.Handicap;
+import java.util.concurrent.atomic.AtomicLong;
 import org.ackmark.results.latency.LatencyRecorder;
 import org.ackmark.wal.store.Bytes;
 
@@ -16,7 +15,7 @@ import org.ackmark.wal.store.Bytes;
 public final class Writer {
   private final LatencyRecorder recorder = new LatencyRecorder();
   private final Records records;
- private final AtomicLong completed = new AtomicLong();
+  private final AtomicLong completed = new AtomicLong();
   private final SplittableRandom random;
 
   private long commits;
@@ -25,8 +24,8 @@ public final class Writer {
   private long lastEndNs;
 
   Writer(Records records, int number) {
- this.records = records;
- this.random = new SplittableRandom(number);
+    this.records = records;
+    this.random = new SplittableRandom(number);
   }
 
   public ByteBuffer record() {
@@ -72,8 +71,8 @@ public final class Writer {
 
   private void timed(long startNs, long endNs) {
     // No branch: the compiler would discard the code when a new window first takes it.
- firstStartNs = Math.min(firstStartNs, startNs);
- completed.setOpaque(completed.getPlain() + 1);
+    firstStartNs = Math.min(firstStartNs, startNs);
+    completed.setOpaque(completed.getPlain() + 1);
     lastEndNs = endNs;
   }
 
@@ -85,11 +84,11 @@ public final class Writer {
   }
 
   /** Returns all operations since the writer was created. Any thread may call it. */
- long completed() {
- return completed.getOpaque();
-}
+  long completed() {
+    return completed.getOpaque();
+  }
 
-long commits() {
+  long commits() {
     return commits;
   }
 

@@ -1,13 +1,14 @@
 package org.ackmark.bench.measure;
 
-import java.util.concurrent.atomic.AtomicReference;
+import java.io.IOException;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.ackmark.results.latency.Timing;
+import java.util.concurrent.atomic.AtomicReference;
 import org.ackmark.results.latency.LatencyHistogram;
 import org.ackmark.results.latency.LatencyRecorder;
-import java.util.List;
-import java.io.IOException;
+import org.ackmark.results.latency.Timing;
+
 /** The writers of a trial, the gate that lets them work, and their first failure. Thread-safe. */
 public final class WriterGroup {
   private final int recordBytes;
@@ -56,7 +57,8 @@ public final class WriterGroup {
   public void throwIfFailed() throws IOException {
     Throwable cause = failure.get();
     if (cause != null) {
-      throw new IOException("the load has failed: " + Objects.requireNonNullElse(cause.getMessage(), cause), cause);
+      throw new IOException(
+          "the load has failed: " + Objects.requireNonNullElse(cause.getMessage(), cause), cause);
     }
   }
 

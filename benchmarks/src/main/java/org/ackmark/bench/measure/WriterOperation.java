@@ -2,7 +2,6 @@ package org.ackmark.bench.measure;
 
 import java.io.IOException;
 import java.util.Optional;
-import org.ackmark.wal.Wal;
 import org.ackmark.wal.store.Bytes;
 import org.ackmark.wal.store.KeyValue;
 
@@ -47,8 +46,8 @@ public interface WriterOperation {
     return writer -> {
       Bytes key = keys.key(writer.choose(keys.count()));
       Bytes value = writer.value();
- long start = System.nanoTime();
- store.put(key, value);
+      long start = System.nanoTime();
+      store.put(key, value);
       writer.committed(start, System.nanoTime());
     };
   }

@@ -12,11 +12,11 @@ public final class ForkFailure {
   private ForkFailure() {}
 
   /** Returns why a trial failed, with or without JMH. */
- public static String of(Throwable t) {
- return t instanceof RunnerException ofJmh ? in(ofJmh) : sentence(t);
-}
+  public static String of(Throwable t) {
+    return t instanceof RunnerException ofJmh ? in(ofJmh) : sentence(t);
+  }
 
-/** Returns the benchmark's exception, such as {@code IOException: no space left}, else JMH's. */
+  /** Returns the benchmark's exception, such as {@code IOException: no space left}, else JMH's. */
   public static String in(RunnerException e) {
     return Stream.iterate((Throwable) e, t -> t != null, Throwable::getCause)
         .flatMap(t -> Stream.of(t.getSuppressed()))

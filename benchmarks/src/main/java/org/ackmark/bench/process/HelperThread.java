@@ -24,11 +24,11 @@ public final class HelperThread {
   }
 
   /** Ends the present or the next park of the thread. */
- public void wake() {
- LockSupport.unpark(thread);
-}
+  public void wake() {
+    LockSupport.unpark(thread);
+  }
 
-/** Ends the work and waits for the thread, even if the caller is interrupted. */
+  /** Ends the work and waits for the thread, even if the caller is interrupted. */
   public void stop() {
     stopped = true;
     LockSupport.unpark(thread);

@@ -27,7 +27,8 @@ import org.ackmark.wal.spi.LogProvider;
  *     variant works
  * @param blocks number of rounds in which every point runs once
  * @param seed seed for the order of points; empty if each run chooses its own
- * @param keptWarmUpNs least warm-up of the JVMs that replicated logs keep for all observations; 0 for fresh ones each time
+ * @param keptWarmUpNs least warm-up of the JVMs that replicated logs keep for all observations; 0
+ *     for fresh ones each time
  * @param powerCutsNs time for simulated power cuts of each variant; 0 for none
  * @param finalists how many of the foreign logs, in all their tunings, are measured again under a
  *     load after the first block; 0 to measure each log in every block, without tunings
@@ -213,7 +214,7 @@ public record Profile(
       tree.put("warmUpBytes", limits.warmUpBytes());
     }
     if (!limits.ratisWarmUp().equals(limits.warmUp())) {
- limits.ratisWarmUp().putInto(tree, "ratisWarmUp");
+      limits.ratisWarmUp().putInto(tree, "ratisWarmUp");
     }
     return tree;
   }

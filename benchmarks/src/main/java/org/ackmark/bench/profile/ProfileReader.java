@@ -1,6 +1,5 @@
 package org.ackmark.bench.profile;
 
-import org.ackmark.bench.measure.WarmUp;
 import java.math.BigInteger;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,6 +17,7 @@ import org.ackmark.bench.input.Rule;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.input.YamlNode;
 import org.ackmark.bench.input.YamlNode.Mapping;
+import org.ackmark.bench.measure.WarmUp;
 
 /**
  * Reads a profile and those that it extends. Each error is a {@link UsageException} that names its
@@ -29,8 +29,12 @@ public final class ProfileReader {
   static final List<String> RACE_KEYS = List.of("finalists", "openLoadPercent");
 
   private static final Rule<Boolean> FIGURES = Rule.choice(List.of(true, false), Profile::figures);
-  private static final Rule<WarmUp> WARM_UP = text -> text.equalsIgnoreCase("auto") ? WarmUp.AUTO : WarmUp.fixed(Rule.between("0s", "1h").read(text));
-private static final String EXTENDS = "extends";
+  private static final Rule<WarmUp> WARM_UP =
+      text ->
+          text.equalsIgnoreCase("auto")
+              ? WarmUp.AUTO
+              : WarmUp.fixed(Rule.between("0s", "1h").read(text));
+  private static final String EXTENDS = "extends";
 
   private ProfileReader() {}
 
@@ -153,7 +157,7 @@ private static final String EXTENDS = "extends";
     long warmUpBytes =
         observation.one("warmUpBytes", Rule.between("1MiB", "1TiB"), given.warmUpBytes());
     WarmUp ratisWarmUp = observation.one("ratisWarmUp", WARM_UP, given.warmUp());
- return new Limits(given.timeNs(), given.bytes(), given.warmUp(), warmUpBytes, ratisWarmUp);
+    return new Limits(given.timeNs(), given.bytes(), given.warmUp(), warmUpBytes, ratisWarmUp);
   }
 
   /**

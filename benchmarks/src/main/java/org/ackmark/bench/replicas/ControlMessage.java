@@ -1,9 +1,9 @@
 package org.ackmark.bench.replicas;
 
-import org.ackmark.bench.machine.CompilerTime;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import java.nio.ByteBuffer;
+import org.ackmark.bench.machine.CompilerTime;
 import org.ackmark.quorum.net.Message;
 import org.ackmark.wal.WalCounters;
 

@@ -1,6 +1,5 @@
 package org.ackmark.bench.replicas;
 
-import org.ackmark.bench.machine.CompilerTime;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
@@ -12,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.ackmark.bench.machine.CompilerTime;
 import org.ackmark.bench.process.Folders;
 import org.ackmark.quorum.net.Codec;
 import org.ackmark.quorum.net.Message;
@@ -103,7 +103,7 @@ final class NodeSession implements Service, AutoCloseable {
         case ControlMessage.Describe _ -> description.get();
         case ControlMessage.Open open -> open(open.part());
         case ControlMessage.Count _ -> new ControlMessage.Counted(counters());
- case ControlMessage.TimeCompiler _ -> new ControlMessage.Compiled(CompilerTime.ofThisJvm());
+        case ControlMessage.TimeCompiler _ -> new ControlMessage.Compiled(CompilerTime.ofThisJvm());
         case ControlMessage.Probe asked ->
             new ControlMessage.Probed(
                 asked.synced() ? probe(asked.payload().remaining()).syncNs() : 0);

@@ -1,6 +1,5 @@
 package org.ackmark.bench.replicas;
 
-import org.ackmark.bench.machine.CompilerTime;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.net.InetSocketAddress;
@@ -17,6 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.ackmark.bench.machine.CompilerTime;
 import org.ackmark.quorum.log.Workers;
 import org.ackmark.quorum.net.Network;
 import org.ackmark.quorum.net.NodeId;
@@ -116,7 +116,8 @@ final class RemoteNodes implements Nodes {
   CompilerTime compilerTime() throws IOException, InterruptedException {
     CompilerTime sum = CompilerTime.NONE;
     for (NodeId node : opened) {
-      if (ask(node, new ControlMessage.TimeCompiler()) instanceof ControlMessage.Compiled compiled) {
+      if (ask(node, new ControlMessage.TimeCompiler())
+          instanceof ControlMessage.Compiled compiled) {
         sum = sum.plus(compiled.time());
       }
     }

@@ -1,7 +1,8 @@
 package org.ackmark.bench.run;
 
-import org.ackmark.bench.measure.Worker;
 import java.util.List;
+import org.ackmark.bench.measure.Worker;
+
 /**
  * The JVM in which JMH runs for an observation.
  *

@@ -1,8 +1,5 @@
 package org.ackmark.bench.run;
 
-import org.ackmark.bench.measure.WarmWorkers;
-import org.ackmark.bench.measure.TrialRules;
-import org.ackmark.bench.measure.Worker;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +10,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.zip.ZipFile;
 import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.measure.TrialRules;
+import org.ackmark.bench.measure.WarmWorkers;
+import org.ackmark.bench.measure.Worker;
 import org.ackmark.bench.process.BuildStep;
 import org.ackmark.bench.process.Checkout;
 import org.ackmark.bench.process.ClassPath;
@@ -35,7 +35,7 @@ final class ArmHosts implements AutoCloseable {
   }
 
   /** Finds or compiles the builds. Their JVMs start with the first request. */
-  static ArmHosts of(List<RunArm> arms, JvmReuse reuse,  RunConsole console)
+  static ArmHosts of(List<RunArm> arms, JvmReuse reuse, RunConsole console)
       throws IOException, InterruptedException {
     ArmHosts all = new ArmHosts(reuse);
     Map<String, ArmBuild> builds = new HashMap<>(); // by jar or reference; null for this one
@@ -46,8 +46,10 @@ final class ArmHosts implements AutoCloseable {
       }
       ArmBuild build = builds.get(against);
       List<String> jvmArguments = arm.handicap().stream().map(Handicap::jvmArgument).toList();
-      all.hosts.put(arm.name(), new ArmHost(new Worker(build.classPath(), HostMain.class), jvmArguments, true));
- all.compatible |= !build.hasEngine();
+      all.hosts.put(
+          arm.name(),
+          new ArmHost(new Worker(build.classPath(), HostMain.class), jvmArguments, true));
+      all.compatible |= !build.hasEngine();
       String handicap = arm.handicap().map(Handicap::text).orElse(null);
       all.arms.add(new Arm(arm.name(), arm.role(), build.title(), handicap));
     }
@@ -84,7 +86,9 @@ final class ArmHosts implements AutoCloseable {
   }
 
   ArmHost of(PlannedObservation subject) throws IOException {
-    return reuse.includes(subject.point()) ? new ArmHost(reused.of(subject.log()), List.of(), false) : hosts.get(subject.arm());
+    return reuse.includes(subject.point())
+        ? new ArmHost(reused.of(subject.log()), List.of(), false)
+        : hosts.get(subject.arm());
   }
 
   void endBlock() throws IOException {
@@ -119,7 +123,8 @@ final class ArmHosts implements AutoCloseable {
       String title = git == null ? Checkout.version() : git.commit();
       return new ArmBuild(
           git != null && git.dirty() ? title + " with changes" : title,
-          System.getProperty("java.class.path"), true);
+          System.getProperty("java.class.path"),
+          true);
     }
 
     /**
@@ -175,7 +180,9 @@ final class ArmHosts implements AutoCloseable {
         throw new UsageException(jar + ": no such jar");
       }
       return new ArmBuild(
-          jar.getFileName().toString(), ClassPath.with(jar.toAbsolutePath().toString()), hasEngine(jar));
+          jar.getFileName().toString(),
+          ClassPath.with(jar.toAbsolutePath().toString()),
+          hasEngine(jar));
     }
 
     private static boolean hasEngine(Path jar) {

@@ -1,13 +1,13 @@
 package org.ackmark.bench.run;
 
-import java.util.Set;
-import java.util.HashSet;
-import org.ackmark.bench.measure.WarmWorkers;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.ToDoubleFunction;
+import org.ackmark.bench.measure.WarmWorkers;
 import org.ackmark.bench.profile.Limits;
 import org.ackmark.bench.profile.Parameter;
 import org.ackmark.bench.profile.Point;
@@ -27,7 +27,9 @@ record Estimate(Schedule schedule, long timeNs, long maxBytes) {
     for (List<Point> block : schedule.blocks()) {
       for (Point point : block) {
         boolean fresh = !reuse.includes(point) || running.add(WarmWorkers.key(point.log()));
-        timeNs += cost.timeNs(point, limits, fresh) + reuse.warmUp(point, limits, fresh).expectedNs(point.log(), fresh);
+        timeNs +=
+            cost.timeNs(point, limits, fresh)
+                + reuse.warmUp(point, limits, fresh).expectedNs(point.log(), fresh);
       }
       if (!reuse.acrossBlocks()) {
         running.clear();
@@ -106,7 +108,7 @@ record Estimate(Schedule schedule, long timeNs, long maxBytes) {
     private static final double PREPARED_BYTES_PER_NS = 1;
 
     /** Opening and closing a log in a JVM that runs already. */
- private static final long REOPEN_NS = 800_000_000L;
+    private static final long REOPEN_NS = 800_000_000L;
 
     private static final double NS_PER_SECOND = 1e9;
 
@@ -114,17 +116,16 @@ record Estimate(Schedule schedule, long timeNs, long maxBytes) {
       return new CostModel(jvmStartNs, settleNs, fillBytesPerSecond, probeNs, bytes);
     }
 
-
-
     /** Returns the time of an observation without its warm-up. */
- double timeNs(Point point, Limits limits, boolean freshJvm) {
+    double timeNs(Point point, Limits limits, boolean freshJvm) {
       double fillNs = filledBytes(point) / fillBytesPerSecond * NS_PER_SECOND;
       double prepareNs = preparedBytes(point, limits) / PREPARED_BYTES_PER_NS;
       return (freshJvm ? jvmStartNs + fillNs : REOPEN_NS) + prepareNs + limits.timeNs() + settleNs;
     }
 
     double maxBytes(Point point, Limits limits) {
-      double seconds = (limits.warmUpOf(point).expectedNs(point.log(), true) + limits.timeNs()) / NS_PER_SECOND;
+      double seconds =
+          (limits.warmUpOf(point).expectedNs(point.log(), true) + limits.timeNs()) / NS_PER_SECOND;
       double fresh = point.log().recycles() ? 0 : segmentBytes(point);
       double ofEach =
           fresh + preparedBytes(point, limits) + storedBytes(point) + deviceBytes(point, limits);
@@ -180,7 +181,8 @@ record Estimate(Schedule schedule, long timeNs, long maxBytes) {
       LogFiles files = new LogFiles(point.log());
       return point.benchmark().writesLog()
           ? files.deviceFactor() * limits.bytes()
-              + files.warmUpDeviceBytes(limits.warmUpBytes(), limits.bytes(), point.recordBytes(), point.writers())
+              + files.warmUpDeviceBytes(
+                  limits.warmUpBytes(), limits.bytes(), point.recordBytes(), point.writers())
           : 0;
     }
 

@@ -1,10 +1,10 @@
 package org.ackmark.bench.run;
 
-import org.ackmark.results.Quantities;
-import org.ackmark.bench.measure.Warmth;
-import java.util.Optional;
 import java.util.Map;
+import java.util.Optional;
 import org.ackmark.bench.jmh.ForkMetric;
+import org.ackmark.bench.measure.Warmth;
+import org.ackmark.results.Quantities;
 
 /**
  * The result of one forked JVM.
@@ -16,9 +16,9 @@ import org.ackmark.bench.jmh.ForkMetric;
  */
 record ForkResult(Map<ForkMetric, Double> metrics, double score, String failure, String remark) {
   /** A shorter window sees a burst, not the device. */
- private static final long MIN_WINDOW_NS = 200_000_000;
+  private static final long MIN_WINDOW_NS = 200_000_000;
 
-static ForkResult failed(String why) {
+  static ForkResult failed(String why) {
     return new ForkResult(Map.of(), 0, why, null);
   }
 
@@ -30,15 +30,23 @@ static ForkResult failed(String why) {
   /** Returns a copy that is disturbed if the limit on bytes left little of the planned window. */
   ForkResult markedIfShort(long plannedNs) {
     long activeNs = count(ForkMetric.ACTIVE_NS);
-    return count(ForkMetric.ENDED_AT_BYTES) == 1 && activeNs < Math.min(MIN_WINDOW_NS, plannedNs / 2)
-        ? disturbedBy("the window ended after only %s; raise observation.bytes".formatted(Quantities.time(activeNs)))
+    return count(ForkMetric.ENDED_AT_BYTES) == 1
+            && activeNs < Math.min(MIN_WINDOW_NS, plannedNs / 2)
+        ? disturbedBy(
+            "the window ended after only %s; raise observation.bytes"
+                .formatted(Quantities.time(activeNs)))
         : this;
   }
 
   /** Returns the evidence about the JIT compiler; empty for a single shot, or an older build. */
   Optional<Warmth> warmth() {
     return metrics.containsKey(ForkMetric.WARM_UP_NS)
-        ? Optional.of(new Warmth(metrics.get(ForkMetric.COMPILER_CORES), count(ForkMetric.WARM_UP_NS), count(ForkMetric.WARM_UP_COMMITS), count(ForkMetric.WARM_UP_CUT_SHORT) == 1))
+        ? Optional.of(
+            new Warmth(
+                metrics.get(ForkMetric.COMPILER_CORES),
+                count(ForkMetric.WARM_UP_NS),
+                count(ForkMetric.WARM_UP_COMMITS),
+                count(ForkMetric.WARM_UP_CUT_SHORT) == 1))
         : Optional.empty();
   }
 

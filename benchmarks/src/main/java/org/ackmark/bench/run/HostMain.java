@@ -1,14 +1,15 @@
 package org.ackmark.bench.run;
 
-import org.ackmark.bench.replicas.KeptNodes;
-import org.ackmark.bench.measure.WorkerLoop;
-import java.util.List;
 import java.io.IOException;
-import org.openjdk.jmh.runner.RunnerException;
+import java.util.List;
+import org.ackmark.bench.measure.WorkerLoop;
+import org.ackmark.bench.replicas.KeptNodes;
 import org.openjdk.jmh.runner.Runner;
+import org.openjdk.jmh.runner.RunnerException;
 import org.openjdk.jmh.runner.options.CommandLineOptionException;
 import org.openjdk.jmh.runner.options.CommandLineOptions;
 import org.openjdk.jmh.runner.options.OptionsBuilder;
+
 /**
  * The main class of a worker that runs JMH, once for each request. JMH's forks inherit its class
  * path and flags, so each measured build needs its own. Other builds start it by its name.
@@ -30,7 +31,12 @@ final class HostMain {
       request.jvmArguments.forEach(HostMain::setProperty);
       System.setProperty(KeptNodes.PROPERTY, "true");
     }
-    new Runner(new OptionsBuilder().parent(options).jvmArgsAppend(request.jvmArguments.toArray(String[]::new)).build()).run();
+    new Runner(
+            new OptionsBuilder()
+                .parent(options)
+                .jvmArgsAppend(request.jvmArguments.toArray(String[]::new))
+                .build())
+        .run();
     return null; // JMH has written the result to a file
   }
 

@@ -1,8 +1,5 @@
 package org.ackmark.bench.run;
 
-import org.ackmark.bench.measure.TrialRules;
-import org.ackmark.bench.measure.Watchdog;
-import org.ackmark.bench.measure.Assignment;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
@@ -20,8 +17,10 @@ import org.ackmark.bench.jmh.MeterProfiler;
 import org.ackmark.bench.jmh.RecoveryBenchmark;
 import org.ackmark.bench.jmh.SnapshotBenchmark;
 import org.ackmark.bench.jmh.StoreBenchmark;
+import org.ackmark.bench.measure.Assignment;
+import org.ackmark.bench.measure.TrialRules;
+import org.ackmark.bench.measure.Watchdog;
 import org.ackmark.bench.process.JvmAssignment;
-import org.ackmark.bench.profile.Limits;
 import org.ackmark.bench.profile.Parameter;
 import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.subject.Logs;
@@ -29,7 +28,8 @@ import org.ackmark.results.ThreadKind;
 import org.ackmark.results.jmh.JmhResults;
 
 /**
- * One run of JMH with one warm-up and one measured iteration, in a fork or in a reused JVM. Writes its result and its output to two files. Blocks until it has ended.
+ * One run of JMH with one warm-up and one measured iteration, in a fork or in a reused JVM. Writes
+ * its result and its output to two files. Blocks until it has ended.
  *
  * @param likelyBytes bytes of records for which a foreign log should prepare
  */
@@ -48,15 +48,23 @@ record JmhFork(ArmHost host, Path resultFile, Path outputFile, long likelyBytes)
    */
   record Iterations(long warmUpNs, long measuredNs, int arms) {}
 
-  ForkResult run(Point point, Assignment assignment, TrialRules rules, Iterations iterations) throws IOException, InterruptedException {
+  ForkResult run(Point point, Assignment assignment, TrialRules rules, Iterations iterations)
+      throws IOException, InterruptedException {
     List<String> arguments = new ArrayList<>(host.jvmArguments());
     arguments.add(JvmAssignment.argument(assignment));
     arguments.add(JvmAssignment.argument(TrialRules.PROPERTY, rules));
     arguments.add("-D" + Logs.LIKELY_BYTES + "=" + likelyBytes);
-    long beforeNs = likelyBytes * FILL_NS_PER_BYTE + rules.warmUp().maxNs(point.log(), true) + iterations.warmUpNs;
-    HostMain.Request request = new HostMain.Request(words(point, assignment, iterations), arguments);
-    String failure = host.worker().call(request, iterations.arms * beforeNs + iterations.measuredNs).failure();
-    return failure == null ? result(assignment.remark()) : ForkResult.failed(Watchdog.verdict(assignment.log()).orElse(failure));
+    long beforeNs =
+        likelyBytes * FILL_NS_PER_BYTE
+            + rules.warmUp().maxNs(point.log(), true)
+            + iterations.warmUpNs;
+    HostMain.Request request =
+        new HostMain.Request(words(point, assignment, iterations), arguments);
+    String failure =
+        host.worker().call(request, iterations.arms * beforeNs + iterations.measuredNs).failure();
+    return failure == null
+        ? result(assignment.remark())
+        : ForkResult.failed(Watchdog.verdict(assignment.log()).orElse(failure));
   }
 
   private List<String> words(Point point, Assignment assignment, Iterations iterations) {
@@ -80,7 +88,7 @@ record JmhFork(ArmHost host, Path resultFile, Path outputFile, long likelyBytes)
   /** Formats a time in microseconds or milliseconds, because JMH reads numbers of 32 bits. */
   private static String time(long ns) {
     long us = Math.max(1, ns / 1_000);
- return us <= Integer.MAX_VALUE ? us + "us" : us / 1_000 + "ms";
+    return us <= Integer.MAX_VALUE ? us + "us" : us / 1_000 + "ms";
   }
 
   private ForkResult result(String remark) throws IOException {

@@ -1,12 +1,12 @@
 package org.ackmark.bench.run;
 
-import org.ackmark.bench.profile.Profile;
-import org.ackmark.bench.profile.Limits;
 import java.util.List;
-import org.ackmark.bench.replicas.Replication;
 import org.ackmark.bench.measure.WarmUp;
+import org.ackmark.bench.profile.Limits;
 import org.ackmark.bench.profile.Point;
-import org.ackmark.bench.profile.Benchmark;
+import org.ackmark.bench.profile.Profile;
+import org.ackmark.bench.replicas.Replication;
+
 /**
  * Decides which observations of a run share a JVM. Compiling a log takes several times as long as
  * measuring it. Each observation still opens a new log, and warms up until the compiler rests.
@@ -23,7 +23,8 @@ record JvmReuse(boolean singleLogs, long replicatedWarmUpNs, boolean acrossBlock
   static JvmReuse of(Profile profile, List<RunArm> arms) {
     List<Point> points = profile.points();
     boolean replicated =
-        arms.isEmpty() && profile.keptWarmUpNs() > 0
+        arms.isEmpty()
+            && profile.keptWarmUpNs() > 0
             && points.stream().allMatch(JvmReuse::leavesNodes)
             && points.stream().map(JvmReuse::place).distinct().count() == 1;
     return new JvmReuse(
@@ -34,7 +35,8 @@ record JvmReuse(boolean singleLogs, long replicatedWarmUpNs, boolean acrossBlock
 
   /** Returns whether a point runs in a reused JVM. A recovery or a snapshot needs a cold one. */
   boolean includes(Point point) {
-    return !point.benchmark().needsFiles() && (point.log().replication().isPresent() ? replicatedWarmUpNs > 0 : singleLogs);
+    return !point.benchmark().needsFiles()
+        && (point.log().replication().isPresent() ? replicatedWarmUpNs > 0 : singleLogs);
   }
 
   /** Returns the warm-up of a point; {@code fresh} says whether it is the first in its JVM. */

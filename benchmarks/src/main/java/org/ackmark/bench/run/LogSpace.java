@@ -1,16 +1,17 @@
 package org.ackmark.bench.run;
 
-import org.ackmark.wal.Level;
+import java.util.stream.Stream;
+import org.ackmark.bench.profile.Benchmark;
 import org.ackmark.bench.profile.Limits;
 import org.ackmark.bench.profile.Parameter;
-import org.ackmark.wal.Preallocation;
+import org.ackmark.bench.profile.Point;
+import org.ackmark.bench.session.Floors;
+import org.ackmark.bench.subject.LogFiles;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.latency.Quantile;
-import java.util.stream.Stream;
-import org.ackmark.bench.subject.LogFiles;
-import org.ackmark.bench.session.Floors;
-import org.ackmark.bench.profile.Point;
-import org.ackmark.bench.profile.Benchmark;
+import org.ackmark.wal.Level;
+import org.ackmark.wal.Preallocation;
+
 /**
  * How many bytes the log of a point stores at once. For a log that is cleaned, this depends neither
  * on its speed nor on the length of warm-up and window.
@@ -32,7 +33,8 @@ record LogSpace(Point point, Limits limits, boolean compatible) {
    * the device's discards would be charged to its commits.
    */
   static boolean isCleaned(Point point) {
-    return point.log().recycles() && (point.benchmark() == Benchmark.COMMIT || point.benchmark() == Benchmark.APPEND);
+    return point.log().recycles()
+        && (point.benchmark() == Benchmark.COMMIT || point.benchmark() == Benchmark.APPEND);
   }
 
   /** Returns the disk space that an observation needs for its log, and for other files. */
@@ -51,7 +53,10 @@ record LogSpace(Point point, Limits limits, boolean compatible) {
     boolean cleaned = isCleaned(point) && !(compatible && point.log().syncsOnlyOnRequest());
     long inFlight = point.writers() * point.recordBytes();
     return switch (point.benchmark()) {
-      case COMMIT, APPEND -> cleaned ? Math.clamp(2 * inFlight, new LogFiles(point.log()).cleanedBytes(loaded), loaded) : loaded;
+      case COMMIT, APPEND ->
+          cleaned
+              ? Math.clamp(2 * inFlight, new LogFiles(point.log()).cleanedBytes(loaded), loaded)
+              : loaded;
       case STORE_PUT, STORE_MIX -> loaded + stored;
       case STORE_GET, SNAPSHOT -> stored;
       case RECOVERY -> {
@@ -68,7 +73,9 @@ record LogSpace(Point point, Limits limits, boolean compatible) {
   long likelyBytes(Floors floors) {
     LogSpec log = point.log();
     Long syncNs = floors.referenceP50Ns();
-    boolean prepares = log.provider().isPresent() || log.options().filter(it -> it.preallocation() == Preallocation.PREPARED).isPresent();
+    boolean prepares =
+        log.provider().isPresent()
+            || log.options().filter(it -> it.preallocation() == Preallocation.PREPARED).isPresent();
     boolean waits = point.benchmark() == Benchmark.COMMIT && log.level() == Level.SYNCED;
     if (!prepares || !waits || syncNs == null) {
       return maxBytes();
@@ -76,6 +83,8 @@ record LogSpace(Point point, Limits limits, boolean compatible) {
     long loadNs = limits.warmUp().expectedNs(log, true) + limits.timeNs();
     double syncs = SYNC_RATE_MARGIN * loadNs / Math.max(1, syncNs) + Quantile.P99.minCount();
     // A direct write takes whole blocks, however few records it holds.
-    return Math.min(maxBytes(), (long) (syncs * (point.writers() * (double) point.recordBytes() + BLOCK_BYTES)));
+    return Math.min(
+        maxBytes(),
+        (long) (syncs * (point.writers() * (double) point.recordBytes() + BLOCK_BYTES)));
   }
 }

@@ -1,12 +1,12 @@
 package org.ackmark.bench.run;
 
-import org.ackmark.bench.measure.Warmth;
-import java.util.Optional;
 import java.time.Instant;
 import java.util.EnumSet;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
 import org.ackmark.bench.jmh.ForkMetric;
+import org.ackmark.bench.measure.Warmth;
 import org.ackmark.bench.profile.Benchmark;
 import org.ackmark.bench.profile.Parameter;
 import org.ackmark.bench.session.BlockRecord;
@@ -106,13 +106,15 @@ record ObservationAttempt(
     Optional<Warmth> warmth = result.warmth();
     warmth.ifPresent(it -> it.addTo(builder));
     warmth.flatMap(it -> it.limit(cost)).ifPresent(builder::limit);
-    Optional<String> doubt = Optional.ofNullable(result.remark()).or(() -> warmth.flatMap(it -> it.doubt(cost)));
-    if (doubt.isPresent()) {
-      return builder.disturbed(doubt.get());
+    if (result.remark() != null) {
+      return builder.disturbed(result.remark());
     }
     Disturbance disturbance = Disturbance.between(beforeNs, afterNs, subject.limitPercent());
     boolean disturbed = subject.arm() != null && disturbance.exceedsLimit();
-    return disturbed ? builder.disturbed(disturbance.reason()) : builder.ok();
+    if (disturbed) {
+      return builder.disturbed(disturbance.reason());
+    }
+    return warmth.flatMap(it -> it.doubt(cost)).map(builder::disturbed).orElseGet(builder::ok);
   }
 
   private void addMetrics(ObservationBuilder builder, Floors before, Floors after) {

@@ -1,13 +1,5 @@
 package org.ackmark.bench.run;
 
-import org.ackmark.wal.Level;
-import org.ackmark.wal.Variant;
-import org.ackmark.bench.measure.TrialRules;
-import org.ackmark.bench.measure.Trial;
-import org.ackmark.bench.profile.Profile;
-import org.ackmark.bench.measure.WarmUp;
-import org.ackmark.results.latency.Quantile;
-import org.ackmark.bench.measure.Assignment;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,29 +11,32 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.stream.Stream;
 import org.ackmark.bench.jmh.ForkMetric;
 import org.ackmark.bench.jmh.TurnTable;
 import org.ackmark.bench.machine.probe.DirectTrial;
 import org.ackmark.bench.machine.probe.Floor;
-import org.ackmark.bench.profile.Benchmark;
+import org.ackmark.bench.measure.Assignment;
+import org.ackmark.bench.measure.Trial;
+import org.ackmark.bench.measure.TrialRules;
+import org.ackmark.bench.measure.WarmUp;
 import org.ackmark.bench.profile.Limits;
 import org.ackmark.bench.profile.Parameter;
 import org.ackmark.bench.profile.Point;
+import org.ackmark.bench.profile.Profile;
 import org.ackmark.bench.replicas.Hosts;
 import org.ackmark.bench.session.Floors;
 import org.ackmark.bench.session.Recording;
-import org.ackmark.bench.subject.LogFiles;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.bench.subject.MeasuredLog;
 import org.ackmark.results.Conditions;
-import org.ackmark.results.Guarantee;
 import org.ackmark.results.Latency;
 import org.ackmark.results.latency.HistogramFiles;
 import org.ackmark.results.latency.LatencyHistogram;
 import org.ackmark.results.latency.LatencyInterval;
+import org.ackmark.results.latency.Quantile;
 import org.ackmark.results.latency.Timing;
-import org.ackmark.wal.Preallocation;
+import org.ackmark.wal.Level;
+import org.ackmark.wal.Variant;
 import org.ackmark.wal.io.FileMethod;
 import org.ackmark.wal.io.PosixDisk;
 
@@ -57,14 +52,13 @@ record ObservationRunner(
     Hosts replicaHosts,
     Recording recording,
     JmhParts parts,
-    Profile profile, DiskPulse pulse) {
+    Profile profile,
+    DiskPulse pulse) {
   private static final String CACHED =
       "the file system took O_DIRECT and went through the page cache: these are buffered writes";
 
-/** A commit may take this much longer than the probed sync. */
- private static final double SYNC_TIME_MARGIN = 1.3;
-
-  
+  /** A commit may take this much longer than the probed sync. */
+  private static final double SYNC_TIME_MARGIN = 1.3;
 
   /**
    * Makes the observations of one point: one, or one for each arm. A failure inside a JVM becomes
@@ -85,8 +79,6 @@ record ObservationRunner(
     return first.inTurns() ? inTurns(arms, floors) : oneByOne(arms, floors);
   }
 
-
-
   private List<ObservationAttempt> oneByOne(List<PlannedObservation> arms, Floors floors)
       throws IOException, InterruptedException {
     List<ObservationAttempt> attempts = new ArrayList<>();
@@ -105,7 +97,7 @@ record ObservationRunner(
   private List<ObservationAttempt> inTurns(List<PlannedObservation> arms, Floors floors)
       throws IOException, InterruptedException {
     long windowNs = windowInTurnsNs(arms.getFirst().point(), floors);
- long iterationNs = TurnTable.iterationNs(arms.size(), windowNs);
+    long iterationNs = TurnTable.iterationNs(arms.size(), windowNs);
     List<Preparation> ready = new ArrayList<>();
     for (PlannedObservation arm : arms) {
       ready.add(prepare(arm, floors));
@@ -134,7 +126,12 @@ record ObservationRunner(
     if (!profile.showsResults() || syncNs == null || point.log().level() != Level.SYNCED) {
       return timeNs;
     }
-    boolean groups = point.log().options().filter(it -> it.variant().policy() != Variant.Policy.PER_COMMIT).isPresent();
+    boolean groups =
+        point
+            .log()
+            .options()
+            .filter(it -> it.variant().policy() != Variant.Policy.PER_COMMIT)
+            .isPresent();
     // Writers may split into two groups that sync in turn.
     double commitsPerSync = groups ? Math.max(1, point.writers() / 2.0) : 1;
     double neededNs = SYNC_TIME_MARGIN * Quantile.P99.minCount() * syncNs / commitsPerSync;
@@ -162,29 +159,31 @@ record ObservationRunner(
   private Preparation prepare(PlannedObservation subject, Floors floors) throws IOException {
     Instant startedAt = Instant.now();
     Path folder = recording.folder(subject.folderName());
-    long logBytes = new LogSpace(subject.point(), profile.limits(), arms.compatible()).likelyBytes(floors);
+    long logBytes =
+        new LogSpace(subject.point(), profile.limits(), arms.compatible()).likelyBytes(floors);
     return new Preparation(folder, subject.files().prepare(folder, logBytes), logBytes, startedAt);
   }
-
-
-
-
-
-
 
   /**
    * Runs the JVM of an observation, and blocks until it has ended. Without a turn table, the arms
    * take no turns.
    */
   private ObservationAttempt measure(
-      PlannedObservation subject, Preparation files, Path table, long iterationNs, int takers) throws IOException, InterruptedException {
+      PlannedObservation subject, Preparation files, Path table, long iterationNs, int takers)
+      throws IOException, InterruptedException {
     Path resultFile = parts.file(subject.fileName() + ".part");
     Path outputFile = parts.file(subject.fileName() + ".txt");
     ArmHost host = arms.of(subject);
     WarmUp warmUp = arms.reuse().warmUp(subject.point(), profile.limits(), host.isFresh());
-    long warmUpNs = arms.compatible() ? warmUp.expectedNs(subject.log(), true) : warmUp.lastIterationNs();
-    ForkResult result = new JmhFork(host, resultFile, outputFile, files.logBytes)
-        .run(subject.point(), assignment(subject, files, table), rules(subject, warmUp), new JmhFork.Iterations(warmUpNs, iterationNs, takers));
+    long warmUpNs =
+        arms.compatible() ? warmUp.expectedNs(subject.log(), true) : warmUp.lastIterationNs();
+    ForkResult result =
+        new JmhFork(host, resultFile, outputFile, files.logBytes)
+            .run(
+                subject.point(),
+                assignment(subject, files, table),
+                rules(subject, warmUp),
+                new JmhFork.Iterations(warmUpNs, iterationNs, takers));
     if (profile.showsResults()) {
       result = result.markedIfShort(profile.limits().timeNs());
     }
@@ -194,7 +193,8 @@ record ObservationRunner(
     }
     Latency latency = Latency.none();
     if (result.failure() == null) {
-      ScoreCorrection.apply(resultFile, result, table != null || subject.log().syncsOnlyOnRequest());
+      ScoreCorrection.apply(
+          resultFile, result, table != null || subject.log().syncsOnlyOnRequest());
       parts.done(resultFile, subject.fileName());
       latency = latency(subject);
     }
@@ -224,9 +224,8 @@ record ObservationRunner(
         : Latency.none();
   }
 
-  private Assignment assignment(
-      PlannedObservation subject, Preparation files, Path table) {
- Limits limits = profile.limits();
+  private Assignment assignment(PlannedObservation subject, Preparation files, Path table) {
+    Limits limits = profile.limits();
     Point point = subject.point();
     return new Assignment(
         point.log().name(),

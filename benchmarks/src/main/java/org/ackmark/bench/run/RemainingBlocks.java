@@ -6,7 +6,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.ackmark.results.Observation;
-import org.ackmark.results.Status;
 import org.ackmark.results.answer.Finalists;
 
 /**
@@ -61,8 +60,7 @@ record RemainingBlocks(List<Observation> past, List<List<PlannedObservation>> bl
     }
     return new RemainingBlocks(
         observed.stream()
-            .map(o ->
-                stopped.contains(o.block()) && o.status() == Status.OK ? o.disturbed(STOPPED) : o)
+            .map(o -> stopped.contains(o.block()) && o.comparable() ? o.disturbed(STOPPED) : o)
             .toList(),
         blocks);
   }

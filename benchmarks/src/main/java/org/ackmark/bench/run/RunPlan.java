@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -37,7 +36,7 @@ record RunPlan(SessionOptions session, Profile profile, Schedule schedule, List<
   private static final long POWER_CUT_CONTROL_NS = 2_000_000_000L;
 
   /** The simulations in flight at the end of a variant's time are completed. */
-  private static final long POWER_CUT_OVERRUN_NS = 500_000_000L;
+  private static final long POWER_CUT_OVERRUN_NS = 1_500_000_000L;
 
   /** Warming up, preparing files, probing and settling. */
   private static final long BESIDE_OPEN_LOAD_NS = 6_000_000_000L;
@@ -124,7 +123,7 @@ record RunPlan(SessionOptions session, Profile profile, Schedule schedule, List<
   }
 
   JvmReuse reuse() {
- return JvmReuse.of(profile, arms);
+    return JvmReuse.of(profile, arms);
   }
 
   /** Returns a sentence for each part of the profile that is left out. */
@@ -174,7 +173,7 @@ record RunPlan(SessionOptions session, Profile profile, Schedule schedule, List<
     int foreign = foreign().size();
     int finalists = profile.finalists() > 0 ? profile.finalists() : foreign;
     int logs = profile.labels().size() - foreign + Math.min(finalists, foreign);
-    long eachNs = profile.limits().warmUp().ns() +  profile.limits().timeNs() + BESIDE_OPEN_LOAD_NS;
+    long eachNs = profile.limits().warmUp().ns() + profile.limits().timeNs() + BESIDE_OPEN_LOAD_NS;
     boolean loads = profile.openLoadPercent() > 0 && foreign > 0;
     long cutsNs = powerCutsNs() + ReplicaPowerCuts.of(this).timeNs();
     return cutsNs + (loads ? eachNs * logs * profile.blocks() : 0);
@@ -213,8 +212,7 @@ record RunPlan(SessionOptions session, Profile profile, Schedule schedule, List<
 
   long neededBytes() {
     return LogFiles.totalBytes(
-        schedule.observations().stream()
-            .flatMap(each -> LogSpace.needs(each, profile.limits())),
+        schedule.observations().stream().flatMap(each -> LogSpace.needs(each, profile.limits())),
         new BlockProbe(session.directory(), floors()).occupiedBytes());
   }
 

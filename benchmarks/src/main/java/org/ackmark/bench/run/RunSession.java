@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -29,13 +28,13 @@ import org.ackmark.results.ProbePoint;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.answer.Finalists;
 
-/**
- * Measures the points of a profile, block by block. For one thread, once.
- */
+/** Measures the points of a profile, block by block. For one thread, once. */
 final class RunSession implements Experiment {
   private static final int METHOD_VERSION = 5;
 
-  /** The version if replicas keep their JVMs. The next change of method takes the number after both. */
+  /**
+   * The version if replicas keep their JVMs. The next change of method takes the number after both.
+   */
   private static final int KEPT_METHOD_VERSION = 6;
 
   private final RunPlan plan;
@@ -83,7 +82,9 @@ final class RunSession implements Experiment {
   public List<Arm> arms(RunConsole console) throws IOException, InterruptedException {
     hosts = ArmHosts.of(plan.arms(), plan.reuse(), console);
     if (hosts.compatible()) {
-      console.notes().println("an older build takes part: all get its fixed warm-up and its repeated record");
+      console
+          .notes()
+          .println("an older build takes part: all get its fixed warm-up and its repeated record");
     }
     return hosts.arms();
   }
@@ -109,12 +110,7 @@ final class RunSession implements Experiment {
         ObservationRunner.DiskPulse pulse = new ObservationRunner.DiskPulse(recording)) {
       ObservationRunner runner =
           new ObservationRunner(
-              hosts,
-              plan.session().hosts().orElse(null),
-              recording,
-              parts,
-              plan.profile(),
-              pulse);
+              hosts, plan.session().hosts().orElse(null), recording, parts, plan.profile(), pulse);
       int left = observationsLeft(agenda.blocks());
       Estimate estimate = plan.estimate();
       double leftNs =
@@ -183,7 +179,7 @@ final class RunSession implements Experiment {
         record.begin(recording.probe(probe, number));
       }
       for (List<PlannedObservation> arms : byPoint(block)) {
-        
+
         progress.begin(title(arms.getFirst(), last));
         List<ObservationAttempt> attempts = runner.run(arms, record.before());
         recording.throwIfStopped();
@@ -193,7 +189,7 @@ final class RunSession implements Experiment {
         }
       }
       hosts.endBlock();
-progress.pause("probing the device");
+      progress.pause("probing the device");
       Floors after = recording.probe(probe, number + 1);
       record.end(after);
       record.begin(after);

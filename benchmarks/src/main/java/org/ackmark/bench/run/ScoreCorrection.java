@@ -20,7 +20,10 @@ final class ScoreCorrection {
 
   private ScoreCorrection() {}
 
-  /** Corrects the one result in JMH's file if the writers rested, or also waited for turns or a last sync. */
+  /**
+   * Corrects the one result in JMH's file if the writers rested, or also waited for turns or a last
+   * sync.
+   */
   static void apply(Path file, ForkResult result, boolean alsoWaited) throws IOException {
     double operations = result.count(ForkMetric.COMMITS) + result.count(ForkMetric.OPERATIONS);
     double activeNs = result.count(ForkMetric.ACTIVE_NS);

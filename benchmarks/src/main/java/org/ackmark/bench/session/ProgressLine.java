@@ -53,8 +53,6 @@ public final class ProgressLine {
     console.overwrite(what);
   }
 
-
-
   public void note(String sentence) {
     clear();
     console.notes().println(sentence);

@@ -11,7 +11,6 @@ import org.ackmark.results.Conditions;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Quartiles;
-import org.ackmark.results.Status;
 
 /**
  * Learns from a run's short probes which conditions were usual during the run, and marks the
@@ -99,7 +98,7 @@ public final class UsualConditions {
 
   /** Returns the observation, marked if it ran as intended but under unusual conditions. */
   public Observation marked(Observation observation) {
-    String reason = observation.status() == Status.OK ? reason(observation) : null;
+    String reason = observation.comparable() ? reason(observation) : null;
     return reason == null ? observation : observation.disturbed(reason);
   }
 

@@ -1,6 +1,5 @@
 package org.ackmark.bench.subject;
 
-import org.ackmark.wal.io.FileMethod;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +15,7 @@ import org.ackmark.wal.Level;
 import org.ackmark.wal.Preallocation;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
+import org.ackmark.wal.io.FileMethod;
 
 /**
  * The files of a log in the measured directory: their folder, their size, their preparation, and
@@ -24,8 +24,6 @@ import org.ackmark.wal.WalOptions;
 public record LogFiles(LogSpec log) {
   /** A sync writes a page or two more than its records, and often some blocks of a journal. */
   private static final double SYNC_OVERHEAD_BYTES = 32 << 10;
-
-  
 
   /** More than a log uses whose low-water mark advances after every second segment. */
   private static final long CLEANED_BYTES = 192L << 20;
@@ -68,7 +66,8 @@ public record LogFiles(LogSpec log) {
     if (log.options().isEmpty() || (log.syncsOnlyOnRequest() && log.replication().isPresent())) {
       return writtenBytes;
     }
-    return Math.min(writtenBytes, Math.max(CLEANED_BYTES, CLEANED_SEGMENTS * options().segmentBytes()));
+    return Math.min(
+        writtenBytes, Math.max(CLEANED_BYTES, CLEANED_SEGMENTS * options().segmentBytes()));
   }
 
   /** Returns the disk space in bytes that is needed here if each log writes {@code logBytes}. */
@@ -98,22 +97,26 @@ public record LogFiles(LogSpec log) {
   }
 
   /**
-   * Returns how many bytes the device may write in the warm-up. The JIT compiler needs a number of commits,
-   * whatever they cost the device, so the warm-up gets room for what its syncs add, up to the bytes of the window.
+   * Returns how many bytes the device may write in the warm-up. The JIT compiler needs a number of
+   * commits, whatever they cost the device, so the warm-up gets room for what its syncs add, up to
+   * the bytes of the window.
    */
-  public double warmUpDeviceBytes(long warmUpBytes, long windowBytes, long recordBytes, int writers) {
+  public double warmUpDeviceBytes(
+      long warmUpBytes, long windowBytes, long recordBytes, int writers) {
     boolean syncsEach =
         log.options().filter(it -> it.variant().policy() == Variant.Policy.PER_COMMIT).isPresent();
     double overhead =
         log.level() == Level.SYNCED
             ? SYNC_OVERHEAD_BYTES / (recordBytes * (syncsEach ? 1 : writers))
             : 0;
-    return deviceFactor() * Math.min((1 + overhead) * warmUpBytes, (double) Math.max(warmUpBytes, windowBytes));
+    return deviceFactor()
+        * Math.min((1 + overhead) * warmUpBytes, (double) Math.max(warmUpBytes, windowBytes));
   }
 
   /**
    * Prepares a folder for a new log of up to {@code logBytes}. Deletes everything in it but
-   * segments that can be recycled, and adds the missing ones. Returns the log with room for its spare segments in its options.
+   * segments that can be recycled, and adds the missing ones. Returns the log with room for its
+   * spare segments in its options.
    */
   public LogSpec prepare(Path folder, long logBytes) throws IOException {
     Path own = folder.resolve("log");

@@ -15,9 +15,9 @@ public final class Logs {
   public static final String LIKELY_BYTES = "ackmark.likelyBytes";
 
   /** The system property with the most bytes that such a log will be given. */
- public static final String EXPECTED_BYTES = "ackmark.expectedBytes";
+  public static final String EXPECTED_BYTES = "ackmark.expectedBytes";
 
-private Logs() {}
+  private Logs() {}
 
   /** Returns the foreign logs whose classes this program can load, in all their settings. */
   public static List<LogProvider> foreign() {

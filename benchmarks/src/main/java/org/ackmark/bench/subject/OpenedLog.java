@@ -45,11 +45,15 @@ public record OpenedLog(Wal log, KeyValue store, Replicas replicas, Supplier<Wal
 
   private static OpenedLog onReplicas(MeasuredLog measured, Disks disks, boolean store)
       throws IOException, InterruptedException {
-    return on(new Replicas(measured.replication(), measured.options(), measured.folder(), disks, measured.hosts()), store);
+    return on(
+        new Replicas(
+            measured.replication(), measured.options(), measured.folder(), disks, measured.hosts()),
+        store);
   }
 
   /** Opens a log or a store on replicas, which are closed with it, or if this fails. */
-  public static OpenedLog on(Replicas replicas, boolean store) throws IOException, InterruptedException {
+  public static OpenedLog on(Replicas replicas, boolean store)
+      throws IOException, InterruptedException {
     try {
       return new OpenedLog(
           store ? null : replicas.log(),

@@ -94,8 +94,6 @@ final class SegmentStock {
     }
   }
 
-
-
   private Path spare(int index) {
     return directory.resolve(SegmentName.spare(FIRST_NUMBER + index));
   }

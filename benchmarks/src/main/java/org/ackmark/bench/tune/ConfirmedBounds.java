@@ -15,7 +15,9 @@ final class ConfirmedBounds {
 
   private ConfirmedBounds() {}
 
-  /** Returns the objective with higher limits, and with lower percentiles, as far as each is met. */
+  /**
+   * Returns the objective with higher limits, and with lower percentiles, as far as each is met.
+   */
   static List<Slo> of(VerifiedSetting setting) {
     if (setting.slo().isEmpty()) {
       return List.of();

@@ -94,6 +94,8 @@ final class HighestRate {
 
   /** Returns the lowest higher rate that was tried and not verified; empty if there is none. */
   OptionalLong unverifiedRate() {
-    return found.outcome() != Outcome.MET || unmet == 0 ? OptionalLong.empty() : OptionalLong.of(unmet);
+    return found.outcome() != Outcome.MET || unmet == 0
+        ? OptionalLong.empty()
+        : OptionalLong.of(unmet);
   }
 }

@@ -2,7 +2,6 @@ package org.ackmark.bench.tune;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.NoSuchElementException;
 import org.ackmark.bench.load.RateObserver;
 import org.ackmark.bench.load.RateTrial;
 import org.ackmark.bench.session.UsualConditions;
@@ -15,8 +14,8 @@ import org.ackmark.results.latency.LatencyInterval;
 import org.ackmark.results.latency.Timing;
 
 /**
- * Trials on this machine: each is an observation of the run, made between two
- * probes. For one thread.
+ * Trials on this machine: each is an observation of the run, made between two probes. For one
+ * thread.
  */
 final class LoadTrials implements SettingTrials {
   private final RateObserver observer;

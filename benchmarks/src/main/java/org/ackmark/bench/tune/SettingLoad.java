@@ -81,9 +81,12 @@ record SettingLoad(
         number, ratePerSecond, response, problem, wasDisturbed, interference, histogram);
   }
 
-  /** Returns the load as looser bounds judge it: they may allow a stall at the end of its window. */
+  /**
+   * Returns the load as looser bounds judge it: they may allow a stall at the end of its window.
+   */
   SettingLoad under(Slo looser) {
-    return !failed() && isAllowedStall((double) ns(Slo.Statistic.MAX), response, Optional.of(looser))
+    return !failed()
+            && isAllowedStall((double) ns(Slo.Statistic.MAX), response, Optional.of(looser))
         ? new SettingLoad(number, ratePerSecond, response, null, disturbed, interference, histogram)
         : this;
   }

@@ -4,7 +4,6 @@ import org.ackmark.bench.measure.WarmUp;
 import org.ackmark.bench.objective.ReplicaTerms;
 import org.ackmark.bench.objective.Requirement;
 import org.ackmark.bench.objective.Slo;
-import org.ackmark.bench.replicas.Placement;
 import org.ackmark.bench.tune.SettingTrials.Stage;
 import org.ackmark.results.latency.Quantile;
 
@@ -39,16 +38,14 @@ record TimeBudget(Requirement requirement, long budgetNs) {
   /** The margin for random arrivals in standard deviations; 1 load in 3 million exceeds it. */
   private static final int DEVIATIONS = 5;
 
-  
-
-  /** The planned time for preparing files, probing, settling, and a share of warming up a fresh JVM. */
- private static final long SETUP_NS = 3_000_000_000L;
+  /**
+   * The planned time for preparing files, probing, settling, and a share of warming up a fresh JVM.
+   */
+  private static final long SETUP_NS = 3_000_000_000L;
 
   private static final long MIN_WINDOW_NS = 1_000_000_000;
   private static final long MAX_WINDOW_NS = 5_000_000_000L;
   private static final int WINDOWS_PER_BUDGET = 100;
-
-
 
   /** Returns the time that is kept for {@link ZoneLoads}, after the verification. */
   long zonesNs() {
@@ -88,7 +85,7 @@ record TimeBudget(Requirement requirement, long budgetNs) {
 
   /** Returns the planned time of the verification with this many blocks, without a search. */
   long verificationNs(long blocks) {
-    return LOSSES_NS +  blocks * FINALISTS * (overheadNs() + blockWindowNs()) + zonesNs() + END_NS;
+    return LOSSES_NS + blocks * FINALISTS * (overheadNs() + blockWindowNs()) + zonesNs() + END_NS;
   }
 
   /** Returns the shortest time in which an answer is possible. */

@@ -1,14 +1,14 @@
 package org.ackmark.bench.tune;
 
-import java.util.Set;
-import java.util.HashSet;
-import org.ackmark.bench.measure.WarmWorkers;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import org.ackmark.bench.measure.WarmWorkers;
 import org.ackmark.results.Quartiles;
 
 /**
@@ -64,9 +64,9 @@ final class TimedTrials implements SettingTrials {
   @Override
   public void renewFiles() throws IOException {
     trials.renewFiles();
- if (renewsJvms()) {
- warmJvms.clear();
-}
+    if (renewsJvms()) {
+      warmJvms.clear();
+    }
   }
 
   @Override
@@ -128,7 +128,8 @@ final class TimedTrials implements SettingTrials {
   }
 
   long loadNs(Stage stage, long ratePerSecond) {
-    return (stage == Stage.VERIFICATION ? blockOverheadNs() : overheadNs()) + budget.windowNs(stage, ratePerSecond);
+    return (stage == Stage.VERIFICATION ? blockOverheadNs() : overheadNs())
+        + budget.windowNs(stage, ratePerSecond);
   }
 
   /** Returns the time beside the window of a load in a warm JVM. */
@@ -141,7 +142,8 @@ final class TimedTrials implements SettingTrials {
   private long blockOverheadNs() {
     int loads = blockOverheadsNs.size();
     if (loads >= TimeBudget.FINALISTS) {
-      return blockOverheadsNs.stream().skip(loads - TimeBudget.FINALISTS).reduce(0L, Long::sum) / TimeBudget.FINALISTS;
+      return blockOverheadsNs.stream().skip(loads - TimeBudget.FINALISTS).reduce(0L, Long::sum)
+          / TimeBudget.FINALISTS;
     }
     long firstNs = renewsJvms() ? recentNs(coldOverheadsNs, overheadNs()) : overheadNs();
     return (long) (VERIFICATION_FACTOR * (firstNs + overheadNs()) / 2);
@@ -152,7 +154,8 @@ final class TimedTrials implements SettingTrials {
   }
 
   private static long recentNs(List<Long> timesNs, long otherwiseNs) {
-    double[] recent = timesNs.reversed().stream().limit(RECENT_LOADS).mapToDouble(Long::doubleValue).toArray();
+    double[] recent =
+        timesNs.reversed().stream().limit(RECENT_LOADS).mapToDouble(Long::doubleValue).toArray();
     return recent.length == 0 ? otherwiseNs : (long) Quartiles.of(recent).median();
   }
 }

@@ -1,6 +1,5 @@
 package org.ackmark.bench.tune;
 
-import org.ackmark.bench.measure.WarmUp;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -9,6 +8,7 @@ import java.util.Optional;
 import org.ackmark.bench.input.Quantity;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.load.LoadPlan;
+import org.ackmark.bench.measure.WarmUp;
 import org.ackmark.bench.objective.Requirement;
 import org.ackmark.bench.replicas.MeasuredRoutes;
 import org.ackmark.bench.session.SessionOptions;

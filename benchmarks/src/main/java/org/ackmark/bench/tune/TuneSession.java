@@ -1,7 +1,6 @@
 package org.ackmark.bench.tune;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -89,8 +88,13 @@ final class TuneSession implements Experiment {
   @Override
   public ExperimentEnd measure(Recording recording) throws IOException, InterruptedException {
     requireDurableSyncs(plan.requirement(), recording.results().findings());
-    observer = new RateObserver(plan.loads(), probe, recording, new ProgressLine(recording.console(), 0, plan.budgetNs()));
- try (RateObserver _ = observer) {
+    observer =
+        new RateObserver(
+            plan.loads(),
+            probe,
+            recording,
+            new ProgressLine(recording.console(), 0, plan.budgetNs()));
+    try (RateObserver _ = observer) {
       Candidates candidates =
           plan.candidates(facts(recording), MeasuredRoutes.read(recording.results()));
       if (candidates.tried().isEmpty()) { // only the recovery time can rule out all of them
@@ -127,7 +131,6 @@ final class TuneSession implements Experiment {
       return stored(recording);
     } finally {
       recording.console().overwrite("");
-      
     }
   }
 
@@ -137,7 +140,9 @@ final class TuneSession implements Experiment {
     return ExperimentEnd.COMPLETE.with(List.of(objective()));
   }
 
-  /** Returns the device floor if it rules out the objective. A run with loads is past this check. */
+  /**
+   * Returns the device floor if it rules out the objective. A run with loads is past this check.
+   */
   private Optional<SyncFloor> floorAgainst(Candidates candidates, Recording recording)
       throws IOException, InterruptedException {
     return observations().isEmpty()

@@ -116,8 +116,7 @@ final class Verification {
   }
 
   private boolean mayBeFaster(VerifiedSetting rival, VerifiedSetting favourite) {
-    if (isOut(rival)
-        || rival.finalist().ratePerSecond() != favourite.finalist().ratePerSecond()) {
+    if (isOut(rival) || rival.finalist().ratePerSecond() != favourite.finalist().ratePerSecond()) {
       return false;
     }
     double[] logRatios =

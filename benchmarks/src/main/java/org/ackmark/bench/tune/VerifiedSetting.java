@@ -73,7 +73,8 @@ record VerifiedSetting(
   private List<SettingLoad> counted(Slo.Statistic statistic) {
     Stream<SettingLoad> kept =
         leftOut.stream()
-            .filter(it -> statistic == Slo.Statistic.MAX || it.interference() == Interference.PAUSES);
+            .filter(
+                it -> statistic == Slo.Statistic.MAX || it.interference() == Interference.PAUSES);
     return Stream.concat(blocks.stream(), kept).toList();
   }
 

@@ -61,9 +61,7 @@ record ZoneLoads(Requirement requirement, SettingTrials trials) {
           : "the load failed (" + load.problem() + "), which misses the objective";
     }
     boolean beyond =
-        requirement.slo().stream()
-            .flatMap(slo -> slo.terms().stream())
-            .anyMatch(load::misses);
+        requirement.slo().stream().flatMap(slo -> slo.terms().stream()).anyMatch(load::misses);
     Set<Slo.Statistic> quoted = EnumSet.of(Slo.Statistic.P50, Slo.Statistic.P99);
     requirement.slo().ifPresent(slo -> quoted.addAll(slo.statistics()));
     return "%s in one short load%s"

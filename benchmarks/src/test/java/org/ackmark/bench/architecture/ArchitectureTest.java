@@ -32,7 +32,7 @@ public class ArchitectureTest {
           "machine",
           "replicas",
           "subject",
-"measure",
+          "measure",
           "objective",
           "profile",
           "session",
@@ -66,7 +66,6 @@ public class ArchitectureTest {
           "measure.Worker",
           "replicas.EtcdMember",
           "replicas.NodeProcess",
-          
           "watch.HeldCommand");
 
   private static final ArchRule NO_CYCLE =

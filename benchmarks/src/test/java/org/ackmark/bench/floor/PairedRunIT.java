@@ -1,14 +1,11 @@
 package org.ackmark.bench.floor;
 
-import org.ackmark.bench.measure.WarmUp;
-import org.ackmark.bench.replicas.Disks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -16,6 +13,8 @@ import java.util.Optional;
 import java.util.function.IntConsumer;
 import org.ackmark.bench.floor.Pairing.CommitParts;
 import org.ackmark.bench.floor.Pairing.Pair;
+import org.ackmark.bench.measure.WarmUp;
+import org.ackmark.bench.replicas.Disks;
 import org.ackmark.bench.replicas.Fault;
 import org.ackmark.bench.replicas.Link;
 import org.ackmark.bench.replicas.Placement;
@@ -38,7 +37,11 @@ class PairedRunIT {
   private static final long SLICE_NS = 100_000_000;
 
   private static final PairedLoad SYNC =
-      new PairedLoad(LogSpec.of(WalOptions.of(Variant.SYNC).withSegmentBytes(16 << 20)), ThreadKind.PLATFORM, 1, 1024);
+      new PairedLoad(
+          LogSpec.of(WalOptions.of(Variant.SYNC).withSegmentBytes(16 << 20)),
+          ThreadKind.PLATFORM,
+          1,
+          1024);
 
   private final List<String> turns = Collections.synchronizedList(new ArrayList<>());
 
@@ -60,7 +63,11 @@ class PairedRunIT {
   @Test
   void groupThatSharesNoSyncOrIsComparedWithTheFloorOfOneRecord() throws Exception {
     PairedLoad load =
-        new PairedLoad(LogSpec.of(WalOptions.of(Variant.GROUP).withSegmentBytes(16 << 20)), ThreadKind.CALLBACKS, 8, 1024);
+        new PairedLoad(
+            LogSpec.of(WalOptions.of(Variant.GROUP).withSegmentBytes(16 << 20)),
+            ThreadKind.CALLBACKS,
+            8,
+            1024);
     assertEquals(8 * 1024, load.groupBytes());
     List<Pair> pairs = run(load, done -> {}).pairs();
     for (Pair pair : pairs) {
@@ -73,7 +80,11 @@ class PairedRunIT {
   @Test
   void virtualWritersThatCommitNothing() throws Exception {
     PairedLoad load =
-        new PairedLoad(LogSpec.of(WalOptions.of(Variant.MEMORY).withSegmentBytes(16 << 20)), ThreadKind.VIRTUAL, 4, 100);
+        new PairedLoad(
+            LogSpec.of(WalOptions.of(Variant.MEMORY).withSegmentBytes(16 << 20)),
+            ThreadKind.VIRTUAL,
+            4,
+            100);
     for (Pair pair : run(load, done -> {}).pairs()) {
       assertTrue(pair.commitsPerSecond() > 0, pair::toString);
       assertEquals(0, pair.syncsPerCommit(), pair::toString);
@@ -83,11 +94,18 @@ class PairedRunIT {
   @Test
   void logThatNeverSyncsAndLeavesItsPagesToTheFloor() throws Exception {
     PairedLoad load =
-        new PairedLoad(LogSpec.of(WalOptions.of(Variant.BUFFERED).withSegmentBytes(16 << 20)), ThreadKind.PLATFORM, 1, 100);
+        new PairedLoad(
+            LogSpec.of(WalOptions.of(Variant.BUFFERED).withSegmentBytes(16 << 20)),
+            ThreadKind.PLATFORM,
+            1,
+            100);
     List<Long> unsyncedRecords = new ArrayList<>();
-    try (DiskFolder folder = new DiskFolder(); Sides sides = Sides.open(folder.path(), load, WarmUp.NONE, PosixDisk::new)) {
+    try (DiskFolder folder = new DiskFolder();
+        Sides sides = Sides.open(folder.path(), load, WarmUp.NONE, PosixDisk::new)) {
       Wal log = sides.trial().target().log();
-      Pairing pairing = new PairedRun(load, sides).run(PAIRS, SLICE_NS, _ -> unsyncedRecords.add(log.appendedLsn() - log.durableLsn()));
+      Pairing pairing =
+          new PairedRun(load, sides)
+              .run(PAIRS, SLICE_NS, _ -> unsyncedRecords.add(log.appendedLsn() - log.durableLsn()));
       for (Pair pair : pairing.pairs()) {
         assertTrue(pair.commitsPerSecond() > 0, pair::toString);
         assertTrue(pair.syncsPerCommit() > 0, "the cleaning is part of the cost");
@@ -120,7 +138,8 @@ class PairedRunIT {
             Protocol.LOG, quorum, Placement.PROCESSES, Link.PLAIN, Fault.NONE, null, null);
     PairedLoad load =
         new PairedLoad(
-            LogSpec.of(WalOptions.of(Variant.SYNC).withSegmentBytes(16 << 20)).on(Optional.of(written)),
+            LogSpec.of(WalOptions.of(Variant.SYNC).withSegmentBytes(16 << 20))
+                .on(Optional.of(written)),
             ThreadKind.PLATFORM,
             1,
             1024);
@@ -136,13 +155,15 @@ class PairedRunIT {
             Protocol.LOG, quorum, Placement.PROCESSES, Link.PLAIN, Fault.NONE, null, null);
     PairedLoad load =
         new PairedLoad(
-            LogSpec.of(WalOptions.of(Variant.GROUP).withSegmentBytes(16 << 20)).on(Optional.of(replication)),
+            LogSpec.of(WalOptions.of(Variant.GROUP).withSegmentBytes(16 << 20))
+                .on(Optional.of(replication)),
             ThreadKind.CALLBACKS,
             8,
             1024);
-    try (DiskFolder folder = new DiskFolder(); Sides sides = Sides.open(folder.path(), load, WarmUp.fixed(10 * SLICE_NS), PosixDisk::new)) {
- Pairing pairing = new PairedRun(load, sides)
-              .run(PAIRS, SLICE_NS, done -> {});
+    try (DiskFolder folder = new DiskFolder();
+        Sides sides =
+            Sides.open(folder.path(), load, WarmUp.fixed(10 * SLICE_NS), PosixDisk::new)) {
+      Pairing pairing = new PairedRun(load, sides).run(PAIRS, SLICE_NS, done -> {});
       for (Pair pair : pairing.pairs()) {
         assertTrue(pair.commitsPerSecond() > 0 && pair.floorNs() > 0, pair::toString);
         assertTrue(pair.syncsPerCommit() >= 2.0 / 8, pair::toString); // one each for a group
@@ -159,10 +180,13 @@ class PairedRunIT {
 
   private Pairing run(PairedLoad load, IntConsumer progress)
       throws IOException, InterruptedException {
-    Disks watched = path -> new WatchedDisk(new PosixDisk(path), () -> turn(path.endsWith("log") ? "log" : "floor"));
- try (DiskFolder folder = new DiskFolder(); Sides sides = Sides.open(folder.path(), load, WarmUp.NONE, watched)) {
- return new PairedRun(load, sides)
-          .run(PAIRS, SLICE_NS, progress);
+    Disks watched =
+        path ->
+            new WatchedDisk(
+                new PosixDisk(path), () -> turn(path.endsWith("log") ? "log" : "floor"));
+    try (DiskFolder folder = new DiskFolder();
+        Sides sides = Sides.open(folder.path(), load, WarmUp.NONE, watched)) {
+      return new PairedRun(load, sides).run(PAIRS, SLICE_NS, progress);
     }
   }
 

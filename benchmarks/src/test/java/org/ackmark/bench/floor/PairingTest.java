@@ -34,7 +34,8 @@ class PairingTest {
 
   @Test
   void oneMetricThatIsSortedByAnother() {
-    Pairing pairing = new Pairing(List.of(new Pair(1, 30, 7, 5, 0), new Pair(3, 10, 9, 4, 0)), List.of());
+    Pairing pairing =
+        new Pairing(List.of(new Pair(1, 30, 7, 5, 0), new Pair(3, 10, 9, 4, 0)), List.of());
     assertEquals(2, pairing.commitsPerSecond().median(), EXACT);
     assertEquals(20, pairing.floorNs().median(), EXACT);
     assertEquals(8, pairing.syncsPerCommit().median(), EXACT);
@@ -77,7 +78,8 @@ class PairingTest {
 
   private static Quartiles efficiency(double... values) {
     return new Pairing(
-            DoubleStream.of(values).mapToObj(value -> new Pair(1, 1, 1, value, 0)).toList(), List.of())
+            DoubleStream.of(values).mapToObj(value -> new Pair(1, 1, 1, value, 0)).toList(),
+            List.of())
         .efficiency();
   }
 }

@@ -18,7 +18,8 @@ class LoopStateTest {
     loop.writers = 1;
     loop.keys = 1;
     loop.replication = "none";
-    IllegalArgumentException refused = assertThrows(IllegalArgumentException.class, () -> loop.open(null));
+    IllegalArgumentException refused =
+        assertThrows(IllegalArgumentException.class, () -> loop.open(null));
     assertTrue(refused.getMessage().startsWith("work=" + work), refused.getMessage());
   }
 }

@@ -1,6 +1,5 @@
 package org.ackmark.bench.load;
 
-import org.ackmark.results.latency.Timing;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -8,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import org.ackmark.results.ThreadKind;
 import org.ackmark.results.latency.LatencyHistogram;
+import org.ackmark.results.latency.Timing;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.WalOptions;
@@ -27,8 +27,9 @@ class BlockedCallersTest {
   void shouldTimeEveryRecordWithEachKindOfThread(ThreadKind kind) throws IOException {
     SystemTicker ticker = new SystemTicker();
     Wal log = Wal.open(new SimDisk("log"), GROUP);
- TestedFlight flight = TestedFlight.on(log, ticker, kind, CALLERS);
- try (log; InFlight inFlight = flight.inFlight()) {
+    TestedFlight flight = TestedFlight.on(log, ticker, kind, CALLERS);
+    try (log;
+        InFlight inFlight = flight.inFlight()) {
       inFlight.begin(Long.MAX_VALUE);
       for (int i = 0; i < RECORDS; i++) {
         inFlight.send(ticker.nowNs());

@@ -1,8 +1,5 @@
 package org.ackmark.bench.load;
 
-import org.ackmark.bench.measure.WarmUp;
-import org.ackmark.wal.ChildJvm;
-import org.openjdk.jmh.annotations.Measurement;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -17,6 +14,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.ackmark.bench.measure.WarmUp;
 import org.ackmark.bench.objective.Slo;
 import org.ackmark.bench.process.Interruption;
 import org.ackmark.bench.run.DiskFolder;
@@ -41,7 +39,9 @@ import org.ackmark.results.latency.LatencyInterval;
 import org.ackmark.results.latency.Timing;
 import org.ackmark.results.table.ResultTable;
 import org.ackmark.results.text.TableStyle;
+import org.ackmark.wal.ChildJvm;
 import org.junit.jupiter.api.Test;
+import org.openjdk.jmh.annotations.Measurement;
 
 class LoadSessionIT {
   private static final long MS = 1_000_000;

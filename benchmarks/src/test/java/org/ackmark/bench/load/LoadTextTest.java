@@ -1,7 +1,5 @@
 package org.ackmark.bench.load;
 
-import org.ackmark.bench.measure.Warmth;
-import org.ackmark.bench.measure.WarmUp;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -16,6 +14,8 @@ import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.ackmark.bench.machine.limit.Samples;
+import org.ackmark.bench.measure.WarmUp;
+import org.ackmark.bench.measure.Warmth;
 import org.ackmark.bench.objective.Slo;
 import org.ackmark.bench.session.Floors;
 import org.ackmark.bench.session.SessionOptions;
@@ -91,7 +91,8 @@ class LoadTextTest {
             500L,
             perSecond,
             COUNTS,
-            evidence(response), new Warmth(0.0, 0, 100_000, false));
+            evidence(response),
+            new Warmth(0.0, 0, 100_000, false));
     LogSpec group = plan.subjects().getFirst();
     LoadMetrics metrics =
         new LoadMetrics(plan, group, rate, 0, 0, Instant.ofEpochMilli(0), result, null);

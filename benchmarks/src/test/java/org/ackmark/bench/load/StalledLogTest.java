@@ -1,15 +1,13 @@
 package org.ackmark.bench.load;
 
-import org.ackmark.results.latency.Timing;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import org.ackmark.results.ThreadKind;
 import org.ackmark.results.latency.LatencyHistogram;
 import org.ackmark.results.latency.Quantile;
-import org.junit.jupiter.api.Test;
+import org.ackmark.results.latency.Timing;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -80,7 +78,7 @@ class StalledLogTest {
   void shouldBeHiddenFromAClosedLoop(Arrival arrival) throws IOException {
     FakeLog log = new FakeLog(ticker, SERVICE_NS).stallingAppendAt(STALL_AT_NS, STALL_NS);
     TestedFlight flight = TestedFlight.on(log, ticker, ThreadKind.CALLBACKS, 1);
-InFlight inFlight = flight.inFlight();
+    InFlight inFlight = flight.inFlight();
     inFlight.begin(WINDOW_NS);
     while (ticker.nowNs() < WINDOW_NS) {
       inFlight.send(ticker.nowNs());
@@ -99,11 +97,9 @@ InFlight inFlight = flight.inFlight();
     assertEquals(400, p99Ms, 20); // 1 % of 100,000 records are the slowest 1,000 of 5,000
   }
 
-
-
   private void load(FakeLog log, Arrival arrival, int bound) throws IOException {
     TestedFlight flight = TestedFlight.on(log, ticker, ThreadKind.CALLBACKS, bound);
-InFlight inFlight = flight.inFlight();
+    InFlight inFlight = flight.inFlight();
     long startNs = ticker.nowNs();
     inFlight.begin(startNs + WINDOW_NS);
     OpenLoop loop = new OpenLoop(ticker, inFlight);

@@ -1,12 +1,13 @@
 package org.ackmark.bench.load;
 
-import org.ackmark.results.latency.Timing;
-import org.ackmark.bench.measure.Target;
 import org.ackmark.bench.measure.Assignment;
-import org.ackmark.results.ThreadKind;
+import org.ackmark.bench.measure.Target;
 import org.ackmark.bench.measure.WriterGroup;
-import org.ackmark.wal.Wal;
+import org.ackmark.results.ThreadKind;
 import org.ackmark.results.latency.LatencyHistogram;
+import org.ackmark.results.latency.Timing;
+import org.ackmark.wal.Wal;
+
 /** Records in flight on a log, and their times, without a trial around them. */
 record TestedFlight(InFlight inFlight, WriterGroup group) {
   static TestedFlight on(Wal log, Ticker ticker, ThreadKind kind, int bound) {

@@ -31,7 +31,8 @@ public final class Compression {
   public static boolean hasEqualBlocks(byte[] bytes) {
     int blocks = bytes.length / BLOCK_BYTES;
     Stream<ByteBuffer> all =
-        IntStream.range(0, blocks).mapToObj(i -> ByteBuffer.wrap(bytes, i * BLOCK_BYTES, BLOCK_BYTES));
+        IntStream.range(0, blocks)
+            .mapToObj(i -> ByteBuffer.wrap(bytes, i * BLOCK_BYTES, BLOCK_BYTES));
     return all.distinct().count() < blocks;
   }
 }

@@ -36,7 +36,8 @@ class LostCpuTest {
     LostCpu cpu = new LostCpu(KernelFiles.under(root));
     LostCpu.Reading before = cpu.read().orElseThrow();
     write("proc/stat", "cpu  200 0 0 0 0 0 0 0 0 0");
-    write("sys/fs/cgroup/box/cpu.stat", "usage_usec 1000007\nnr_throttled 9\nthrottled_usec 2000000");
+    write(
+        "sys/fs/cgroup/box/cpu.stat", "usage_usec 1000007\nnr_throttled 9\nthrottled_usec 2000000");
     assertEquals(OptionalDouble.of(50), cpu.read().orElseThrow().percentSince(before));
   }
 
@@ -70,7 +71,8 @@ class LostCpuTest {
         "proc/self/mountinfo",
         """
         30 23 0:26 / /sys/fs/cgroup/cpu rw - cgroup cgroup rw,cpu
-        31 23 0:27 / /sys/fs/cgroup/cpuacct rw - cgroup cgroup rw,cpuacct""");
+        31 23 0:27 / /sys/fs/cgroup/cpuacct rw - cgroup cgroup rw,cpuacct\
+        """);
     write("proc/stat", "cpu  0 0 0 0 0 0 0 0 0 0");
     write("sys/fs/cgroup/cpu/box/cpu.stat", "throttled_time 0");
     write("sys/fs/cgroup/cpuacct/box/cpuacct.usage", "0");

@@ -19,7 +19,8 @@ class RandomBytesTest {
   @ParameterizedTest
   @CsvSource({"1, 1", "100, 1", "1024, 64", "100, 1024", "4096, 64", "65536, 4"})
   void shouldNotCompressWhenWritersTakeTurns(int sizeBytes, int writers) {
-    List<RandomBytes> all = Stream.generate(() -> new RandomBytes(sizeBytes)).limit(writers).toList();
+    List<RandomBytes> all =
+        Stream.generate(() -> new RandomBytes(sizeBytes)).limit(writers).toList();
     for (int i = 0; written.remaining() >= sizeBytes; i++) {
       written.put(all.get(i % writers).next());
     }

@@ -70,7 +70,8 @@ class RateDropsTest {
 
   @Test
   void shouldNotTakeSlowDriftForADrop() {
-    long found = IntStream.range(0, SEEDS).filter(seed -> deepest(drifting(seed)).isPresent()).count();
+    long found =
+        IntStream.range(0, SEEDS).filter(seed -> deepest(drifting(seed)).isPresent()).count();
     assertTrue(found <= 1, "found=" + found);
   }
 

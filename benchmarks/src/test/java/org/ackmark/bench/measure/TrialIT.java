@@ -1,35 +1,37 @@
 package org.ackmark.bench.measure;
 
-import org.ackmark.bench.subject.Handicap;
-import java.nio.channels.Channels;
-import java.util.ArrayList;
-import java.util.List;
-import org.ackmark.bench.replicas.Disks;
-import org.ackmark.bench.subject.LogSpec;
-import org.ackmark.bench.subject.OpenedLog;
-import org.ackmark.wal.Wal;
-import java.io.ByteArrayOutputStream;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.ackmark.wal.WalOptions;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.ackmark.results.ThreadKind;
-import org.junit.jupiter.params.provider.ValueSource;
-import java.io.OutputStream;
-import org.ackmark.wal.io.PosixDisk;
-import java.util.concurrent.TimeUnit;
-import org.ackmark.results.latency.Timing;
-import java.nio.file.Path;
-import org.junit.jupiter.api.io.TempDir;
-import java.nio.file.Files;
-import org.ackmark.wal.Variant;
-import org.junit.jupiter.api.Test;
-import org.ackmark.bench.subject.MeasuredLog;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.ByteArrayOutputStream;
+import java.io.OutputStream;
+import java.nio.channels.Channels;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.zip.DeflaterOutputStream;
+import org.ackmark.bench.replicas.Disks;
+import org.ackmark.bench.subject.Handicap;
+import org.ackmark.bench.subject.LogSpec;
+import org.ackmark.bench.subject.MeasuredLog;
+import org.ackmark.bench.subject.OpenedLog;
+import org.ackmark.results.ThreadKind;
+import org.ackmark.results.latency.Timing;
+import org.ackmark.wal.Variant;
+import org.ackmark.wal.Wal;
+import org.ackmark.wal.WalOptions;
+import org.ackmark.wal.io.PosixDisk;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
 /** Whole trials in this JVM. No watchdog may end it, so the tests have a timeout instead. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class TrialIT {
@@ -39,12 +41,31 @@ class TrialIT {
   @TempDir private Path directory;
 
   @ParameterizedTest
-  @CsvSource({"PLATFORM, false", "VIRTUAL, false", "CALLBACKS, false", "EVENT_LOOP, false", "CALLBACKS, true"})
-  void shouldWriteCompressibleRecordsOnlyBesideAnOlderBuild(ThreadKind kind, boolean compatible) throws Exception {
+  @CsvSource({
+    "PLATFORM, false",
+    "VIRTUAL, false",
+    "CALLBACKS, false",
+    "EVENT_LOOP, false",
+    "CALLBACKS, true"
+  })
+  void shouldWriteCompressibleRecordsOnlyBesideAnOlderBuild(ThreadKind kind, boolean compatible)
+      throws Exception {
     ByteArrayOutputStream packed = new ByteArrayOutputStream();
-    try (Trial trial = open(Variant.GROUP, kind, 8, rules(WarmUp.NONE, false, 1_000, compatible), PosixDisk::new); OutputStream out = new DeflaterOutputStream(packed)) {
+    try (Trial trial =
+            open(
+                Variant.GROUP,
+                kind,
+                8,
+                rules(WarmUp.NONE, false, 1_000, compatible),
+                PosixDisk::new);
+        OutputStream out = new DeflaterOutputStream(packed)) {
       trial.measure(trial.load(), 200 * MS, false);
-      assertEquals(1_000, trial.target().log().replay(1, 1_000, (_, record) -> Channels.newChannel(out).write(record)));
+      assertEquals(
+          1_000,
+          trial
+              .target()
+              .log()
+              .replay(1, 1_000, (_, record) -> Channels.newChannel(out).write(record)));
     }
     assertEquals(compatible, 1_000 * 1024.0 / packed.size() > 1.1);
   }
@@ -52,7 +73,13 @@ class TrialIT {
   @ParameterizedTest
   @ValueSource(longs = {0, 200})
   void shouldExtendAWindowOnASlowDiskOnlyIfAsked(long minOperations) throws Exception {
-    try (Trial trial = open(Variant.SYNC, ThreadKind.PLATFORM, 1, rules(WarmUp.NONE, true, minOperations, false), slow(5))) {
+    try (Trial trial =
+        open(
+            Variant.SYNC,
+            ThreadKind.PLATFORM,
+            1,
+            rules(WarmUp.NONE, true, minOperations, false),
+            slow(5))) {
       Sample sample = trial.measure(trial.load(), 50 * MS, false);
       assertEquals(minOperations > 0, sample.work().commits() >= 200);
       assertEquals(sample.work().commits(), sample.times(Timing.SERVICE).count());
@@ -62,7 +89,13 @@ class TrialIT {
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void shouldNotLetACleanedLogThatNeverSyncsOutrunItsDisk(boolean cleans) throws Exception {
-    try (Trial trial = open(Variant.BUFFERED, ThreadKind.CALLBACKS, 8, rules(WarmUp.NONE, cleans, 20_000, false), slow(10))) {
+    try (Trial trial =
+        open(
+            Variant.BUFFERED,
+            ThreadKind.CALLBACKS,
+            8,
+            rules(WarmUp.NONE, cleans, 20_000, false),
+            slow(10))) {
       Wal log = trial.target().log();
       while (log.appendedLsn() < 20_000) {
         trial.measure(trial.load(), 200 * MS, false);
@@ -74,23 +107,28 @@ class TrialIT {
 
   @Test
   void shouldWarmUpInMemoryForASlowDiskAndLeaveNothingThere() throws Exception {
-    assumeTrue(Path.of("/dev/shm").toFile().getUsableSpace() >= 60 << 20, "needs 60 MiB in /dev/shm");
+    assumeTrue(
+        Path.of("/dev/shm").toFile().getUsableSpace() >= 60 << 20, "needs 60 MiB in /dev/shm");
     List<Path> scratch = new ArrayList<>();
-    Disks disks = path -> {
-      if (path.startsWith(directory)) {
-        return slow(10).in(path);
-      }
-      scratch.add(path);
-      return new PosixDisk(path);
-    };
-    try (Trial trial = open(Variant.SYNC_FULL, ThreadKind.PLATFORM, 1, rules(WarmUp.AUTO, true, 0, false), disks)) {
+    Disks disks =
+        path -> {
+          if (path.startsWith(directory)) {
+            return slow(10).in(path);
+          }
+          scratch.add(path);
+          return new PosixDisk(path);
+        };
+    try (Trial trial =
+        open(
+            Variant.SYNC_FULL, ThreadKind.PLATFORM, 1, rules(WarmUp.AUTO, true, 0, false), disks)) {
       Warmth warmth = trial.measure(trial.load(), 50 * MS, false).warmth();
       assertTrue(warmth.warmUpCommits() > trial.target().log().appendedLsn(), warmth::toString);
       assertFalse(Files.exists(scratch.getFirst().getParent()));
     }
   }
 
-  private static TrialRules rules(WarmUp warmUp, boolean cleans, long minOperations, boolean compatible) {
+  private static TrialRules rules(
+      WarmUp warmUp, boolean cleans, long minOperations, boolean compatible) {
     return new TrialRules(warmUp, cleans, minOperations, compatible, TimeUnit.DAYS.toNanos(1));
   }
 
@@ -98,8 +136,13 @@ class TrialIT {
     return Handicap.parse("syncDelay=" + syncMs + "ms")::disk;
   }
 
-  private Trial open(Variant variant, ThreadKind kind, int writers, TrialRules rules, Disks disks) throws Exception {
+  private Trial open(Variant variant, ThreadKind kind, int writers, TrialRules rules, Disks disks)
+      throws Exception {
     LogSpec spec = LogSpec.of(WalOptions.of(variant).withSegmentBytes(SEGMENT_BYTES));
-    return Trial.open(Assignment.ofCommits(MeasuredLog.of(spec, directory, 1024, null, null, null), writers), rules, log -> OpenedLog.log(log, disks), new ClosedLoop(kind, writers, ClosedLoop.COMMIT));
+    return Trial.open(
+        Assignment.ofCommits(MeasuredLog.of(spec, directory, 1024, null, null, null), writers),
+        rules,
+        log -> OpenedLog.log(log, disks),
+        new ClosedLoop(kind, writers, ClosedLoop.COMMIT));
   }
 }

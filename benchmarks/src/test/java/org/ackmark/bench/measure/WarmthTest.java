@@ -1,11 +1,13 @@
 package org.ackmark.bench.measure;
 
-import org.ackmark.results.Cost;
-import java.util.Optional;
-import org.junit.jupiter.api.Test;
-import org.ackmark.results.Limit;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.Optional;
+import org.ackmark.results.Cost;
+import org.ackmark.results.Limit;
+import org.junit.jupiter.api.Test;
+
 class WarmthTest {
   private static final Cost BUSY = Cost.counted(8_000L, 8_000.0, 1.0).withUsage(null, 100_000.0);
   private static final Cost WAITING = Cost.counted(100L, 100.0, 1.0).withUsage(null, 100_000.0);
@@ -13,7 +15,9 @@ class WarmthTest {
   @Test
   void shouldNameTheCompilerAboveFivePercentOfACore() {
     assertEquals(Optional.empty(), new Warmth(0.05, 1, 50_000, false).doubt(BUSY));
-    assertEquals(Limit.Cause.COMPILER, new Warmth(0.051, 1, 50_000, false).limit(BUSY).orElseThrow().cause());
+    assertEquals(
+        Limit.Cause.COMPILER,
+        new Warmth(0.051, 1, 50_000, false).limit(BUSY).orElseThrow().cause());
   }
 
   @Test

@@ -1,10 +1,7 @@
 package org.ackmark.bench.measure;
 
-import org.ackmark.bench.subject.LogSpec;
-import org.ackmark.wal.Variant;
-import org.ackmark.wal.WalOptions;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -14,6 +11,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.ackmark.bench.process.JavaCommand;
+import org.ackmark.bench.subject.LogSpec;
+import org.ackmark.wal.Variant;
+import org.ackmark.wal.WalOptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -35,15 +35,17 @@ class WorkerIT {
   static final class Echo {
     public static void main(String[] arguments) throws Exception {
       System.out.println("a line that is no answer");
-      WorkerLoop.serve(Word.class, word -> {
-        switch (word.text) {
-          case "throw" -> throw new IOException("no space");
-          case "die" -> Runtime.getRuntime().halt(7);
-          case "hang" -> Thread.sleep(Long.MAX_VALUE);
-          default -> {}
-        }
-        return new Word(Long.toString(ProcessHandle.current().pid()));
-      });
+      WorkerLoop.serve(
+          Word.class,
+          word -> {
+            switch (word.text) {
+              case "throw" -> throw new IOException("no space");
+              case "die" -> Runtime.getRuntime().halt(7);
+              case "hang" -> Thread.sleep(Long.MAX_VALUE);
+              default -> {}
+            }
+            return new Word(Long.toString(ProcessHandle.current().pid()));
+          });
     }
   }
 

@@ -1,6 +1,5 @@
 package org.ackmark.bench.profile;
 
-import org.ackmark.bench.measure.WarmUp;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -11,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import org.ackmark.bench.measure.WarmUp;
 import org.ackmark.results.Metric;
 import org.ackmark.wal.Preallocation;
 import org.ackmark.wal.Variant;

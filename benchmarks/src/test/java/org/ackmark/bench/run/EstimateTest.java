@@ -1,8 +1,8 @@
 package org.ackmark.bench.run;
 
-import java.util.ArrayList;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.profile.Profile;
@@ -77,10 +77,12 @@ class EstimateTest {
   }
 
   private static Estimate estimate(String variant, List<String> overrides) {
-    List<String> all = new ArrayList<>(List.of("observation.warmUp=1500ms", "observation.bytes=256MiB"));
- all.addAll(overrides);
- Profile quick = ProfileReader.read("quick", all).onlyVariants(List.of(variant));
+    List<String> all =
+        new ArrayList<>(List.of("observation.warmUp=1500ms", "observation.bytes=256MiB"));
+    all.addAll(overrides);
+    Profile quick = ProfileReader.read("quick", all).onlyVariants(List.of(variant));
     Point first = quick.points().getFirst();
-    return Estimate.of(quick, JvmReuse.of(quick, List.of()), Schedule.of(List.of(first), quick.blocks(), 1), COST);
+    return Estimate.of(
+        quick, JvmReuse.of(quick, List.of()), Schedule.of(List.of(first), quick.blocks(), 1), COST);
   }
 }

@@ -1,22 +1,21 @@
 package org.ackmark.bench.run;
 
-import org.ackmark.bench.measure.TrialRules;
-import org.ackmark.bench.measure.Worker;
-import org.ackmark.bench.measure.WarmUp;
-import org.ackmark.bench.measure.Assignment;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.ackmark.bench.jmh.ForkMetric;
 import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.machine.UsageCounter;
+import org.ackmark.bench.measure.Assignment;
+import org.ackmark.bench.measure.TrialRules;
+import org.ackmark.bench.measure.WarmUp;
+import org.ackmark.bench.measure.Worker;
 import org.ackmark.bench.profile.Benchmark;
 import org.ackmark.bench.profile.Limits;
 import org.ackmark.bench.profile.Parameter;
@@ -39,8 +38,10 @@ class JmhForkIT {
   /** All tests share one host, as the observations of a run do. */
   private static final ArmHost HOST = new ArmHost(Worker.of(HostMain.class), List.of(), true);
 
-  private static final Limits LIMITS = new Limits(300_000_000L, 64L << 20, WarmUp.fixed(100_000_000L));
-  private static final Limits LONG = new Limits(2_000_000_000L, 64L << 20, WarmUp.fixed(100_000_000L));
+  private static final Limits LIMITS =
+      new Limits(300_000_000L, 64L << 20, WarmUp.fixed(100_000_000L));
+  private static final Limits LONG =
+      new Limits(2_000_000_000L, 64L << 20, WarmUp.fixed(100_000_000L));
   private static final Limits TINY = new Limits(300_000_000L, 64L << 10, WarmUp.fixed(50_000_000L));
 
   @AfterAll
@@ -237,10 +238,14 @@ class JmhForkIT {
             limits.bytes(),
             null);
     WarmUp warmUp = limits.warmUp();
-Path output = folder.path().resolve("jmh.txt");
+    Path output = folder.path().resolve("jmh.txt");
     ForkResult result =
         new JmhFork(HOST, json, output, limits.bytes())
-            .run(point, assignment, TrialRules.of(warmUp, LogSpace.isCleaned(point) && point.log().syncs()), new JmhFork.Iterations(warmUp.lastIterationNs(), limits.timeNs(), 1));
+            .run(
+                point,
+                assignment,
+                TrialRules.of(warmUp, LogSpace.isCleaned(point) && point.log().syncs()),
+                new JmhFork.Iterations(warmUp.lastIterationNs(), limits.timeNs(), 1));
     assertNull(result.failure(), () -> result.failure());
     return result;
   }

@@ -1,13 +1,13 @@
 package org.ackmark.bench.run;
 
-import org.ackmark.bench.measure.WarmUp;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.ackmark.bench.measure.WarmUp;
 import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.profile.Profile;
 import org.ackmark.bench.profile.ProfileReader;
@@ -63,8 +63,12 @@ class JvmReuseTest {
     Profile quick = ProfileReader.read("quick");
     Point point = quick.points().getFirst();
     assertTrue(JvmReuse.of(quick, List.of()).includes(point));
-    assertFalse(JvmReuse.of(quick, new ArmChoice(Optional.empty(), List.of(), true).arms()).includes(point));
-    assertFalse(JvmReuse.of(ProfileReader.read("quick", List.of("observation.warmUp=3s")), List.of()).includes(point));
+    assertFalse(
+        JvmReuse.of(quick, new ArmChoice(Optional.empty(), List.of(), true).arms())
+            .includes(point));
+    assertFalse(
+        JvmReuse.of(ProfileReader.read("quick", List.of("observation.warmUp=3s")), List.of())
+            .includes(point));
   }
 
   private static boolean kept(String... overrides) {

@@ -1,13 +1,13 @@
 package org.ackmark.bench.run;
 
-import org.ackmark.bench.profile.Profile;
-import org.ackmark.bench.profile.ProfileReader;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.ackmark.bench.profile.Profile;
+import org.ackmark.bench.profile.ProfileReader;
 import org.ackmark.bench.session.SessionOptions;
 import org.junit.jupiter.api.Test;
 
@@ -33,7 +33,10 @@ class SpaceNeedTest {
 
   private static long storedBytes(String... overrides) {
     Profile quick = ProfileReader.read("quick", List.of(overrides));
-    return quick.points().stream().filter(point -> point.log().hasFiles()).mapToLong(point -> new LogSpace(point, quick.limits(), false).maxBytes()).sum();
+    return quick.points().stream()
+        .filter(point -> point.log().hasFiles())
+        .mapToLong(point -> new LogSpace(point, quick.limits(), false).maxBytes())
+        .sum();
   }
 
   private static long neededBytes(DiskFolder folder, List<String> foreignLogs) throws Exception {

@@ -39,7 +39,7 @@ class SegmentStockTest {
     SegmentStock stock = stock(WalOptions.of(Variant.BUFFERED));
     for (int round = 0; round < 3; round++) {
       stock.prepare();
-      
+
       assertEquals(FILES, segments().size());
       try (Wal log = Wal.open(directory, stock.options())) {
         assertEquals(0, log.appendedLsn());

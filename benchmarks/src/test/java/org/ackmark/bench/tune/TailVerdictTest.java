@@ -123,7 +123,8 @@ class TailVerdictTest {
   @Test
   void shouldNotEscapeAPauseByTryingAnotherRate() {
     for (int hit : List.of(0, 1, 12)) {
-      assertAnswer(Outcome.INCONCLUSIVE, "900 ms", tune("max<500ms", n -> n == hit ? PAUSED : QUICK));
+      assertAnswer(
+          Outcome.INCONCLUSIVE, "900 ms", tune("max<500ms", n -> n == hit ? PAUSED : QUICK));
     }
     assertAnswer(Outcome.MET, "max 2.00 ms", tune("max<500ms", n -> n == 12 ? STALLED : QUICK));
   }

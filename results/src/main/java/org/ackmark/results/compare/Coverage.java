@@ -76,6 +76,16 @@ final class Coverage {
     return parts.isEmpty() ? null : side + " " + String.join(", ", parts);
   }
 
+  /**
+   * Describes the JIT compiler's work if it marks more than half of the observations; else null.
+   */
+  String cold(Point point) {
+    List<Observation> all = of(point);
+    return 2 * all.stream().filter(Observation::cold).count() > all.size()
+        ? disturbed(point)
+        : null;
+  }
+
   /** Describes the disturbance if more than half of the observations were disturbed; else null. */
   String disturbed(Point point) {
     List<Observation> all = of(point);

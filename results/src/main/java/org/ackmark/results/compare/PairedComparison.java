@@ -140,8 +140,10 @@ public final class PairedComparison {
 
   private Gaps gaps(Point point, Arm base, Arm candidate) {
     String lacking = coverage(candidate).lacking(point);
+    String ofBase = coverage(base).lacking(point);
     return new Gaps(
-        lacking != null ? lacking : stored.failedAsAWhole(), coverage(base).lacking(point));
+        lacking != null ? lacking : stored.failedAsAWhole(),
+        ofBase != null ? ofBase : coverage(base).cold(point));
   }
 
   private LogEffect effect(Point point, Metric metric, Arm base, Arm candidate) {
@@ -237,7 +239,7 @@ public final class PairedComparison {
       observations.forEach(o -> all.computeIfAbsent(o.block(), _ -> new ArrayList<>()).add(o));
       all.forEach((block, inBlock) ->
           inBlock.stream()
-              .filter(o -> o.status() == Status.DISTURBED)
+              .filter(o -> o.status() == Status.DISTURBED && !o.cold())
               .findFirst()
               .ifPresentOrElse(
                   disturbed -> dropped.add(new DroppedBlock(block, disturbed.reason())),
@@ -247,7 +249,7 @@ public final class PairedComparison {
     private void keep(int block, List<Observation> inBlock) {
       kept.put(block, inBlock);
       inBlock.stream()
-          .filter(o -> o.status() == Status.OK)
+          .filter(o -> o.comparable())
           .forEach(o ->
               valid
                   .computeIfAbsent(new Measured(o.point(), o.arm()), _ -> new TreeMap<>())

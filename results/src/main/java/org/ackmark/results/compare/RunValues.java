@@ -28,7 +28,7 @@ final class RunValues {
         runs.stream()
             .map(run ->
                 run.observations().stream()
-                    .filter(o -> o.status() == Status.OK && counts(run, o.arm()))
+                    .filter(o -> o.comparable() && counts(run, o.arm()))
                     .collect(Collectors.groupingBy(Observation::point)))
             .toList();
     List<List<Observation>> blocks = runs.stream().flatMap(run -> blocks(run).stream()).toList();
@@ -37,7 +37,8 @@ final class RunValues {
             side,
             blocks,
             blocks.stream()
-                .filter(block -> block.stream().noneMatch(o -> o.status() == Status.DISTURBED))
+                .filter(block ->
+                    block.stream().noneMatch(o -> o.status() == Status.DISTURBED && !o.cold()))
                 .toList(),
             Objects::nonNull);
   }

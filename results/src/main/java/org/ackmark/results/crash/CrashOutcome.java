@@ -25,8 +25,8 @@ import org.ackmark.results.Checks;
  * @param lateStarts refused states in which recovery timed out; 0 if absent
  * @param tornTails states with wrong bytes in which all acknowledged records were intact; 0 if
  *     absent
- * @param recoveryNs time until the log was available again. It says nothing about a disk: the
- *     page cache is warm after a kill, and the other crashes keep their device in memory
+ * @param recoveryNs time until the log was available again. It says nothing about a disk: the page
+ *     cache is warm after a kill, and the other crashes keep their device in memory
  * @param runsLostWhole runs in which a state lost nearly everything, so that the amount only
  *     reflects the length of the run; absent in older results, and where the test itself decided
  *     when the log synced

@@ -21,7 +21,13 @@ class PayloadTest {
   @TempDir Path folder;
 
   @ParameterizedTest
-  @CsvSource({"64, 64, 1", "2300, 2300, 1", "4096, 4096, 16", "512, 65536, 1", "1048576, 1048576, 1"})
+  @CsvSource({
+    "64, 64, 1",
+    "2300, 2300, 1",
+    "4096, 4096, 16",
+    "512, 65536, 1",
+    "1048576, 1048576, 1"
+  })
   void shouldNotWriteWhatCompressesOrDeduplicates(int sizeBytes, int maxBytes, int writers)
       throws IOException {
     List<Payload> all = Stream.generate(() -> new Payload(maxBytes)).limit(writers).toList();
