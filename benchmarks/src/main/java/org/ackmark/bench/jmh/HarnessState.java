@@ -63,12 +63,16 @@ class HarnessState {
     boolean store = loop.work().startsWith("store-");
     Disks disks = Handicap.GIVEN::disk;
     table = assignment.turns() == null ? null : Path.of(assignment.turns());
+    TrialRules rules = rules(assignment.log().spec(), params, store);
     trial =
         Trial.open(
             assignment,
-            rules(assignment.log().spec(), params, store),
+            rules,
             log -> store ? OpenedLog.store(log, disks) : OpenedLog.log(log, disks),
             loop);
+    if (table != null && !rules.compatible()) { // the clock of JMH's warm-up iteration has run out
+      trial.measure(trial.load(), rules.warmUp().lastIterationNs(), true);
+    }
   }
 
   final Trial trial() {
@@ -116,6 +120,7 @@ class HarnessState {
    * already runs during the next set-up.
    */
   final void end(Load load) throws IOException, InterruptedException {
+    trial.restore();
     if (turns == null) {
       trial.pause(load);
     } else {

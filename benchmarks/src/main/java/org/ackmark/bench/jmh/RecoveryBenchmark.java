@@ -9,6 +9,8 @@ import java.util.stream.Stream;
 import org.ackmark.bench.machine.PageCache;
 import org.ackmark.bench.measure.Assignment;
 import org.ackmark.bench.measure.Records;
+import org.ackmark.bench.measure.TrialRules;
+import org.ackmark.bench.measure.Watchdog;
 import org.ackmark.bench.replicas.Replication;
 import org.ackmark.bench.subject.Handicap;
 import org.ackmark.bench.subject.LogSpec;
@@ -58,6 +60,7 @@ public class RecoveryBenchmark {
     private LogSpec spec;
     private Path crashed;
     private Wal opened;
+    private Watchdog watchdog;
 
     /** Writes the log, and copies its files before it is closed. */
     @Setup(Level.Trial)
@@ -69,8 +72,11 @@ public class RecoveryBenchmark {
       Path directory = Path.of(assignment.log().directory());
       spec = assignment.log().spec();
       crashed = directory.resolve("crashed");
+      TrialRules rules = rules(spec, params, false);
+      watchdog = new Watchdog(assignment.log(), rules.stuckAfterNs());
+      watchdog.watch("recovery");
       writeCrashed(assignment, directory.resolve("log"), crashed);
-      if (!rules(spec, params, false).compatible() && !PageCache.evict(crashed)) {
+      if (!rules.compatible() && !PageCache.evict(crashed)) {
         assignment.leaveRemark(
             "its files stayed in the page cache; after a reboot it takes longer");
       }
@@ -78,10 +84,12 @@ public class RecoveryBenchmark {
 
     @TearDown(Level.Trial)
     public void close() throws Exception {
-      if (opened != null) {
-        opened.close();
+      try (Watchdog _ = watchdog;
+          Wal _ = opened) {
+        watchdog.watch("close");
+      } finally {
+        closeTrial();
       }
-      closeTrial();
     }
   }
 

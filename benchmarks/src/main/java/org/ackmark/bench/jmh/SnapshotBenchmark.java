@@ -54,6 +54,7 @@ public class SnapshotBenchmark {
           directory ->
               Assignment.byHand(variant, Replication.NONE, directory, recordBytes, 1, keys, 0, 0),
           new ClosedLoop(ThreadKind.PLATFORM, 1, "store-put"));
+      trial().watchdog().watch("snapshot");
     }
 
     @TearDown(Level.Trial)

@@ -128,6 +128,9 @@ final class LoadMain {
           .ifPresent(ns -> counts.put("lateSendP99Ns", ns));
       counts.put("clampedValues", service.clampedCount() + response.clampedCount());
       counts.put("blockedSends", inFlight.blockedSends());
+      if (request.assignment.log().spec().syncsOnlyOnRequest()) {
+        counts.put(LoadMetrics.WRITE_BACK, disk.syncsNs());
+      }
       counts.put("blockedNs", inFlight.blockedNs());
       counts.put("recordsGivenUp", inFlight.givenUp());
       return new LoadResult(

@@ -18,6 +18,7 @@ import org.ackmark.results.Observation;
 import org.ackmark.results.ObservationBuilder;
 import org.ackmark.results.Parameters;
 import org.ackmark.results.Point;
+import org.ackmark.results.Quantities;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.io.FileMethod;
 
@@ -42,6 +43,15 @@ record LoadMetrics(
     implements BlockRecord.Measured {
   static final String BENCHMARK = "load";
   static final String CAPACITY = "capacityPerSecond";
+
+  /** The time that the device needed for the window's records, of a log that never syncs. */
+  static final String WRITE_BACK = "writeBackNs";
+
+  /** The last sync ends after the window, also at a rate that the device sustains. */
+  private static final long WRITE_BACK_SLACK_NS = 250_000_000;
+
+  /** No compiler explains a rate that is missed by this factor. */
+  private static final int OVERLOAD_FACTOR = 3;
 
   static String fileName(LoadPlan plan, LogSpec subject, long ratePerSecond, int number) {
     return String.join(
@@ -90,7 +100,22 @@ record LoadMetrics(
     RateVerdict verdict =
         new RateVerdict(ratePerSecond, result.offered(), result.acknowledgedInTime());
     result.warmth().addTo(builder);
-    builder.limit(result.warmth().limit(cost()).orElseGet(() -> limit(verdict.missed(), beforeNs)));
+    boolean overloaded = OVERLOAD_FACTOR * result.acknowledgedInTime() < result.offered();
+    builder.limit(
+        result
+            .warmth()
+            .limit(cost())
+            .filter(_ -> !overloaded)
+            .orElseGet(() -> limit(verdict.missed(), beforeNs)));
+    long writeBackNs = result.counts().getOrDefault(WRITE_BACK, 0L);
+    if (!verdict.missed() && writeBackNs > result.windowNs() + WRITE_BACK_SLACK_NS) {
+      String times =
+          "the device needed %s for the records of %s"
+              .formatted(Quantities.time(writeBackNs), Quantities.exactTime(result.windowNs()));
+      return builder
+          .limit(new Limit(Limit.Cause.BANDWIDTH, "The log never syncs, and " + times + ".", null))
+          .missed("missed its rate, which only the page cache held: " + times);
+    }
     return verdict.missed()
         ? builder.missed(verdict.reason())
         : result.warmth().doubt(cost()).map(builder::disturbed).orElseGet(builder::ok);

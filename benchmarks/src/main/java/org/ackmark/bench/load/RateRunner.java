@@ -82,7 +82,7 @@ final class RateRunner implements AutoCloseable {
         call(
             log,
             new LoadMain.Request(
-                plan.warmUp().automatic() && ratePerSecond > 0
+                plan.warmUp().automatic()
                     ? assignment.withWarmUpBytes(
                         log.replicas() * plan.warmUpBytes(log, ratePerSecond))
                     : assignment,

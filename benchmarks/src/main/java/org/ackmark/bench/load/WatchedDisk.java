@@ -62,6 +62,11 @@ final class WatchedDisk extends ForwardingDisk {
    */
   record Calls(long syncs, long totalNs, Long medianSyncNs, long maxNs) {}
 
+  /** Returns the time in all syncs since {@link #begin}. */
+  long syncsNs() {
+    return syncs.totalNs();
+  }
+
   Calls calls() {
     OptionalLong medianNs = syncs.medianNs();
     return new Calls(

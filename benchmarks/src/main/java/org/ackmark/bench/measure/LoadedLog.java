@@ -100,7 +100,8 @@ final class LoadedLog implements WarmUpRounds.Subject, AutoCloseable {
     group.throwIfFailed();
     completedAtStart = group.completed();
     // Writers that have reached the limit on bytes rest until the window ends.
-    watchdog.watch("commit", () -> group.isOpen() ? group.completed() : System.nanoTime());
+    long endNs = nowNs() + durationNs;
+    watchdog.watch("commit", () -> group.isOpen() || nowNs() > endNs ? group.completed() : nowNs());
     group.setOpen(true);
     writers.start(durationNs);
   }

@@ -10,7 +10,9 @@ import org.ackmark.bench.machine.CompilerTime;
 import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.machine.LostCpu;
 import org.ackmark.bench.machine.MeasuredDirectory;
+import org.ackmark.bench.machine.Usage;
 import org.ackmark.bench.machine.UsageCounter;
+import org.ackmark.bench.replicas.Fault;
 import org.ackmark.bench.replicas.Forecast;
 import org.ackmark.bench.replicas.Outage;
 import org.ackmark.bench.replicas.Protocol;
@@ -123,13 +125,17 @@ final class Meter {
             .compiler
             .map(used -> (double) used.runningNs() / Math.max(1, ended.work.activeNs()))
             .orElse(null);
+    long writeBackStartNs = System.nanoTime();
+    Usage used = usage.finish();
+    // A log that nobody syncs is in the long run no faster than the device takes its pages.
+    long minNs = target.spec().syncsOnlyOnRequest() ? System.nanoTime() - writeBackStartNs : 0;
     return new Sample(
-        ended.work,
+        ended.work.until(ended.work.startNs() + minNs),
         after == null || ended.countersBefore == null ? null : after.since(ended.countersBefore),
         target.requests() - ended.requestsBefore,
         target.wireBytes() - ended.wireBytesBefore,
         ended.flushes,
-        usage.finish(),
+        used,
         Math.max(0, ended.allocatedBytes - allocatedByWatch),
         ended.watch.sawEnd(),
         ended.series.finish(),
@@ -156,7 +162,9 @@ final class Meter {
 
   /** A replica that restarts compiles its code again, which is part of the fault. */
   private Optional<CompilerTime> compilerTime() throws InterruptedException {
-    return iteration.fault ? Optional.of(CompilerTime.ofThisJvm()) : target.compilerTime();
+    return iteration.fault && log.replication().fault() != Fault.SLOW
+        ? Optional.of(CompilerTime.ofThisJvm())
+        : target.compilerTime();
   }
 
   /** The counts at the start of an iteration or at its last resume, and the sums since then. */

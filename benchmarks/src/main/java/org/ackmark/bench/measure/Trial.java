@@ -81,6 +81,11 @@ public final class Trial implements AutoCloseable {
     return log.group();
   }
 
+  /** Returns the watchdog, for steps that the caller performs on the log. */
+  public Watchdog watchdog() {
+    return watchdog;
+  }
+
   /** Returns the load with which the log was warmed up. */
   public Load load() {
     return log.load();
@@ -92,6 +97,7 @@ public final class Trial implements AutoCloseable {
     begin(durationNs, warmUp);
     resume(load, durationNs);
     log.await(durationNs, () -> false);
+    restore();
     pause(load);
     return finish();
   }
@@ -106,7 +112,7 @@ public final class Trial implements AutoCloseable {
         warmUp && !rules.compatible() ? limit.times(Warmer.LAST_BYTE_SHARE) : limit,
         durationNs,
         outage != null);
-    if (rules.warmUp().automatic() && assignment.turns() == null) {
+    if (rules.warmUp().automatic() && (warmUp || assignment.turns() == null)) {
       log.awaitCompiler(System.nanoTime() + MAX_COMPILER_WAIT_NS); // for the meter's own code
     }
     if (outage != null) {
@@ -121,13 +127,20 @@ public final class Trial implements AutoCloseable {
     }
   }
 
-  /** Stops a load, restores a replica that had a fault, and blocks until the writers rest. */
+  /** Stops a load, and blocks until the writers rest. */
   public void pause(Load load) throws IOException, InterruptedException {
+    meter.pause(log.stop(load));
+  }
+
+  /**
+   * Stops the writers, and restores a replica that had a fault. Call it before an iteration's last
+   * pause, whose operations may wait for that replica.
+   */
+  public void restore() throws IOException, InterruptedException {
     group().setOpen(false);
     if (outage != null) {
       outage.end();
     }
-    meter.pause(log.stop(load));
   }
 
   /** Ends the iteration. Blocks while a window with too few operations is extended. */

@@ -56,7 +56,7 @@ public record WarmUp(boolean automatic, long ns) {
       return COLD_NS;
     }
     if (log.name().equals(LogSpec.RATIS)) {
-      return 60 * SECOND_NS;
+      return 90 * SECOND_NS;
     }
     return (log.replication().get().placement() == Placement.ONE_PROCESS ? 10 : 20) * SECOND_NS;
   }

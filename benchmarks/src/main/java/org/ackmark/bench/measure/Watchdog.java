@@ -1,6 +1,7 @@
 package org.ackmark.bench.measure;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
+import java.io.File;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
@@ -9,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.process.HelperThread;
 import org.ackmark.bench.subject.MeasuredLog;
@@ -32,7 +34,8 @@ public final class Watchdog implements AutoCloseable {
 
   private record Step(String name, LongSupplier progress, long startNs) {}
 
-  Watchdog(MeasuredLog log, long timeoutNs) {
+  /** Starts a watchdog that expects nothing yet. */
+  public Watchdog(MeasuredLog log, long timeoutNs) {
     this.log = log;
     // Replicas have timeouts of their own, whose messages say more.
     this.pollNs = (log.replication() == null ? 1 : 3) * timeoutNs / POLLS;
@@ -55,21 +58,28 @@ public final class Watchdog implements AutoCloseable {
     step = new Step(name, progress, System.nanoTime());
   }
 
-  /** Watches a step that may write files for a long time, such as opening a log. */
-  void watch(String name) {
-    watch(name, Watchdog::writtenMebibytes);
+  /** Watches a step that may read or write files for a long time, such as opening a log. */
+  public void watch(String name) {
+    watch(name, this::movedMebibytes);
   }
 
   void rest() {
     step = null;
   }
 
-  private static long writtenMebibytes() {
-    String field = "write_bytes:";
-    return KernelFiles.lines(Path.of("/proc/self/io")).stream()
-        .filter(line -> line.startsWith(field))
-        .mapToLong(line -> Long.parseLong(line.substring(field.length()).strip()) >> 20)
-        .sum();
+  /** The size of the files stands in where the kernel counts no I/O of a process. */
+  private long movedMebibytes() {
+    long counted =
+        KernelFiles.lines(Path.of("/proc/self/io")).stream()
+            .filter(line -> line.startsWith("read_bytes:") || line.startsWith("write_bytes:"))
+            .mapToLong(line -> Long.parseLong(line.substring(line.indexOf(':') + 1).strip()))
+            .sum();
+    return (counted + sizeOf(new File(log.directory()))) >> 20;
+  }
+
+  private static long sizeOf(File file) {
+    File[] inside = file.listFiles();
+    return inside == null ? file.length() : Stream.of(inside).mapToLong(Watchdog::sizeOf).sum();
   }
 
   /** Counts polls, not time, so that a machine that was suspended is not taken for a stuck log. */

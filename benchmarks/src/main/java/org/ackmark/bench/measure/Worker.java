@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -143,6 +144,15 @@ public final class Worker implements AutoCloseable {
     return process == null ? 0 : process.info().totalCpuDuration().orElse(Duration.ZERO).toNanos();
   }
 
+  /** Waits, because they have files open; but not for ever, because their device may be dead. */
+  private static void kill(List<ProcessHandle> processes) {
+    processes.forEach(ProcessHandle::destroyForcibly);
+    CompletableFuture.allOf(
+            processes.stream().map(ProcessHandle::onExit).toArray(CompletableFuture<?>[]::new))
+        .completeOnTimeout(null, EXIT_TIMEOUT_S, TimeUnit.SECONDS)
+        .join();
+  }
+
   /** Kills the JVM and its children, and removes what they leave. A request starts a new one. */
   @Override
   public void close() throws IOException {
@@ -151,13 +161,8 @@ public final class Worker implements AutoCloseable {
     }
     Process ended = process;
     process = null;
-    ended.descendants().forEach(ProcessHandle::destroyForcibly);
-    // It has files open in the measured directory, but may hang in a call to a dead device.
-    ended
-        .destroyForcibly()
-        .onExit()
-        .completeOnTimeout(ended, EXIT_TIMEOUT_S, TimeUnit.SECONDS)
-        .join();
+    kill(ended.descendants().toList());
+    kill(List.of(ended.toHandle()));
     Files.delete(errors);
     ScratchLog.removeLeftovers();
     KeptNodes.removeLeftovers(ended.pid());

@@ -30,7 +30,7 @@ public record Limits(long timeNs, long bytes, WarmUp warmUp, long warmUpBytes, W
     return point.log().name().equals(LogSpec.RATIS) ? ratisWarmUp : warmUp;
   }
 
-  boolean hasOwnWarmUpBytes() {
+  public boolean hasOwnWarmUpBytes() {
     return warmUpBytes != new Limits(timeNs, bytes, warmUp).warmUpBytes;
   }
 }

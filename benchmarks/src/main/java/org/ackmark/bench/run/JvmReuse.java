@@ -45,6 +45,9 @@ record JvmReuse(boolean singleLogs, long replicatedWarmUpNs, boolean acrossBlock
       return WarmUp.NONE;
     }
     WarmUp given = limits.warmUpOf(point);
+    if (replicatedWarmUpNs > 0 && !given.automatic()) { // that one is meant for forks
+      given = WarmUp.fixed(Math.min(given.ns(), limits.timeNs() / 2));
+    }
     return fresh ? given.atLeast(replicatedWarmUpNs) : given;
   }
 

@@ -36,7 +36,6 @@ final class KillingFaults {
     List<String> all = new ArrayList<>(List.of("blocks=1"));
     if (ProfileReader.read(name).limits().timeNs() < LEAST_NS) {
       all.add("observation.time=1s");
-      all.add("observation.bytes=96MiB"); // or the bytes would end it before that time
     }
     all.addAll(overrides);
     return ProfileReader.read(name, all);

@@ -23,6 +23,7 @@ record LogSpace(Point point, Limits limits, boolean compatible) {
   private static final long BYTES_BESIDE_VALUE = 128;
 
   private static final long BACKGROUND_BYTES = 256L << 20;
+  private static final int GROWING_WARM_UP_SHARE = 4;
   private static final long BLOCK_BYTES = 4096;
 
   /** The device may become this much faster than its last probe. */
@@ -47,9 +48,17 @@ record LogSpace(Point point, Limits limits, boolean compatible) {
         new LogFiles.Need("beside", background + (point.benchmark().needsFiles() ? logBytes : 0)));
   }
 
+  /** A single log that grows makes most commits of its warm-up in memory, and gets less room. */
+  long warmUpBytes() {
+    boolean grows = !isCleaned(point) && point.log().replication().isEmpty();
+    return grows && !limits.hasOwnWarmUpBytes()
+        ? limits.bytes() / GROWING_WARM_UP_SHARE
+        : limits.warmUpBytes();
+  }
+
   long maxBytes() {
     long stored = point.value(Parameter.KEYS) * (point.recordBytes() + BYTES_BESIDE_VALUE);
-    long loaded = limits.bytes() + limits.warmUpBytes();
+    long loaded = limits.bytes() + warmUpBytes();
     boolean cleaned = isCleaned(point) && !(compatible && point.log().syncsOnlyOnRequest());
     long inFlight = point.writers() * point.recordBytes();
     return switch (point.benchmark()) {

@@ -241,7 +241,7 @@ record ObservationRunner(
         Math.toIntExact(point.value(Parameter.KEYS)),
         Math.toIntExact(point.value(Parameter.GET_PERCENT)),
         point.value(Parameter.LOG_BYTES),
-        limits.warmUpBytes() * point.log().replicas(),
+        new LogSpace(point, limits, arms.compatible()).warmUpBytes() * point.log().replicas(),
         limits.bytes() * point.log().replicas(),
         table == null ? null : table.toString());
   }

@@ -13,7 +13,7 @@
  * <p>A value in the table is produced in these steps:
  *
  * <pre>
- *   in the fork   WriterOperation, CallbackLoad   time each commit
+ *   in its JVM    WriterOperation, CallbackLoad   time each commit
  *                 Meter                           adds up an iteration
  *                 MeterProfiler                   gives the sums to JMH, writes the times to .hlog
  *   out of it     JmhFork                         reads JMH's result
@@ -24,7 +24,7 @@
  *                 Section, Cells, Grid            print the row
  * </pre>
  *
- * <p>One observation is one JMH run of one fork. The forks of several arms live at once and take
- * turns. Replicated logs may share one JVM instead ({@code KeptJvm}).
+ * <p>One observation is one JMH run, in a fork or in a reused JVM ({@code JvmReuse}). The forks of
+ * several arms live at once and take turns.
  */
 package org.ackmark.bench.run;

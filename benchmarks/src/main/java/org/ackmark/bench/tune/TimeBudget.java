@@ -4,6 +4,7 @@ import org.ackmark.bench.measure.WarmUp;
 import org.ackmark.bench.objective.ReplicaTerms;
 import org.ackmark.bench.objective.Requirement;
 import org.ackmark.bench.objective.Slo;
+import org.ackmark.bench.replicas.Placement;
 import org.ackmark.bench.tune.SettingTrials.Stage;
 import org.ackmark.results.latency.Quantile;
 
@@ -43,6 +44,9 @@ record TimeBudget(Requirement requirement, long budgetNs) {
    */
   private static final long SETUP_NS = 3_000_000_000L;
 
+  /** A load's share of the time in which replicas in other JVMs start and warm up. */
+  private static final long NODES_NS = 5_000_000_000L;
+
   private static final long MIN_WINDOW_NS = 1_000_000_000;
   private static final long MAX_WINDOW_NS = 5_000_000_000L;
   private static final int WINDOWS_PER_BUDGET = 100;
@@ -63,7 +67,9 @@ record TimeBudget(Requirement requirement, long budgetNs) {
 
   /** Returns the planned time of a load outside of its window. */
   long overheadNs() {
-    return WarmUp.WARM_NS + SETUP_NS;
+    boolean nodes =
+        requirement.replicas().filter(on -> on.placement() != Placement.ONE_PROCESS).isPresent();
+    return WarmUp.WARM_NS + SETUP_NS + (nodes ? NODES_NS : 0);
   }
 
   /** Returns how long a load is measured: longer where few records arrive. */

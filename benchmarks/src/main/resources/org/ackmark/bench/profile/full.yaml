@@ -1,4 +1,4 @@
-description: One axis at a time beyond standard, in six blocks; about two and a half hours, 350 GB.
+description: One axis at a time beyond standard, in six blocks; about two and a half hours, up to 2 TB.
 extends: standard
 blocks: 6
 workloads:

@@ -8,40 +8,46 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.ackmark.bench.measure.Assignment;
+import org.ackmark.bench.measure.ClosedLoop;
+import org.ackmark.bench.measure.Trial;
 import org.ackmark.bench.process.JavaCommand;
+import org.ackmark.bench.process.JvmAssignment;
 import org.ackmark.bench.subject.CopiedByte;
 import org.ackmark.bench.subject.Handicap;
+import org.ackmark.results.ThreadKind;
+import org.ackmark.results.latency.Timing;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class HandicapIT {
   private static final long DELAY_NS = 100_000_000;
 
-  private static Assignment assignment(String variant, String directory) {
-    return Assignment.byHand(variant, "none", directory, 64, 1, 1, 0, 0);
+  /** Opens a store as a benchmark does, and returns how long a put took after the action. */
+  private static long putNs(String variant, String directory, Runnable action) throws Exception {
+    String argument =
+        JvmAssignment.argument(Assignment.byHand(variant, "none", directory, 64, 1, 1, 0, 0));
+    System.setProperty("ackmark.assignment", argument.substring(argument.indexOf('=') + 1));
+    HarnessState state = new HarnessState();
+    state.openTrial(null, null, new ClosedLoop(ThreadKind.PLATFORM, 1, "store-put"));
+    try (Trial trial = state.trial()) {
+      action.run();
+      return trial.measure(trial.load(), 0, false).times(Timing.SERVICE).maxNs();
+    }
   }
 
   /** Puts one value in a JVM with a handicap, and prints how long that took. */
   static final class SlowedStore {
     public static void main(String[] arguments) throws Exception {
-      Assignment assignment = assignment("sync", arguments[0]);
-      try (Harness harness = Harness.ofStore(assignment)) {
-        long startNs = System.nanoTime();
-        harness.put().once(harness.meter().writer());
-        System.out.println(System.nanoTime() - startNs);
-      }
+      System.out.println(putNs("sync", arguments[0], () -> {}));
     }
   }
 
   /** Puts one value in a JVM with a handicap, and prints which byte was copied in addition. */
   static final class CopyingStore {
     public static void main(String[] arguments) throws Exception {
-      Assignment assignment = assignment("memory", arguments[0]);
-      try (Harness harness = Harness.ofStore(assignment)) {
-        CopiedByte.setSource((byte) 7);
-        harness.put().once(harness.meter().writer());
-        System.out.println(CopiedByte.target());
-      }
+      putNs("memory", arguments[0], () -> CopiedByte.setSource((byte) 7));
+      System.out.println(CopiedByte.target());
     }
   }
 

@@ -14,7 +14,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.ackmark.bench.measure.Assignment;
+import org.ackmark.bench.measure.TrialRules;
 import org.ackmark.bench.measure.WarmUp;
+import org.ackmark.bench.measure.Worker;
 import org.ackmark.bench.objective.Slo;
 import org.ackmark.bench.process.Interruption;
 import org.ackmark.bench.run.DiskFolder;
@@ -39,9 +42,7 @@ import org.ackmark.results.latency.LatencyInterval;
 import org.ackmark.results.latency.Timing;
 import org.ackmark.results.table.ResultTable;
 import org.ackmark.results.text.TableStyle;
-import org.ackmark.wal.ChildJvm;
 import org.junit.jupiter.api.Test;
-import org.openjdk.jmh.annotations.Measurement;
 
 class LoadSessionIT {
   private static final long MS = 1_000_000;
@@ -150,20 +151,7 @@ class LoadSessionIT {
               List.of("workloads.quorum=3/2/2", "workloads.placement=processes"));
       LogSpec subject = plan.subjects().getFirst();
       Path file = Files.writeString(folder.path().resolve("file"), "no folder");
-      LoadResult result =
-          new ChildJvm(folder.path())
-              .run(
-                  new Measurement.Assignment(
-                      MeasuredLog.of(subject, file, 1000, null, null, "broken"),
-                      ThreadKind.CALLBACKS,
-                      8,
-                      Arrival.CONSTANT,
-                      100,
-                      1,
-                      0,
-                      100 * MS,
-                      0,
-                      false));
+      LoadResult result = failed(MeasuredLog.of(subject, file, 1000, null, null, "broken"));
       assertTrue(result.failure().contains("file"), result.failure());
     }
   }
@@ -171,31 +159,12 @@ class LoadSessionIT {
   @Test
   void shouldSayWhyNoResultCouldBeWritten() throws Exception {
     try (DiskFolder folder = new DiskFolder()) {
-      Files.createDirectory(folder.path().resolve("full.result.json"));
+      Path file = Files.writeString(folder.path().resolve("file"), "no folder");
       LoadPlan plan = plan(folder.path(), folder.path(), List.of("group"), List.of(1L), null);
       LoadResult result =
-          new ChildJvm(folder.path())
-              .run(
-                  new Measurement.Assignment(
-                      new MeasuredLog(
-                          plan.subjects().getFirst().options().orElseThrow(),
-                          null,
-                          folder.path().resolve("none").toString(),
-                          1000,
-                          null,
-                          null,
-                          null,
-                          "full"),
-                      ThreadKind.CALLBACKS,
-                      8,
-                      Arrival.CONSTANT,
-                      100,
-                      1,
-                      0,
-                      MS,
-                      0,
-                      false));
-      assertTrue(result.failure().contains("left no result"), result.failure());
+          failed(
+              MeasuredLog.of(plan.subjects().getFirst(), folder.path(), 1000, null, file, "full"));
+      assertTrue(result.failure().contains(file.toString()), result.failure());
     }
   }
 
@@ -205,35 +174,26 @@ class LoadSessionIT {
       Path data = Files.createDirectory(folder.path().resolve("data"));
       Path out = folder.path().resolve("out");
       LoadPlan plan = plan(data, out, List.of("group"), List.of(500L), null);
-      ChildJvm jvm = new ChildJvm(folder.path());
+
       Path file = Files.writeString(folder.path().resolve("file"), "no folder");
       LoadResult result =
-          jvm.run(
-              new Measurement.Assignment(
-                  new MeasuredLog(
-                      plan.subjects().getFirst().options().orElseThrow(),
-                      null,
-                      file.toString(),
-                      1000,
-                      null,
-                      null,
-                      null,
-                      "broken"),
-                  ThreadKind.CALLBACKS,
-                  8,
-                  Arrival.CONSTANT,
-                  100,
-                  1,
-                  0,
-                  100 * MS,
-                  0,
-                  false));
+          failed(MeasuredLog.of(plan.subjects().getFirst(), file, 1000, null, null, "broken"));
       assertTrue(result.failure().contains("file"), result.failure());
       LoadMetrics metrics =
           new LoadMetrics(plan, plan.subjects().getFirst(), 500, 0, 0, Instant.now(), result, null);
       Observation observation = metrics.observation(new Floors(List.of()), null);
       assertEquals(Status.FAILED, observation.status());
       assertEquals(result.failure(), observation.reason());
+    }
+  }
+
+  private static LoadResult failed(MeasuredLog log) throws Exception {
+    OpenLoad.Offer offer = new OpenLoad.Offer(ThreadKind.CALLBACKS, 8, Arrival.CONSTANT, 100, 1);
+    LoadMain.Request request =
+        new LoadMain.Request(
+            Assignment.ofCommits(log, 8), TrialRules.of(WarmUp.NONE, true), offer, 100 * MS, 0);
+    try (Worker worker = Worker.of(LoadMain.class)) {
+      return LoadResult.failed(worker.call(request, 0).failure());
     }
   }
 

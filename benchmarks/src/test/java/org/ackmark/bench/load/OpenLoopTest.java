@@ -80,7 +80,7 @@ class OpenLoopTest {
   void shouldEndWhenTheLogHasFailed() {
     FakeLog log = new FakeLog(ticker, 5);
     log.fail(new IOException("no space left on device"));
-    InFlight inFlight = new InFlight(log, ticker, 10, ThreadKind.CALLBACKS, 4);
+    InFlight inFlight = TestedFlight.on(log, ticker, ThreadKind.CALLBACKS, 4).inFlight();
     inFlight.begin(1000);
     IOException e =
         assertThrows(

@@ -42,7 +42,7 @@ class ProfileReaderTest {
     assertEquals("example", profile.name());
     assertEquals(12, profile.blocks());
     assertEquals(OptionalLong.empty(), profile.seed());
-    assertEquals(new Limits(3_000_000_000L, 768L << 20, WarmUp.AUTO), profile.limits());
+    assertEquals(new Limits(3_000_000_000L, 128L << 20, WarmUp.AUTO), profile.limits());
     assertEquals(16L << 20, setup(profile, "group").log().options().orElseThrow().segmentBytes());
   }
 
@@ -128,7 +128,7 @@ class ProfileReaderTest {
     Map<String, Object> tree = read(EXAMPLE).withSeed(42).resolvedTree();
     assertEquals(42L, tree.get("seed"));
     assertEquals(
-        Map.of("timeNs", 3_000_000_000L, "bytes", 768L << 20, "warmUpNs", 0L, "warmUp", "auto"),
+        Map.of("timeNs", 3_000_000_000L, "bytes", 128L << 20, "warmUpNs", 0L, "warmUp", "auto"),
         tree.get("observation"));
     Map<?, ?> group = (Map<?, ?>) ((List<?>) tree.get("variants")).get(1);
     assertEquals("group-200us", group.get("label"));

@@ -19,8 +19,7 @@ class DirectRefusedTest {
     Profile profile = ProfileReader.read("smoke").onlyVariants(List.of("group-direct"));
     PlannedObservation subject = new PlannedObservation(0, 0, profile.points().getFirst(), null);
     Floors floors = new Floors(List.of(ProbePoint.skipped("direct-dsync", 4096, 1, REASON)));
-    ObservationRunner runner =
-        new ObservationRunner(null, null, null, null, profile.limits(), null);
+    ObservationRunner runner = new ObservationRunner(null, null, null, null, profile, null);
     Observation observation =
         runner.run(List.of(subject), floors).getFirst().observation(floors, null);
     assertEquals(Status.SKIPPED, observation.status());

@@ -56,14 +56,14 @@ class EmbeddedProfileTest {
   @ParameterizedTest
   @CsvSource({
     "smoke, 14, 45, 3",
-    "quick, 32, 150, 13",
-    "quorum, 72, 150, 25",
+    "quick, 32, 150, 92",
+    "quorum, 72, 230, 90",
     "quorum-peers, 3, 175, 42",
-    "quorum-ratis, 16, 1550, 120",
-    "quorum-zones, 24, 85, 20",
-    "gate, 48, 270, 33",
-    "standard, 672, 4500, 150",
-    "full, 1476, 9400, 350"
+    "quorum-ratis, 16, 1300, 185",
+    "quorum-zones, 24, 115, 20",
+    "gate, 48, 500, 106",
+    "standard, 672, 4500, 1020",
+    "full, 1476, 9400, 2150"
   })
   void takesTheTimeAndTheBytesThatItStates(String name, int observations, int seconds, int gb) {
     Estimate estimate = estimate(name);
@@ -85,13 +85,13 @@ class EmbeddedProfileTest {
   }
 
   @Test
-  void quickFitsIntoTwoAndAHalfMinutes() {
-    assertTrue(estimate("quick").timeNs() <= 150e9, estimate("quick").summary());
+  void quickLeavesOneOfItsFourMinutesForPowerCuts() {
+    assertTrue(estimate("quick").timeNs() <= 180e9, estimate("quick").summary());
   }
 
   @Test
-  void quorumFitsFiveBlocksIntoThreeMinutes() {
-    assertTrue(estimate("quorum").timeNs() <= 165e9, estimate("quorum").summary());
+  void quorumFitsFiveBlocksIntoFourMinutes() {
+    assertTrue(estimate("quorum").timeNs() <= 240e9, estimate("quorum").summary());
     assertTrue(ProfileReader.read("quorum").blocks() >= 5);
   }
 
@@ -136,8 +136,8 @@ class EmbeddedProfileTest {
   }
 
   @Test
-  void threeArmsOfTheGateFitIntoAQuarterOfAnHour() {
-    assertTrue(3 * estimate("gate").timeNs() <= 15 * 60e9, estimate("gate").summary());
+  void threeArmsOfTheGateFitIntoHalfAnHour() {
+    assertTrue(3 * estimate("gate").timeNs() <= 30 * 60e9, estimate("gate").summary());
   }
 
   @Test

@@ -101,6 +101,24 @@ class PairedComparisonTest {
   }
 
   @Test
+  void shouldUseAFewColdObservationsButNotPassOnMany() {
+    assertEquals(12, coldIn(6).judged().getFirst().samples());
+    assertEquals(Verdict.SAME, coldIn(6).verdict());
+    assertEquals(Verdict.INCONCLUSIVE, coldIn(7).verdict());
+  }
+
+  private static Comparison coldIn(int blocks) {
+    StoredRun run = Runs.paired(6, 12, 0.005, base(), candidate(1));
+    String why = "the JIT compiler used 9 % of a core in the window";
+    return compared(
+        with(
+            run,
+            run.observations().stream()
+                .map(o -> o.block() < blocks ? o.disturbed(why) : o)
+                .toList()));
+  }
+
+  @Test
   void shouldNeverBeGreenWhereTheCandidateFailed() {
     StoredRun run = Runs.paired(7, 12, 0.02, base(), candidate(1));
     List<Observation> some =
