@@ -97,8 +97,7 @@ public final class RateObserver implements AutoCloseable {
   }
 
   /**
-   * Makes the next load independent of the earlier ones, whose files may lie on a fast part of the
-   * device, and whose code may have been compiled well by chance.
+   * Lets the next load use new files, because the old ones may lie on a fast part of the device.
    */
   public void renewFiles() throws IOException {
     if (past.isEmpty()) {
@@ -106,7 +105,12 @@ public final class RateObserver implements AutoCloseable {
     }
   }
 
-  /** Measures one rate. Blocks until it has ended. The capacity is 0 if not measured. */
+  /** Lets the next load use a fresh JVM, because code may have been compiled well by chance. */
+ public void renewJvms() throws IOException {
+ runner.close();
+}
+
+/** Measures one rate. Blocks until it has ended. The capacity is 0 if not measured. */
   public RateTrial observe(
       LogSpec subject, long ratePerSecond, long capacityPerSecond, long windowNs)
       throws IOException, InterruptedException {

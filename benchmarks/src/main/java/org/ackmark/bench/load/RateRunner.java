@@ -112,13 +112,10 @@ final class RateRunner implements AutoCloseable {
   }
 
   /**
-   * Lets the next loads create new files, and start fresh JVMs. Replicated logs keep their JVMs,
-   * which take longer to warm up than all blocks to measure.
+   * Deletes the logs of all loads so far, but not the directories that running nodes own.
    */
   void renewFiles() throws IOException {
-    if (!plan.replicated()) {
-      workers.close();
-    }
+    
     for (Map.Entry<Path, Integer> folder : used.entrySet()) {
       Path logs = folder.getKey().resolve("log");
       for (Path each :
@@ -129,7 +126,8 @@ final class RateRunner implements AutoCloseable {
     used.clear();
   }
 
-  @Override
+  /** Ends the measuring JVMs. A later load starts a fresh one. */
+@Override
   public void close() throws IOException {
     workers.close();
   }

@@ -55,7 +55,10 @@ final class LoadTrials implements SettingTrials {
 
   @Override
   public void renewFiles() throws IOException {
-    observer.renewFiles();
+    if (budget.renewsJvms()) {
+ observer.renewJvms();
+}
+observer.renewFiles();
   }
 
   @Override

@@ -1,5 +1,6 @@
 package org.ackmark.bench.tune;
 
+import java.util.concurrent.TimeUnit;
 import org.ackmark.bench.measure.WarmUp;
 import org.ackmark.bench.objective.ReplicaTerms;
 import org.ackmark.bench.objective.Requirement;
@@ -47,9 +48,18 @@ record TimeBudget(Requirement requirement, long budgetNs) {
   /** A load's share of the time in which replicas in other JVMs start and warm up. */
   private static final long NODES_NS = 5_000_000_000L;
 
-  private static final long MIN_WINDOW_NS = 1_000_000_000;
+  private static final long FRESH_JVMS_FROM_NS = TimeUnit.MINUTES.toNanos(8);
+private static final long MIN_WINDOW_NS = 1_000_000_000;
   private static final long MAX_WINDOW_NS = 5_000_000_000L;
   private static final int WINDOWS_PER_BUDGET = 100;
+
+  /**
+   * Returns whether each block of the verification gets fresh JVMs. Their warm-up would leave a
+   * short budget no time for the search, and that of replicas none for the blocks.
+   */
+  boolean renewsJvms() {
+    return requirement.replicas().isEmpty() && budgetNs >= FRESH_JVMS_FROM_NS;
+  }
 
   /** Returns the time that is kept for {@link ZoneLoads}, after the verification. */
   long zonesNs() {

@@ -64,7 +64,7 @@ final class TimedTrials implements SettingTrials {
   @Override
   public void renewFiles() throws IOException {
     trials.renewFiles();
-    if (renewsJvms()) {
+    if (budget.renewsJvms()) {
       warmJvms.clear();
     }
   }
@@ -134,24 +134,22 @@ final class TimedTrials implements SettingTrials {
 
   /** Returns the time beside the window of a load in a warm JVM. */
   private long overheadNs() {
-    long firstNs = coldOverheadsNs.isEmpty() || !renewsJvms() ? 0 : coldOverheadsNs.getLast() / 2;
+    long firstNs = coldOverheadsNs.isEmpty() || budget.requirement().replicas().isPresent() ? 0 : coldOverheadsNs.getLast() / 3;
     return recentNs(warmOverheadsNs, Math.max(budget.overheadNs(), firstNs));
   }
 
-  /** Each block has fresh JVMs, and two finalists of one variant share theirs. */
+  /** If each block has fresh JVMs, two finalists of one variant share theirs. */
   private long blockOverheadNs() {
     int loads = blockOverheadsNs.size();
     if (loads >= TimeBudget.FINALISTS) {
       return blockOverheadsNs.stream().skip(loads - TimeBudget.FINALISTS).reduce(0L, Long::sum)
           / TimeBudget.FINALISTS;
     }
-    long firstNs = renewsJvms() ? recentNs(coldOverheadsNs, overheadNs()) : overheadNs();
+    long firstNs = budget.renewsJvms() ? recentNs(coldOverheadsNs, overheadNs()) : overheadNs();
     return (long) (VERIFICATION_FACTOR * (firstNs + overheadNs()) / 2);
   }
 
-  private boolean renewsJvms() {
-    return budget.requirement().replicas().isEmpty();
-  }
+
 
   private static long recentNs(List<Long> timesNs, long otherwiseNs) {
     double[] recent =

@@ -1,5 +1,6 @@
 package org.ackmark.bench.quorum;
 
+import java.util.List;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -61,7 +62,7 @@ class QuorumCommandIT {
               "--dir",
               Files.createDirectories(folder.path().resolve("data")).toString());
       assertEquals(0, run.code(), run.err());
-      assertTrue(run.err().contains("warming up the JVMs"), run.err());
+      assertEquals(List.of("0", "0"), new JsonMapper().readTree(out.resolve("jmh.json").toFile()).findValuesAsText("forks"));
       assertTrue(run.out().contains("at once, take\n    2/2/1 SYNCED: "), run.out());
       assertFalse(run.out().contains(" 0 ns"), run.out());
       assertTrue(Files.readString(out.resolve("report.html")).contains("what is survived"));

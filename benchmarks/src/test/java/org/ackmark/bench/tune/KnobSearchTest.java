@@ -190,7 +190,7 @@ class KnobSearchTest {
 
   @Test
   void shouldVerifyOneSettingWhereTwoDoNotFit() {
-    SimulatedTrials machine = new SimulatedTrials(7, 0.05).model(_ -> 1e6).overheadS(12);
+    SimulatedTrials machine = new SimulatedTrials(7, 0.05).model(_ -> 1e6).overheadS(14);
     TuningResult result = machine.tune("p99<10ms,20k/s", EXT4, BUDGET_NS);
     assertEquals(Outcome.MET, result.outcome());
     assertTrue(result.runnerUp().isEmpty());
