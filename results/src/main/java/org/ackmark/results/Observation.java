@@ -81,7 +81,12 @@ public record Observation(
     return with(block, Status.DISTURBED, why);
   }
 
-  private Observation with(int block, Status status, String reason) {
+  /** Returns a copy without its mark, for a caller that states the doubt itself. */
+ public Observation unmarked() {
+ return with(block, Status.OK, null);
+}
+
+private Observation with(int block, Status status, String reason) {
     return new Observation(
         point,
         arm,
