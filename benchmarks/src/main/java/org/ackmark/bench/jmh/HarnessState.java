@@ -36,6 +36,7 @@ class HarnessState {
   private Trial trial;
   private TurnTaker turns; // null unless the next or current iteration runs in turns
   private boolean warmingUp;
+ private boolean forecastIsDue;
 
   final Assignment assignment(Function<String, Assignment> byHand) throws IOException {
     Optional<Assignment> given = JvmAssignment.given(Assignment.class);
@@ -70,6 +71,11 @@ class HarnessState {
             rules,
             log -> store ? OpenedLog.store(log, disks) : OpenedLog.log(log, disks),
             loop);
+    // Its messages make the compiler discard code, so it comes as early as warm code allows.
+    forecastIsDue = !rules.warmUp().automatic();
+    if (!forecastIsDue) {
+      trial.forecast();
+    }
     if (table != null && !rules.compatible()) { // the clock of JMH's warm-up iteration has run out
       trial.measure(trial.load(), rules.warmUp().lastIterationNs(), true);
     }
@@ -128,7 +134,7 @@ class HarnessState {
       turns = null;
     }
     MeterProfiler.offer(trial.finish());
-    if (warmingUp) {
+    if (warmingUp && forecastIsDue) {
       trial.forecast();
     }
     if (warmingUp && table != null) {

@@ -23,11 +23,13 @@ record Estimate(Schedule schedule, long timeNs, long maxBytes) {
     Limits limits = profile.limits();
     int probes = profile.blocks() + 1;
     double timeNs = (double) probes * cost.probeNs();
-    Set<String> running = new HashSet<>();
+    double bytes = (double) probes * cost.probeBytes() + stockBytes(schedule, limits);
+Set<String> running = new HashSet<>();
     for (List<Point> block : schedule.blocks()) {
       for (Point point : block) {
         boolean fresh = !reuse.includes(point) || running.add(WarmWorkers.key(point.log()));
-        timeNs +=
+        bytes += cost.maxBytes(point, limits, fresh);
+timeNs +=
             cost.timeNs(point, limits, fresh)
                 + reuse.warmUp(point, limits, fresh).expectedNs(point.log(), fresh);
       }
@@ -35,10 +37,7 @@ record Estimate(Schedule schedule, long timeNs, long maxBytes) {
         running.clear();
       }
     }
-    double bytes =
-        sum(schedule, p -> cost.maxBytes(p, limits))
-            + (double) probes * cost.probeBytes()
-            + stockBytes(schedule, limits);
+    
     return new Estimate(schedule, (long) timeNs, (long) bytes);
   }
 
@@ -64,11 +63,7 @@ record Estimate(Schedule schedule, long timeNs, long maxBytes) {
     return byFolder.values().stream().mapToDouble(Double::doubleValue).sum();
   }
 
-  private static double sum(Schedule schedule, ToDoubleFunction<Point> cost) {
-    return schedule.blocks().stream()
-        .mapToDouble(block -> block.stream().mapToDouble(cost).sum())
-        .sum();
-  }
+
 
   /**
    * Estimates the time and bytes that an observation takes in addition to what it measures. The
@@ -123,12 +118,12 @@ record Estimate(Schedule schedule, long timeNs, long maxBytes) {
       return (freshJvm ? jvmStartNs + fillNs : REOPEN_NS) + prepareNs + limits.timeNs() + settleNs;
     }
 
-    double maxBytes(Point point, Limits limits) {
+    double maxBytes(Point point, Limits limits, boolean freshJvm) {
       double seconds =
           (limits.warmUpOf(point).expectedNs(point.log(), true) + limits.timeNs()) / NS_PER_SECOND;
       double fresh = point.log().recycles() ? 0 : segmentBytes(point);
       double ofEach =
-          fresh + preparedBytes(point, limits) + storedBytes(point) + deviceBytes(point, limits);
+          fresh + preparedBytes(point, limits) + storedBytes(point) + deviceBytes(point, limits, freshJvm);
       return (point.log().hasFiles() ? point.log().replicas() * ofEach + BESIDE_BYTES : 0)
           + point.value(Parameter.BACKGROUND_WRITER) * seconds;
     }
@@ -177,12 +172,11 @@ record Estimate(Schedule schedule, long timeNs, long maxBytes) {
       };
     }
 
-    private static double deviceBytes(Point point, Limits limits) {
+    private static double deviceBytes(Point point, Limits limits, boolean freshJvm) {
       LogFiles files = new LogFiles(point.log());
       return point.benchmark().writesLog()
           ? files.deviceFactor() * limits.bytes()
-              + files.warmUpDeviceBytes(
-                  limits.warmUpBytes(), limits.bytes(), point.recordBytes(), point.writers())
+              + files.warmUpDeviceBytes(new LogSpace(point, limits, false).warmUpBytes(freshJvm), limits.bytes(), point.recordBytes(), point.writers())
           : 0;
     }
 

@@ -24,7 +24,8 @@ record LogSpace(Point point, Limits limits, boolean compatible) {
 
   private static final long BACKGROUND_BYTES = 256L << 20;
   private static final int GROWING_WARM_UP_SHARE = 4;
-  private static final long BLOCK_BYTES = 4096;
+  private static final int COLD_REPLICAS_FACTOR = 10;
+private static final long BLOCK_BYTES = 4096;
 
   /** The device may become this much faster than its last probe. */
   private static final double SYNC_RATE_MARGIN = 1.5;
@@ -48,17 +49,24 @@ record LogSpace(Point point, Limits limits, boolean compatible) {
         new LogFiles.Need("beside", background + (point.benchmark().needsFiles() ? logBytes : 0)));
   }
 
-  /** A single log that grows makes most commits of its warm-up in memory, and gets less room. */
-  long warmUpBytes() {
-    boolean grows = !isCleaned(point) && point.log().replication().isEmpty();
-    return grows && !limits.hasOwnWarmUpBytes()
-        ? limits.bytes() / GROWING_WARM_UP_SHARE
-        : limits.warmUpBytes();
+  /**
+   * Returns the most that the warm-up may write, unless the profile says so itself. A single log
+   * that grows makes most of its commits in memory, and gets less. Replicas in fresh JVMs make
+   * millions on the disk, and get more if that takes no space.
+   */
+  long warmUpBytes(boolean freshJvm) {
+    if (limits.hasOwnWarmUpBytes() || !limits.warmUp().automatic()) {
+      return limits.warmUpBytes();
+    }
+    if (point.log().replication().isEmpty()) {
+      return limits.bytes() / (isCleaned(point) ? 1 : GROWING_WARM_UP_SHARE);
+    }
+    return limits.bytes() * (freshJvm && isCleaned(point) && point.log().syncs() ? COLD_REPLICAS_FACTOR : 1);
   }
 
   long maxBytes() {
     long stored = point.value(Parameter.KEYS) * (point.recordBytes() + BYTES_BESIDE_VALUE);
-    long loaded = limits.bytes() + warmUpBytes();
+    long loaded = limits.bytes() + warmUpBytes(false);
     boolean cleaned = isCleaned(point) && !(compatible && point.log().syncsOnlyOnRequest());
     long inFlight = point.writers() * point.recordBytes();
     return switch (point.benchmark()) {

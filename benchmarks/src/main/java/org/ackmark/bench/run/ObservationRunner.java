@@ -181,7 +181,7 @@ record ObservationRunner(
         new JmhFork(host, resultFile, outputFile, files.logBytes)
             .run(
                 subject.point(),
-                assignment(subject, files, table),
+                assignment(subject, files, table, host.isFresh()),
                 rules(subject, warmUp),
                 new JmhFork.Iterations(warmUpNs, iterationNs, takers));
     if (profile.showsResults()) {
@@ -224,7 +224,7 @@ record ObservationRunner(
         : Latency.none();
   }
 
-  private Assignment assignment(PlannedObservation subject, Preparation files, Path table) {
+  private Assignment assignment(PlannedObservation subject, Preparation files, Path table, boolean freshJvm) {
     Limits limits = profile.limits();
     Point point = subject.point();
     return new Assignment(
@@ -241,7 +241,7 @@ record ObservationRunner(
         Math.toIntExact(point.value(Parameter.KEYS)),
         Math.toIntExact(point.value(Parameter.GET_PERCENT)),
         point.value(Parameter.LOG_BYTES),
-        new LogSpace(point, limits, arms.compatible()).warmUpBytes() * point.log().replicas(),
+        new LogSpace(point, limits, arms.compatible()).warmUpBytes(freshJvm) * point.log().replicas(),
         limits.bytes() * point.log().replicas(),
         table == null ? null : table.toString());
   }

@@ -2,7 +2,7 @@ description: Which N, W and level to take for a replicated log; replicas in one 
 blocks: 6
 observation:
   time: 600ms
-  bytes: 192MiB # of each replica
+  bytes: 384MiB # of each replica
   keptWarmUp: 15s # all observations share the JVMs, which take long to warm up
 powerCuts: 12s
 log:

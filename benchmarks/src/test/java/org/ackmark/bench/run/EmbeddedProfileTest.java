@@ -57,10 +57,10 @@ class EmbeddedProfileTest {
   @CsvSource({
     "smoke, 14, 45, 3",
     "quick, 32, 150, 92",
-    "quorum, 72, 230, 90",
+    "quorum, 72, 230, 210",
     "quorum-peers, 3, 175, 42",
     "quorum-ratis, 16, 1300, 185",
-    "quorum-zones, 24, 115, 20",
+    "quorum-zones, 24, 115, 24",
     "gate, 48, 500, 106",
     "standard, 672, 4500, 1020",
     "full, 1476, 9400, 2150"
