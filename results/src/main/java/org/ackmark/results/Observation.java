@@ -82,11 +82,11 @@ public record Observation(
   }
 
   /** Returns a copy without its mark, for a caller that states the doubt itself. */
- public Observation unmarked() {
- return with(block, Status.OK, null);
-}
+  public Observation unmarked() {
+    return with(block, Status.OK, null);
+  }
 
-private Observation with(int block, Status status, String reason) {
+  private Observation with(int block, Status status, String reason) {
     return new Observation(
         point,
         arm,

@@ -36,7 +36,7 @@ class HarnessState {
   private Trial trial;
   private TurnTaker turns; // null unless the next or current iteration runs in turns
   private boolean warmingUp;
- private boolean forecastIsDue;
+  private boolean forecastIsDue;
 
   final Assignment assignment(Function<String, Assignment> byHand) throws IOException {
     Optional<Assignment> given = JvmAssignment.given(Assignment.class);

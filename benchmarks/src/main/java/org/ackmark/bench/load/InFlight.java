@@ -69,7 +69,6 @@ final class InFlight implements OpenLoop.Sender, AutoCloseable {
    */
   void begin(long windowEndNs) {
 
-    slowest.clear();
     givenUp = 0;
     sent = 0;
     blockedSends = 0;

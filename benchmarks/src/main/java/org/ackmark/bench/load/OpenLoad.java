@@ -59,6 +59,8 @@ final class OpenLoad implements Load {
   /** From now on, the arrivals are those of the seed, and late records are still sent. */
   void endWarmUp() {
     measured = true;
+    // Only now, so that the code for a full list of slow commits was compiled in the warm-up.
+    inFlight.slowest().clear();
   }
 
   @Override

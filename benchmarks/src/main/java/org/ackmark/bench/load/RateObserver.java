@@ -106,11 +106,11 @@ public final class RateObserver implements AutoCloseable {
   }
 
   /** Lets the next load use a fresh JVM, because code may have been compiled well by chance. */
- public void renewJvms() throws IOException {
- runner.close();
-}
+  public void renewJvms() throws IOException {
+    runner.close();
+  }
 
-/** Measures one rate. Blocks until it has ended. The capacity is 0 if not measured. */
+  /** Measures one rate. Blocks until it has ended. The capacity is 0 if not measured. */
   public RateTrial observe(
       LogSpec subject, long ratePerSecond, long capacityPerSecond, long windowNs)
       throws IOException, InterruptedException {

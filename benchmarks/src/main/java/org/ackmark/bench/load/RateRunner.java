@@ -111,11 +111,9 @@ final class RateRunner implements AutoCloseable {
         : LoadResult.failed(Watchdog.verdict(request.assignment().log()).orElse(answer.failure()));
   }
 
-  /**
-   * Deletes the logs of all loads so far, but not the directories that running nodes own.
-   */
+  /** Deletes the logs of all loads so far, but not the directories that running nodes own. */
   void renewFiles() throws IOException {
-    
+
     for (Map.Entry<Path, Integer> folder : used.entrySet()) {
       Path logs = folder.getKey().resolve("log");
       for (Path each :
@@ -127,7 +125,7 @@ final class RateRunner implements AutoCloseable {
   }
 
   /** Ends the measuring JVMs. A later load starts a fresh one. */
-@Override
+  @Override
   public void close() throws IOException {
     workers.close();
   }

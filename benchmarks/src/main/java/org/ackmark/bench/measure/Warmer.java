@@ -167,13 +167,16 @@ final class Warmer {
     }
     if (cold && commits.get() < WarmUp.COMMITS) {
       log.use(kind, true);
-      rounds.untilWarm(WarmUp.COMMITS, WarmUpRounds.REST_NS, startNs - spentNs + maxNs / 3, BYTE_SHARE / 2);
+      rounds.untilWarm(
+          WarmUp.COMMITS, WarmUpRounds.REST_NS, startNs - spentNs + maxNs / 3, BYTE_SHARE / 2);
     }
     log.use(kind, false);
     rounds.until(minEndNs, BYTE_SHARE / 2);
     long deadlineNs =
         Math.max(startNs - spentNs + maxNs, System.nanoTime() + 2 * WarmUpRounds.REST_NS);
-    long restNs = (cold && (!isBuiltIn() || assignment.log().replication() != null) ? 3 : 1) * WarmUpRounds.REST_NS;
+    long restNs =
+        (cold && (!isBuiltIn() || assignment.log().replication() != null) ? 3 : 1)
+            * WarmUpRounds.REST_NS;
     cutShort = !rounds.untilWarm(0, restNs, deadlineNs, BYTE_SHARE) && log.hasWritten(BYTE_SHARE);
   }
 }

@@ -6,7 +6,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.ToDoubleFunction;
 import org.ackmark.bench.measure.WarmWorkers;
 import org.ackmark.bench.profile.Limits;
 import org.ackmark.bench.profile.Parameter;
@@ -24,12 +23,12 @@ record Estimate(Schedule schedule, long timeNs, long maxBytes) {
     int probes = profile.blocks() + 1;
     double timeNs = (double) probes * cost.probeNs();
     double bytes = (double) probes * cost.probeBytes() + stockBytes(schedule, limits);
-Set<String> running = new HashSet<>();
+    Set<String> running = new HashSet<>();
     for (List<Point> block : schedule.blocks()) {
       for (Point point : block) {
         boolean fresh = !reuse.includes(point) || running.add(WarmWorkers.key(point.log()));
         bytes += cost.maxBytes(point, limits, fresh);
-timeNs +=
+        timeNs +=
             cost.timeNs(point, limits, fresh)
                 + reuse.warmUp(point, limits, fresh).expectedNs(point.log(), fresh);
       }
@@ -37,7 +36,7 @@ timeNs +=
         running.clear();
       }
     }
-    
+
     return new Estimate(schedule, (long) timeNs, (long) bytes);
   }
 
@@ -62,8 +61,6 @@ timeNs +=
     }
     return byFolder.values().stream().mapToDouble(Double::doubleValue).sum();
   }
-
-
 
   /**
    * Estimates the time and bytes that an observation takes in addition to what it measures. The
@@ -123,7 +120,10 @@ timeNs +=
           (limits.warmUpOf(point).expectedNs(point.log(), true) + limits.timeNs()) / NS_PER_SECOND;
       double fresh = point.log().recycles() ? 0 : segmentBytes(point);
       double ofEach =
-          fresh + preparedBytes(point, limits) + storedBytes(point) + deviceBytes(point, limits, freshJvm);
+          fresh
+              + preparedBytes(point, limits)
+              + storedBytes(point)
+              + deviceBytes(point, limits, freshJvm);
       return (point.log().hasFiles() ? point.log().replicas() * ofEach + BESIDE_BYTES : 0)
           + point.value(Parameter.BACKGROUND_WRITER) * seconds;
     }
@@ -176,7 +176,11 @@ timeNs +=
       LogFiles files = new LogFiles(point.log());
       return point.benchmark().writesLog()
           ? files.deviceFactor() * limits.bytes()
-              + files.warmUpDeviceBytes(new LogSpace(point, limits, false).warmUpBytes(freshJvm), limits.bytes(), point.recordBytes(), point.writers())
+              + files.warmUpDeviceBytes(
+                  new LogSpace(point, limits, false).warmUpBytes(freshJvm),
+                  limits.bytes(),
+                  point.recordBytes(),
+                  point.writers())
           : 0;
     }
 

@@ -25,7 +25,7 @@ record LogSpace(Point point, Limits limits, boolean compatible) {
   private static final long BACKGROUND_BYTES = 256L << 20;
   private static final int GROWING_WARM_UP_SHARE = 4;
   private static final int COLD_REPLICAS_FACTOR = 10;
-private static final long BLOCK_BYTES = 4096;
+  private static final long BLOCK_BYTES = 4096;
 
   /** The device may become this much faster than its last probe. */
   private static final double SYNC_RATE_MARGIN = 1.5;
@@ -61,7 +61,8 @@ private static final long BLOCK_BYTES = 4096;
     if (point.log().replication().isEmpty()) {
       return limits.bytes() / (isCleaned(point) ? 1 : GROWING_WARM_UP_SHARE);
     }
-    return limits.bytes() * (freshJvm && isCleaned(point) && point.log().syncs() ? COLD_REPLICAS_FACTOR : 1);
+    return limits.bytes()
+        * (freshJvm && isCleaned(point) && point.log().syncs() ? COLD_REPLICAS_FACTOR : 1);
   }
 
   long maxBytes() {

@@ -224,7 +224,8 @@ record ObservationRunner(
         : Latency.none();
   }
 
-  private Assignment assignment(PlannedObservation subject, Preparation files, Path table, boolean freshJvm) {
+  private Assignment assignment(
+      PlannedObservation subject, Preparation files, Path table, boolean freshJvm) {
     Limits limits = profile.limits();
     Point point = subject.point();
     return new Assignment(
@@ -241,7 +242,8 @@ record ObservationRunner(
         Math.toIntExact(point.value(Parameter.KEYS)),
         Math.toIntExact(point.value(Parameter.GET_PERCENT)),
         point.value(Parameter.LOG_BYTES),
-        new LogSpace(point, limits, arms.compatible()).warmUpBytes(freshJvm) * point.log().replicas(),
+        new LogSpace(point, limits, arms.compatible()).warmUpBytes(freshJvm)
+            * point.log().replicas(),
         limits.bytes() * point.log().replicas(),
         table == null ? null : table.toString());
   }

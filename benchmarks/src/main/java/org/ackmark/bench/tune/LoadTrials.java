@@ -56,9 +56,9 @@ final class LoadTrials implements SettingTrials {
   @Override
   public void renewFiles() throws IOException {
     if (budget.renewsJvms()) {
- observer.renewJvms();
-}
-observer.renewFiles();
+      observer.renewJvms();
+    }
+    observer.renewFiles();
   }
 
   @Override

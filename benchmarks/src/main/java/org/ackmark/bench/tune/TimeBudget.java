@@ -49,7 +49,7 @@ record TimeBudget(Requirement requirement, long budgetNs) {
   private static final long NODES_NS = 5_000_000_000L;
 
   private static final long FRESH_JVMS_FROM_NS = TimeUnit.MINUTES.toNanos(8);
-private static final long MIN_WINDOW_NS = 1_000_000_000;
+  private static final long MIN_WINDOW_NS = 1_000_000_000;
   private static final long MAX_WINDOW_NS = 5_000_000_000L;
   private static final int WINDOWS_PER_BUDGET = 100;
 

@@ -134,7 +134,10 @@ final class TimedTrials implements SettingTrials {
 
   /** Returns the time beside the window of a load in a warm JVM. */
   private long overheadNs() {
-    long firstNs = coldOverheadsNs.isEmpty() || budget.requirement().replicas().isPresent() ? 0 : coldOverheadsNs.getLast() / 3;
+    long firstNs =
+        coldOverheadsNs.isEmpty() || budget.requirement().replicas().isPresent()
+            ? 0
+            : coldOverheadsNs.getLast() / 3;
     return recentNs(warmOverheadsNs, Math.max(budget.overheadNs(), firstNs));
   }
 
@@ -148,8 +151,6 @@ final class TimedTrials implements SettingTrials {
     long firstNs = budget.renewsJvms() ? recentNs(coldOverheadsNs, overheadNs()) : overheadNs();
     return (long) (VERIFICATION_FACTOR * (firstNs + overheadNs()) / 2);
   }
-
-
 
   private static long recentNs(List<Long> timesNs, long otherwiseNs) {
     double[] recent =

@@ -14,10 +14,9 @@ import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.stats.SignedRank;
 
 /**
- * Loads the finalists again, block by block: on new files, in mirrored order.
- * Only this decides, because the best of many short trials may have been lucky. Once the finalists
- * are ranked, the favourite goes on alone until its outcome is clear or the time is up. For one
- * thread, once.
+ * Loads the finalists again, block by block: on new files, in mirrored order. Only this decides,
+ * because the best of many short trials may have been lucky. Once the finalists are ranked, the
+ * favourite goes on alone until its outcome is clear or the time is up. For one thread, once.
  */
 final class Verification {
   private static final int MAX_BLOCKS = 60;

@@ -2,6 +2,7 @@ package org.ackmark.bench.load;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
@@ -23,7 +24,9 @@ import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.Latency;
 import org.ackmark.results.Limit;
 import org.ackmark.results.Objective.Outcome;
+import org.ackmark.results.Observation;
 import org.ackmark.results.RunStatus;
+import org.ackmark.results.Status;
 import org.ackmark.results.ThreadKind;
 import org.ackmark.results.text.TableStyle;
 import org.junit.jupiter.api.Test;
@@ -34,7 +37,8 @@ class LoadTextTest {
   private static final Latency RESPONSE =
       new Latency(612_000L, 1_410_000L, 4_100_000L, 9_000_000L, null);
 
-  private static final Map<String, Long> COUNTS =
+  private Warmth warmth = new Warmth(0.0, 0, 100_000, false);
+  private Map<String, Long> counts =
       Map.of(
           "clampedValues", 2L,
           "lateSendP99Ns", 1_000L,
@@ -90,9 +94,9 @@ class LoadTextTest {
             10_000_000,
             500L,
             perSecond,
-            COUNTS,
+            counts,
             evidence(response),
-            new Warmth(0.0, 0, 100_000, false));
+            warmth);
     LogSpec group = plan.subjects().getFirst();
     LoadMetrics metrics =
         new LoadMetrics(plan, group, rate, 0, 0, Instant.ofEpochMilli(0), result, null);
@@ -114,6 +118,26 @@ class LoadTextTest {
             List.of(group),
             Stream.of(trials).map(RateTrial::observation).toList());
     return LoadText.render(outcome, TableStyle.plain().withWidth(width));
+  }
+
+  @Test
+  void shouldNotPassARateThatOnlyThePageCacheHeld() {
+    counts = Map.of(LoadMetrics.WRITE_BACK, 4_000_000_000L);
+    assertEquals(Status.OK, withAcknowledged(100_000).status());
+    counts = Map.of(LoadMetrics.WRITE_BACK, 9_000_000_000L);
+    assertEquals(Status.MISSED, withAcknowledged(100_000).status());
+  }
+
+  @Test
+  void shouldNameAWorkingCompilerButNotForAGrossOverload() {
+    warmth = new Warmth(0.2, 0, 100_000, false);
+    assertTrue(withAcknowledged(100_000).cold());
+    assertEquals(Limit.Cause.COMPILER, withAcknowledged(90_000).limit().cause());
+    assertNotEquals(Limit.Cause.COMPILER, withAcknowledged(10_000).limit().cause());
+  }
+
+  private Observation withAcknowledged(long records) {
+    return trial(20_000, records, Latency.none(), List.of()).observation();
   }
 
   @Test

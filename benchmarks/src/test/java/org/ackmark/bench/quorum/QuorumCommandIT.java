@@ -1,6 +1,5 @@
 package org.ackmark.bench.quorum;
 
-import java.util.List;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -10,6 +9,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.ackmark.bench.cli.Invocation;
 import org.ackmark.bench.run.DiskFolder;
 import org.junit.jupiter.api.Test;
@@ -62,7 +62,9 @@ class QuorumCommandIT {
               "--dir",
               Files.createDirectories(folder.path().resolve("data")).toString());
       assertEquals(0, run.code(), run.err());
-      assertEquals(List.of("0", "0"), new JsonMapper().readTree(out.resolve("jmh.json").toFile()).findValuesAsText("forks"));
+      assertEquals(
+          List.of("0", "0"),
+          new JsonMapper().readTree(out.resolve("jmh.json").toFile()).findValuesAsText("forks"));
       assertTrue(run.out().contains("at once, take\n    2/2/1 SYNCED: "), run.out());
       assertFalse(run.out().contains(" 0 ns"), run.out());
       assertTrue(Files.readString(out.resolve("report.html")).contains("what is survived"));

@@ -100,8 +100,11 @@ class ResumedRunIT {
     assertEquals(kept.cost(), all.getFirst().cost());
     all.subList(1, 3).forEach(o -> assertEquals(1, o.block()));
     assertTrue(resumed.out().contains("group lost nothing in "), resumed::out);
-    assertEquals(all.stream().anyMatch(Observation::cold), resumed.out().contains("The JIT compiler slowed"), resumed::out);
-JsonNode jmh = new JsonMapper().readTree(out.resolve("jmh.json").toFile());
+    assertEquals(
+        all.stream().anyMatch(Observation::cold),
+        resumed.out().contains("The JIT compiler slowed"),
+        resumed::out);
+    JsonNode jmh = new JsonMapper().readTree(out.resolve("jmh.json").toFile());
     assertEquals(2, jmh.size(), "one result for each point");
     Invocation again =
         Invocation.of("run", profile, "--resume", out.toString(), "--dir", data.toString());

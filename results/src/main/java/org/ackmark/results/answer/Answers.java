@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.ackmark.results.Point;
-import org.ackmark.results.Status;
 import org.ackmark.results.Finding;
 import org.ackmark.results.Observation;
+import org.ackmark.results.Point;
 import org.ackmark.results.Run;
+import org.ackmark.results.Status;
 import org.ackmark.results.crash.Losses;
 import org.ackmark.results.crash.ReplicaLosses;
 import org.ackmark.results.text.TableStyle;
@@ -17,7 +17,8 @@ import org.ackmark.results.text.Wrapping;
 
 /**
  * The recommendations of a run: for each promise, the fastest log that keeps it with the most
- * writers and with the fewest, or the quorum to take. Only valid results count, and with a warning those that the JIT compiler has marked in every block. Immutable.
+ * writers and with the fewest, or the quorum to take. Only valid results count, and with a warning
+ * those that the JIT compiler has marked in every block. Immutable.
  *
  * @param all one for each promise, strongest first; empty if the run supports none
  * @param notes remarks that apply to all of them, one sentence each
@@ -44,19 +45,36 @@ public record Answers(List<Answer> all, List<String> notes) {
    */
   public static Answers of(
       Run run, List<Observation> observations, Losses losses, ReplicaLosses ofReplicas) {
-    Set<Point> valid = observations.stream().filter(o -> o.status() == Status.OK).map(Observation::point).collect(Collectors.toSet());
+    Set<Point> valid =
+        observations.stream()
+            .filter(o -> o.status() == Status.OK)
+            .map(Observation::point)
+            .collect(Collectors.toSet());
     // The compiler only slows a log, so leaving that log out could recommend a slower one.
     Predicate<Observation> standsIn = o -> o.cold() && !valid.contains(o.point());
-    Answers answers = ofValid(run, observations.stream().map(o -> standsIn.test(o) ? o.unmarked() : o).toList(), losses, ofReplicas);
-    String cold = observations.stream().filter(standsIn).map(o -> o.point().variant()).distinct().collect(Collectors.joining(", "));
+    Answers answers =
+        ofValid(
+            run,
+            observations.stream().map(o -> standsIn.test(o) ? o.unmarked() : o).toList(),
+            losses,
+            ofReplicas);
+    String cold =
+        observations.stream()
+            .filter(standsIn)
+            .map(o -> o.point().variant())
+            .distinct()
+            .collect(Collectors.joining(", "));
     List<String> notes = new ArrayList<>(answers.notes);
     if (!cold.isEmpty() && !answers.all.isEmpty()) {
-      notes.addFirst("The JIT compiler slowed the marked rows of %s; warm, they may be faster and change this answer.".formatted(cold));
+      notes.addFirst(
+          "The JIT compiler slowed the marked rows of %s; warm, they may be faster and change this answer."
+              .formatted(cold));
     }
     return new Answers(answers.all, notes);
   }
 
-  private static Answers ofValid(Run run, List<Observation> observations, Losses losses, ReplicaLosses ofReplicas) {
+  private static Answers ofValid(
+      Run run, List<Observation> observations, Losses losses, ReplicaLosses ofReplicas) {
     Answers ofSingleLogs = of(run, observations, losses);
     List<QuorumSetting> settings = QuorumChoice.candidates(observations);
     Answers ofLogs =
