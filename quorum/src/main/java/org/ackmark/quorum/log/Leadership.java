@@ -69,11 +69,23 @@ final class Leadership {
       return;
     }
     try {
+      wantAcknowledged();
       links.forEach(FollowerLink::tick);
       update();
       nextTick = cluster.runLater(this::tick);
     } catch (RuntimeException | Error e) { // without ticks a silent follower is never asked again
       over(e);
+    }
+  }
+
+  /**
+   * With W = 1 the leader's copy can meet the quorum before the caller waits. The wait then returns
+   * at once and requests nothing, but the followers must still get the record.
+   */
+  private void wantAcknowledged() {
+    if (cluster.quorum().w() == 1) {
+      Level level = cluster.quorum().level();
+      wanted.raise(level, marks.lsnAt(level));
     }
   }
 

@@ -17,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import org.ackmark.quorum.Quorum;
 import org.ackmark.quorum.sim.LinkQuality;
 import org.ackmark.quorum.sim.MessageHook;
+import org.ackmark.wal.Level;
 import org.ackmark.wal.Seeds;
 import org.ackmark.wal.sim.CrashClass;
 import org.ackmark.wal.sim.Operation;
@@ -59,6 +60,18 @@ class CatchUpTest {
   @Test
   void shouldCatchUpFromTheLeadersLogWhenMemoryDoesNotReachBackFarEnough() {
     catchUp(300);
+  }
+
+  @Test
+  void shouldReplicateARecordThatMetAQuorumOfOneBeforeItWasAwaited() throws Exception {
+    try (SimLogs logs = new SimLogs(SimLogs.Setup.of(new Quorum(3, 3, 1, Level.RECEIVED)))) {
+      QuorumWal log = logs.lead(ATHENS);
+      long lsn = log.append(SimLogs.record("only"));
+      logs.settle();
+      log.await(lsn, Level.RECEIVED);
+      logs.settle();
+      assertEquals(lsn, logs.replica(CYRENE).log().appendedLsn());
+    }
   }
 
   private void catchUp(int missed) {
