@@ -168,6 +168,8 @@ class BadInputIT {
               "-p",
               "observation.bytes=1TiB",
               "-p",
+              "log.preallocation=zero-filled", // a log that recycles its segments needs little
+              "-p",
               "log.segmentBytes=1GiB");
       assertRefused(invocation, ExitCode.USAGE, "MiB are needed");
     }
