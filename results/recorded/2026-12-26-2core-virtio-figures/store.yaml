@@ -2,8 +2,6 @@ description: What the log costs a put, and that it costs a get nothing.
 blocks: 2
 observation:
   time: 1s
-  bytes: 256MiB
-  warmUp: 1500ms
 variants: [memory, buffered, async, group, sync]
 workloads:
   - {benchmark: store-put, writers: [1, 64], recordBytes: 1KiB}

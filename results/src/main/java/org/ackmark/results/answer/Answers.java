@@ -67,7 +67,7 @@ public record Answers(List<Answer> all, List<String> notes) {
     List<String> notes = new ArrayList<>(answers.notes);
     if (!cold.isEmpty() && !answers.all.isEmpty()) {
       notes.addFirst(
-          "The JIT compiler slowed the marked rows of %s; warm, they may be faster and change this answer."
+          "The JIT compiler slowed a marked row of %s; a longer or automatic observation.warmUp may change this answer."
               .formatted(cold));
     }
     return new Answers(answers.all, notes);

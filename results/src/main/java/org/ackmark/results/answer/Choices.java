@@ -208,7 +208,7 @@ final class Choices {
     List<Contender> unreliable = contenders.stream().filter(c -> !c.valid()).toList();
     return unreliable.isEmpty()
         ? Optional.empty()
-        : Optional.of("Left out, because it was disturbed or failed: " + named(unreliable) + ".");
+        : Optional.of("Left out: the disturbed or failed rows of " + named(unreliable) + ".");
   }
 
   /**

@@ -133,7 +133,7 @@ class AnswersTest {
     observations.add(observation("group", 64, 0, 90_000, Status.OK));
     observations.add(observation("group", 64, 1, 90_000, Status.FAILED));
     assertEquals("sync", answers().all().getFirst().picks().getFirst().variant());
-    assertTrue(text().contains("Left out, because it was disturbed or failed: group."), text());
+    assertTrue(text().contains("Left out: the disturbed or failed rows of group."), text());
   }
 
   /** Whatever data is missing, a recommended log keeps its promise, is valid and is the fastest. */
