@@ -25,6 +25,7 @@ public record WarmUp(boolean automatic, long ns) {
 
   private static final long SECOND_NS = 1_000_000_000;
   private static final long LAST_ITERATION_NS = 200_000_000;
+  private static final long MAX_REST_NS = 10 * SECOND_NS;
   private static final int MAX_FACTOR = 5;
 
   public static WarmUp fixed(long ns) {
@@ -48,6 +49,17 @@ public record WarmUp(boolean automatic, long ns) {
   /** Returns the time after which it ends even if the compiler still works. */
   public long maxNs(LogSpec log, boolean coldJvm) {
     return automatic ? ns + MAX_FACTOR * AUTO.expectedNs(log, coldJvm) : ns;
+  }
+
+  /**
+   * Returns how long the compiler must rest under load. More code has more rarely called methods,
+   * which reach the compiler after longer pauses.
+   */
+  static long restNs(LogSpec log, boolean coldJvm) {
+    if (coldJvm && log.replication().isPresent()) {
+      return Math.min(MAX_REST_NS, coldNs(log) / 4);
+    }
+    return (coldJvm && log.provider().isPresent() ? 3 : 1) * WarmUpRounds.REST_NS;
   }
 
   /** Each replica in its own process compiles the same code again, and Ratis brings gRPC. */

@@ -174,9 +174,7 @@ final class Warmer {
     rounds.until(minEndNs, BYTE_SHARE / 2);
     long deadlineNs =
         Math.max(startNs - spentNs + maxNs, System.nanoTime() + 2 * WarmUpRounds.REST_NS);
-    long restNs =
-        (cold && (!isBuiltIn() || assignment.log().replication() != null) ? 3 : 1)
-            * WarmUpRounds.REST_NS;
+    long restNs = WarmUp.restNs(assignment.log().spec(), cold);
     cutShort = !rounds.untilWarm(0, restNs, deadlineNs, BYTE_SHARE) && log.hasWritten(BYTE_SHARE);
   }
 }

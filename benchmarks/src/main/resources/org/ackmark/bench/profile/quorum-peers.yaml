@@ -3,7 +3,7 @@ blocks: 1 # each takes three minutes, most of them for warming up
 observation:
   time: 8s
   bytes: 512MiB # of each replica
-  warmUpBytes: 1GiB
+  warmUpBytes: 2GiB
 variants: [group]
 workloads:
   - benchmark: store-put
