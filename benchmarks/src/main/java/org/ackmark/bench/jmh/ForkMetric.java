@@ -50,6 +50,8 @@ public enum ForkMetric {
   WARM_UP_COMMITS("warmUpCommits", "commits"),
   /** 1 if the limit on bytes made the warm-up idle or end early. */
   WARM_UP_CUT_SHORT("warmUpCutShort", "flag"),
+  /** Bytes that the JVM read from devices. */
+  READ_BYTES_PER_SECOND("readBytesPerSecond", "bytes/s"),
   /** Requests to replicas of registers for each operation. */
   REQUESTS_PER_OPERATION("requestsPerOperation", "requests/op"),
   /** Bytes between all replicas in both directions, without the headers of TCP and IP. */

@@ -31,6 +31,7 @@ record SampleMetrics(Sample sample) {
     put(metrics, ForkMetric.WARM_UP_NS, sample.warmth().warmUpNs());
     put(metrics, ForkMetric.WARM_UP_COMMITS, sample.warmth().warmUpCommits());
     put(metrics, ForkMetric.WARM_UP_CUT_SHORT, sample.warmth().cutShort() ? 1 : 0);
+    put(metrics, ForkMetric.READ_BYTES_PER_SECOND, sample.warmth().readBytesPerSecond());
     return metrics;
   }
 

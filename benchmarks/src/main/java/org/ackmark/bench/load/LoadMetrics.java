@@ -106,7 +106,7 @@ record LoadMetrics(
             .warmth()
             .limit(cost())
             .filter(_ -> !overloaded)
-            .orElseGet(() -> limit(verdict.missed(), beforeNs)));
+            .orElseGet(() -> result.warmth().withColdCache(limit(verdict.missed(), beforeNs))));
     long writeBackNs = result.counts().getOrDefault(WRITE_BACK, 0L);
     if (!verdict.missed() && writeBackNs > result.windowNs() + WRITE_BACK_SLACK_NS) {
       String times =

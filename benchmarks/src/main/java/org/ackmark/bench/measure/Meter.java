@@ -69,6 +69,7 @@ final class Meter {
     }
     group.writers().forEach(Writer::begin);
     now.flushesBefore = flushes();
+    now.addReadBytes(-1);
     usage.resume();
     now.compilerBefore = compilerTime();
     now.watch.resume();
@@ -91,6 +92,7 @@ final class Meter {
     now.allocatedBytes += THREADS.getTotalThreadAllocatedBytes();
     Optional<CompilerTime> compiler = compilerTime();
     usage.pause();
+    now.addReadBytes(1);
     now.compiler =
         now.compiler.flatMap(
             sum -> compiler.flatMap(after -> now.compilerBefore.map(after::since)).map(sum::plus));
@@ -140,7 +142,15 @@ final class Meter {
         ended.watch.sawEnd(),
         ended.series.finish(),
         ended.series.perSecond(),
-        new Warmth(compilerCores, warmUp.warmUpNs(), warmUp.warmUpCommits(), warmUp.cutShort()),
+        new Warmth(
+            compilerCores,
+            warmUp.warmUpNs(),
+            warmUp.warmUpCommits(),
+            warmUp.cutShort(),
+            ended
+                .readBytes
+                .map(bytes -> bytes * 1e9 / Math.max(1, ended.work.activeNs()))
+                .orElse(null)),
         lostCpuPercent,
         throttledNs,
         forecast,
@@ -185,5 +195,10 @@ final class Meter {
     OptionalLong flushes = OptionalLong.of(0);
     Optional<CompilerTime> compiler = Optional.of(CompilerTime.NONE);
     WorkInterval work = WorkInterval.NONE;
+    Optional<Long> readBytes = Optional.of(0L);
+
+    void addReadBytes(int sign) {
+      readBytes = readBytes.flatMap(sum -> ProcessIo.readBytes().map(now -> sum + sign * now));
+    }
   }
 }

@@ -94,7 +94,7 @@ final class Warmer {
 
   /** Returns the evidence so far, without the compiler's share. */
   Warmth warmth() {
-    return new Warmth(null, spentNs, commits.get(), cutShort);
+    return new Warmth(null, spentNs, commits.get(), cutShort, null);
   }
 
   /** Counts a metered iteration as part of the warm-up. */

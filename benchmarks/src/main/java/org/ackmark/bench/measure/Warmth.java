@@ -7,15 +7,21 @@ import org.ackmark.results.ObservationBuilder;
 import org.ackmark.results.Quantities;
 
 /**
- * The evidence that a window measured compiled code. Immutable.
+ * The evidence that a window measured compiled code and cached files. Immutable.
  *
  * @param compilerCores cores that the JIT compilers of all JVMs used in the window; null if a
  *     replica did not report
  * @param warmUpNs length of the warm-up
  * @param warmUpCommits operations of this kind that the JVM had completed before the window
  * @param cutShort whether the limit on bytes made the warm-up idle or end early
+ * @param readBytesPerSecond what this JVM read from devices in the window; null if not known
  */
-public record Warmth(Double compilerCores, long warmUpNs, long warmUpCommits, boolean cutShort) {
+public record Warmth(
+    Double compilerCores,
+    long warmUpNs,
+    long warmUpCommits,
+    boolean cutShort,
+    Double readBytesPerSecond) {
   /** Above this share of a core, a result counts as one of the compiler. */
   public static final double MAX_COMPILER_CORES = 0.05;
 
@@ -25,10 +31,16 @@ public record Warmth(Double compilerCores, long warmUpNs, long warmUpCommits, bo
   /** HotSpot's Tier4CompileThreshold. */
   private static final long MIN_COMMITS = 15_000;
 
+  /** 256 pages a second; loading a class now and then stays below it. */
+  private static final double MIN_COLD_BYTES_PER_SECOND = 1 << 20;
+
   /** Stores the evidence as metrics of an observation. */
   public void addTo(ObservationBuilder observation) {
     if (compilerCores != null) {
       observation.metric("compilerCores", compilerCores);
+    }
+    if (readBytesPerSecond != null) {
+      observation.metric("readBytesPerSecond", readBytesPerSecond);
     }
     observation
         .metric("warmUpNs", (double) warmUpNs)
@@ -54,6 +66,15 @@ public record Warmth(Double compilerCores, long warmUpNs, long warmUpCommits, bo
             "the warm-up had only %s, too few for the JIT compiler"
                 .formatted(Quantities.count(warmUpCommits, "commit")))
         : Optional.empty();
+  }
+
+  /** Adds to a limit that the log's files were not cached, if the window showed that. */
+  public Limit withColdCache(Limit limit) {
+    return readBytesPerSecond == null || readBytesPerSecond < MIN_COLD_BYTES_PER_SECOND
+        ? limit
+        : limit.withMoreEvidence(
+            "The process also read %s/s from a device: its files were not in the page cache."
+                .formatted(Quantities.size(readBytesPerSecond)));
   }
 
   /** Returns the compiler as the limit, if there is a {@link #doubt} that points to it. */

@@ -11,7 +11,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
-import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.process.HelperThread;
 import org.ackmark.bench.subject.MeasuredLog;
 import org.ackmark.results.Quantities;
@@ -69,11 +68,7 @@ public final class Watchdog implements AutoCloseable {
 
   /** The size of the files stands in where the kernel counts no I/O of a process. */
   private long movedMebibytes() {
-    long counted =
-        KernelFiles.lines(Path.of("/proc/self/io")).stream()
-            .filter(line -> line.startsWith("read_bytes:") || line.startsWith("write_bytes:"))
-            .mapToLong(line -> Long.parseLong(line.substring(line.indexOf(':') + 1).strip()))
-            .sum();
+    long counted = ProcessIo.readBytes().orElse(0L) + ProcessIo.writtenBytes().orElse(0L);
     return (counted + sizeOf(new File(log.directory()))) >> 20;
   }
 

@@ -46,7 +46,8 @@ record ForkResult(Map<ForkMetric, Double> metrics, double score, String failure,
                 metrics.get(ForkMetric.COMPILER_CORES),
                 count(ForkMetric.WARM_UP_NS),
                 count(ForkMetric.WARM_UP_COMMITS),
-                count(ForkMetric.WARM_UP_CUT_SHORT) == 1))
+                count(ForkMetric.WARM_UP_CUT_SHORT) == 1,
+                metrics.get(ForkMetric.READ_BYTES_PER_SECOND)))
         : Optional.empty();
   }
 

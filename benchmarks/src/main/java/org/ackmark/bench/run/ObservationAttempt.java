@@ -105,6 +105,9 @@ record ObservationAttempt(
     Cost cost = builder.ok().cost();
     Optional<Warmth> warmth = result.warmth();
     warmth.ifPresent(it -> it.addTo(builder));
+    Optional.ofNullable(builder.ok().limit())
+        .flatMap(limit -> warmth.map(it -> it.withColdCache(limit)))
+        .ifPresent(builder::limit);
     warmth.flatMap(it -> it.limit(cost)).ifPresent(builder::limit);
     if (result.remark() != null) {
       return builder.disturbed(result.remark());

@@ -37,7 +37,7 @@ class LoadTextTest {
   private static final Latency RESPONSE =
       new Latency(612_000L, 1_410_000L, 4_100_000L, 9_000_000L, null);
 
-  private Warmth warmth = new Warmth(0.0, 0, 100_000, false);
+  private Warmth warmth = new Warmth(0.0, 0, 100_000, false, null);
   private Map<String, Long> counts =
       Map.of(
           "clampedValues", 2L,
@@ -130,7 +130,7 @@ class LoadTextTest {
 
   @Test
   void shouldNameAWorkingCompilerButNotForAGrossOverload() {
-    warmth = new Warmth(0.2, 0, 100_000, false);
+    warmth = new Warmth(0.2, 0, 100_000, false, null);
     assertTrue(withAcknowledged(100_000).cold());
     assertEquals(Limit.Cause.COMPILER, withAcknowledged(90_000).limit().cause());
     assertNotEquals(Limit.Cause.COMPILER, withAcknowledged(10_000).limit().cause());

@@ -14,21 +14,32 @@ class WarmthTest {
 
   @Test
   void shouldNameTheCompilerAboveFivePercentOfACore() {
-    assertEquals(Optional.empty(), new Warmth(0.05, 1, 50_000, false).doubt(BUSY));
+    assertEquals(Optional.empty(), new Warmth(0.05, 1, 50_000, false, null).doubt(BUSY));
     assertEquals(
         Limit.Cause.COMPILER,
-        new Warmth(0.051, 1, 50_000, false).limit(BUSY).orElseThrow().cause());
+        new Warmth(0.051, 1, 50_000, false, null).limit(BUSY).orElseThrow().cause());
   }
 
   @Test
   void shouldNotPassUncompiledCodeUnlessTheLogMostlyWaits() {
-    assertTrue(new Warmth(0.0, 1, 500, false).doubt(BUSY).isPresent());
-    assertEquals(Optional.empty(), new Warmth(0.0, 1, 500, false).doubt(WAITING));
+    assertTrue(new Warmth(0.0, 1, 500, false, null).doubt(BUSY).isPresent());
+    assertEquals(Optional.empty(), new Warmth(0.0, 1, 500, false, null).doubt(WAITING));
+  }
+
+  @Test
+  void shouldReportAColdCacheOnlyAfterManyReads() {
+    Limit limit = new Limit(Limit.Cause.UNKNOWN, "Nothing.", null);
+    assertEquals(limit, new Warmth(0.0, 1, 1, false, 4096.0).withColdCache(limit));
+    assertTrue(
+        new Warmth(0.0, 1, 1, false, 3e7)
+            .withColdCache(limit)
+            .evidence()
+            .contains("read 28.6 MiB/s"));
   }
 
   @Test
   void shouldNeitherPassNorBlameACompilerThatWasNotSeen() {
-    Warmth unknown = new Warmth(null, 1, 50_000, false);
+    Warmth unknown = new Warmth(null, 1, 50_000, false, null);
     assertTrue(unknown.doubt(BUSY).isPresent());
     assertEquals(Optional.empty(), unknown.limit(BUSY));
   }
