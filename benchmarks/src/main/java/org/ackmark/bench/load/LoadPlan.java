@@ -271,7 +271,12 @@ public record LoadPlan(
   /** Returns the most bytes that a log writes while it warms up for a rate. */
   long warmUpBytes(LogSpec log, long ratePerSecond) {
     long atRate = logBytes(ratePerSecond * (warmUp.expectedNs(log, true) / 1e9));
-    return atRate + (warmUp.automatic() ? SMALL_GROUPS_BYTES : 0);
+    if (!warmUp.automatic()) {
+      return atRate;
+    }
+    // Replicas make all their commits on the disk, which takes no space if they are cleaned.
+    long extra = log.replication().isPresent() && log.syncs() && !grows(log) ? 2 * atRate : 0;
+    return atRate + extra + SMALL_GROUPS_BYTES;
   }
 
   long timeNs() {

@@ -27,6 +27,7 @@ public record WarmUp(boolean automatic, long ns) {
   private static final long LAST_ITERATION_NS = 200_000_000;
   private static final long MAX_REST_NS = 10 * SECOND_NS;
   private static final int MAX_FACTOR = 5;
+  private static final int MAX_REPLICATED_FACTOR = 3;
 
   public static WarmUp fixed(long ns) {
     return new WarmUp(false, ns);
@@ -48,7 +49,8 @@ public record WarmUp(boolean automatic, long ns) {
 
   /** Returns the time after which it ends even if the compiler still works. */
   public long maxNs(LogSpec log, boolean coldJvm) {
-    return automatic ? ns + MAX_FACTOR * AUTO.expectedNs(log, coldJvm) : ns;
+    int factor = coldJvm && log.replication().isPresent() ? MAX_REPLICATED_FACTOR : MAX_FACTOR;
+    return automatic ? ns + factor * AUTO.expectedNs(log, coldJvm) : ns;
   }
 
   /**
@@ -57,7 +59,7 @@ public record WarmUp(boolean automatic, long ns) {
    */
   static long restNs(LogSpec log, boolean coldJvm) {
     if (coldJvm && log.replication().isPresent()) {
-      return Math.min(MAX_REST_NS, coldNs(log) / 4);
+      return Math.min(MAX_REST_NS, coldNs(log) / 8);
     }
     return (coldJvm && log.provider().isPresent() ? 3 : 1) * WarmUpRounds.REST_NS;
   }
@@ -68,9 +70,9 @@ public record WarmUp(boolean automatic, long ns) {
       return COLD_NS;
     }
     if (log.name().equals(LogSpec.RATIS)) {
-      return 90 * SECOND_NS;
+      return 150 * SECOND_NS;
     }
-    return (log.replication().get().placement() == Placement.ONE_PROCESS ? 10 : 20) * SECOND_NS;
+    return (log.replication().get().placement() == Placement.ONE_PROCESS ? 20 : 40) * SECOND_NS;
   }
 
   /** Returns the length of its last part, which is metered like a window to warm that code too. */

@@ -84,7 +84,8 @@ final class WarmUpRounds {
         alternateShare += byteShare / 2 / MIN_ALTERNATE_ROUNDS;
         alternate.run(ROUND_NS, alternateShare);
       }
-      subject.run(ROUND_NS, byteShare);
+      // A long rest has longer rounds, in which queues grow as they do in a window.
+      subject.run(ROUND_NS * Math.max(1, restNs / REST_NS), byteShare);
       Reading now = read();
       long elapsedNs = now.atNs - restingSince.atNs;
       CompilerTime used = now.compiler.since(restingSince.compiler);

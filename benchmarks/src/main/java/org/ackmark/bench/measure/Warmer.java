@@ -26,6 +26,9 @@ final class Warmer {
 
   private static final double BYTE_SHARE = 1 - LAST_BYTE_SHARE;
 
+  /** Across a long link, small groups make fewer commits than the real load. */
+  private static final long MAX_SMALL_GROUPS_NS = 10_000_000_000L;
+
   /** The operations that this JVM has completed, by the code that they ran. */
   private static final Map<List<Object>, AtomicLong> COMMITS = new ConcurrentHashMap<>();
 
@@ -168,7 +171,10 @@ final class Warmer {
     if (cold && commits.get() < WarmUp.COMMITS) {
       log.use(kind, true);
       rounds.untilWarm(
-          WarmUp.COMMITS, WarmUpRounds.REST_NS, startNs - spentNs + maxNs / 3, BYTE_SHARE / 2);
+          WarmUp.COMMITS,
+          WarmUpRounds.REST_NS,
+          startNs - spentNs + Math.min(maxNs / 3, MAX_SMALL_GROUPS_NS),
+          BYTE_SHARE / 2);
     }
     log.use(kind, false);
     rounds.until(minEndNs, BYTE_SHARE / 2);

@@ -81,7 +81,8 @@ public record Warmth(
   public Optional<Limit> limit(Cost cost) {
     String advice =
         cutShort
-            ? "Raise observation.warmUpBytes, which cut the warm-up short."
+            ? "The warm-up reached its limit on bytes: raise observation.warmUpBytes, or for load"
+                + " set --warm-up."
             : "Leave the warm-up automatic, or set a longer one.";
     return doubt(cost)
         .filter(_ -> compilerCores != null)
