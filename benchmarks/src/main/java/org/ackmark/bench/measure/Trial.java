@@ -19,6 +19,8 @@ public final class Trial implements AutoCloseable {
   public static final long MAX_EXTENSION_NS = 30_000_000_000L;
 
   private static final long MAX_COMPILER_WAIT_NS = 2_000_000_000;
+  private static final long EXTRA_ITERATION_NS = 2_000_000_000;
+  private static final int MAX_EXTRA_ITERATIONS = 5;
   private static final int MAX_PROBED_BYTES = 1 << 20;
 
   private final Assignment assignment;
@@ -100,6 +102,22 @@ public final class Trial implements AutoCloseable {
     restore();
     pause(load);
     return finish();
+  }
+
+  /**
+   * Runs the warm-up's last iteration, and blocks meanwhile. The meter's first messages make
+   * replicas discard compiled network code, which takes seconds to return at a low rate. So they
+   * get more iterations while their compilers work.
+   */
+  public void endWarmUp(Load load) throws IOException, InterruptedException {
+    Sample last = measure(load, rules.warmUp().lastIterationNs(), true);
+    int extra =
+        replicas != null && rules.warmUp().automatic() && warmer.isCold()
+            ? MAX_EXTRA_ITERATIONS
+            : 0;
+    for (int i = 0; i < extra && (i == 0 || last.warmth().compilerWorked()); i++) {
+      last = measure(load, EXTRA_ITERATION_NS, true);
+    }
   }
 
   /** Begins an iteration. The writers must be at rest. */

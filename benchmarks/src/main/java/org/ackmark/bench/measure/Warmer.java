@@ -95,6 +95,11 @@ final class Warmer {
     }
   }
 
+  /** Returns whether this is the first such load in its JVM. */
+  boolean isCold() {
+    return cold;
+  }
+
   /** Returns the evidence so far, without the compiler's share. */
   Warmth warmth() {
     return new Warmth(null, spentNs, commits.get(), cutShort, null);

@@ -48,12 +48,16 @@ public record Warmth(
         .metric("warmUpCutShort", cutShort ? 1 : 0);
   }
 
+  boolean compilerWorked() {
+    return compilerCores != null && compilerCores > MAX_COMPILER_CORES;
+  }
+
   /** Returns why a window with this cost did not measure compiled code; empty if it did. */
   public Optional<String> doubt(Cost cost) {
     if (compilerCores == null) {
       return Optional.of("a replica did not report whether its JIT compiler worked");
     }
-    if (compilerCores > MAX_COMPILER_CORES) {
+    if (compilerWorked()) {
       return Optional.of(
           "the JIT compiler used %s of a core in the window"
               .formatted(Quantities.percent(100 * compilerCores)));
