@@ -76,6 +76,7 @@ class HarnessState {
     if (!forecastIsDue) {
       trial.forecast();
     }
+    trial.warmUpReplicas(trial.load());
     if (table != null && !rules.compatible()) { // the clock of JMH's warm-up iteration has run out
       trial.measure(trial.load(), rules.warmUp().lastIterationNs(), true);
     }

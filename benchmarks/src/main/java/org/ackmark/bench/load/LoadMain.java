@@ -61,7 +61,8 @@ final class LoadMain {
     try (Trial trial =
         Trial.open(request.assignment, request.rules, this::open, request.offer.by(ticker))) {
       OpenLoad load = (OpenLoad) trial.load();
-      trial.endWarmUp(new WatchedLoad(load));
+      trial.warmUpReplicas(new WatchedLoad(load));
+      trial.measure(new WatchedLoad(load), request.rules.warmUp().lastIterationNs(), true);
       load.endWarmUp();
       WatchedLoad watched = new WatchedLoad(load);
       Sample sample = trial.measure(watched, request.windowNs, false);

@@ -105,18 +105,15 @@ public final class Trial implements AutoCloseable {
   }
 
   /**
-   * Runs the warm-up's last iteration, and blocks meanwhile. The meter's first messages make
-   * replicas discard compiled network code, which takes seconds to return at a low rate. So they
-   * get more iterations while their compilers work.
+   * Runs metered iterations while the compilers of fresh replicas work, and blocks meanwhile. The
+   * meter's first messages make them discard compiled network code, which takes seconds to return.
    */
-  public void endWarmUp(Load load) throws IOException, InterruptedException {
-    Sample last = measure(load, rules.warmUp().lastIterationNs(), true);
-    int extra =
-        replicas != null && rules.warmUp().automatic() && warmer.isCold()
-            ? MAX_EXTRA_ITERATIONS
-            : 0;
-    for (int i = 0; i < extra && (i == 0 || last.warmth().compilerWorked()); i++) {
-      last = measure(load, EXTRA_ITERATION_NS, true);
+  public void warmUpReplicas(Load load) throws IOException, InterruptedException {
+    boolean cold = replicas != null && rules.warmUp().automatic() && warmer.isCold();
+    for (int i = 0;
+        cold && i < MAX_EXTRA_ITERATIONS && !log.hasWritten(1 - 2 * Warmer.LAST_BYTE_SHARE);
+        i++) {
+      cold = measure(load, EXTRA_ITERATION_NS, true).warmth().compilerWorked();
     }
   }
 

@@ -57,7 +57,7 @@ record StallNotes(VerifiedSetting setting) {
             ? "Pauses of this machine decide, not the setting: they made %s of %s loads miss."
                     .formatted(paused, all.size())
                 + " Try dedicated processors."
-            : "The JIT compiler decides, not the setting: it made %s of %s loads miss."
+            : "The JIT compiler may decide: %s of %s loads missed while it worked."
                     .formatted(compiling, all.size())
                 + " Try again, or on more processors.");
   }

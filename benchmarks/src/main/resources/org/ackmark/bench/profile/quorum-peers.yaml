@@ -1,5 +1,5 @@
 description: The same puts on Ackmark's replicated store, on Apache Ratis and on etcd, in three processes.
-blocks: 1 # each takes three minutes, most of them for warming up
+blocks: 1 # each takes five minutes, most of them for warming up
 observation:
   time: 8s
   bytes: 512MiB # of each replica

@@ -58,8 +58,8 @@ class EmbeddedProfileTest {
     "smoke, 14, 45, 3",
     "quick, 32, 150, 92",
     "quorum, 72, 230, 210",
-    "quorum-peers, 3, 175, 42",
-    "quorum-ratis, 16, 1300, 185",
+    "quorum-peers, 3, 270, 50",
+    "quorum-ratis, 16, 2100, 185",
     "quorum-zones, 24, 115, 24",
     "gate, 48, 500, 106",
     "standard, 672, 4500, 1020",
@@ -113,7 +113,7 @@ class EmbeddedProfileTest {
   @Test
   void quorumOfRatisCoversEverySyncAndClaimsNoVariantForIt() {
     Profile profile = ProfileReader.read("quorum-ratis");
-    assertTrue(estimate("quorum-ratis").timeNs() <= 1800e9, estimate("quorum-ratis").summary());
+    assertTrue(estimate("quorum-ratis").timeNs() <= 2400e9, estimate("quorum-ratis").summary());
     List<Point> ratis =
         profile.points().stream().filter(p -> p.log().name().equals(LogSpec.RATIS)).toList();
     assertEquals(3 + 2 * RatisSync.values().length + RatisReads.values().length, ratis.size());

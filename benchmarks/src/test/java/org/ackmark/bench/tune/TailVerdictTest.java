@@ -149,8 +149,8 @@ class TailVerdictTest {
     SettingLoad slow = stalled(60, Interference.COMPILER);
     SettingLoad missed =
         new SettingLoad(0, 800, slow.response(), "missed", false, Interference.COMPILER, null);
-    assertAnswer(Outcome.INCONCLUSIVE, "JIT compiler decides", tune(P99, _ -> slow));
-    assertAnswer(Outcome.INCONCLUSIVE, "JIT compiler decides", tune("800/s", _ -> missed));
+    assertAnswer(Outcome.INCONCLUSIVE, "JIT compiler may decide", tune(P99, _ -> slow));
+    assertAnswer(Outcome.INCONCLUSIVE, "JIT compiler may decide", tune("800/s", _ -> missed));
     assertAnswer(Outcome.MET, "5 blocks", tune(P99, _ -> stalled(0, Interference.COMPILER)));
   }
 
