@@ -1,0 +1,2 @@
+replicas: [a, b, c]
+roundTrip: 20ms
