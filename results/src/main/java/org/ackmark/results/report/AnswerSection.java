@@ -10,7 +10,7 @@ import org.ackmark.results.answer.Answers;
 import org.ackmark.results.table.WorkingVariants;
 import org.ackmark.results.text.TableStyle;
 
-/** The opening of a report: the run's recommendations or its main finding. */
+/** Renders the opening of the HTML report: the benchmark run's recommendations or its main finding. */
 final class AnswerSection {
   private AnswerSection() {}
 
@@ -47,7 +47,7 @@ final class AnswerSection {
     String bounds = run.run().profile().path("slo").asText();
     return bounds.isEmpty()
         ? List.of()
-        : List.of("The objective was " + bounds + "; whether it was met was not recorded.");
+        : List.of("The objective was " + bounds + ". The run did not record whether it was met.");
   }
 
   private static Element answer(Answer answer) {

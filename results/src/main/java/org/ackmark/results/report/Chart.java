@@ -4,18 +4,18 @@ import java.util.List;
 import org.ackmark.results.text.Columns;
 
 /**
- * One kind of chart. Immutable; equal data give equal drawings.
+ * Base class for the charts in the HTML report. Charts are immutable and render deterministically.
  *
  * @param <P> the data of one panel
  */
 public abstract class Chart<P> {
-  /** Its id in links, unique among charts. */
+  /** The HTML anchor id, unique among charts. */
   final String id;
 
-  /** The question that it answers, in a few words. */
+  /** The short section heading. */
   final String heading;
 
-  /** How to read it, in a sentence or two. */
+  /** The caption that explains the axes and markers. */
   final String reading;
 
   Chart(String id, String heading, String reading) {
@@ -35,7 +35,7 @@ public abstract class Chart<P> {
   /** Returns the main finding of the panels in one sentence. */
   public abstract String message(List<P> panels);
 
-  /** Returns a further remark, such as which panels are not shown; empty if there is none. */
+  /** Returns an additional note, such as which panels are not shown; empty if there is none. */
   public String remark(List<P> panels, List<P> all) {
     return "";
   }
@@ -44,7 +44,7 @@ public abstract class Chart<P> {
   static String shownOnly(List<?> shown, String which, List<?> all) {
     return shown.size() == all.size()
         ? ""
-        : "Showing the %s %s, of %s.".formatted(shown.size(), which, all.size());
+        : "Showing the %s of %s measurements %s.".formatted(shown.size(), all.size(), which);
   }
 
   /** Returns whether a drawing adds anything to the message. */

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.ackmark.results.text.Columns;
 
-/** The report section of one chart, for all runs of the report. Not thread-safe. */
+/** Renders one chart as an HTML report section with a headline, drawing and data table for each benchmark run. Not thread-safe. */
 final class ChartSection<P> {
   private static final double BROAD = 1040;
   private static final double HALF = 510;
@@ -51,7 +51,7 @@ final class ChartSection<P> {
     List<P> all = chart.panels(run);
     List<P> panels = chart.shown(all);
     if (panels.isEmpty()) {
-      return List.of(Html.text("p", "quiet", "This run has no data for it."));
+      return List.of(Html.text("p", "quiet", "This run has no data for this chart."));
     }
     Element caption = Html.text("figcaption", "unseen", chart.heading);
     return List.of(
@@ -80,6 +80,6 @@ final class ChartSection<P> {
     panels.forEach(panel -> tables.add(chart.numbers(panel)));
     List<List<String>> rows = tables.stream().flatMap(table -> table.cells().stream()).toList();
     Element table = Html.table(tables.getFirst().heads(), rows, chart.heading);
-    return Html.folded("The numbers", Html.scrolling("Numbers: " + chart.heading, table));
+    return Html.folded("Data table", Html.scrolling("Data table: " + chart.heading, table));
   }
 }

@@ -3,6 +3,7 @@ package org.ackmark.results.report;
 import java.util.List;
 import java.util.Set;
 
+/** Lists the charts of the HTML report and selects the charts that apply to a benchmark run. */
 public final class Charts {
   /** All charts in report order. A comparison comes first, since the run was made for it. */
   public static final List<Chart<?>> ALL =
@@ -25,7 +26,7 @@ public final class Charts {
           new DriftChart());
 
   /**
-   * The charts for a tuning run. It loads each setting at one rate, so the charts of loads would
+   * The charts for a tuning run. Tuning tests each setting at one rate, so the load charts would
    * show single points.
    */
   private static final Set<String> OF_A_SEARCH = Set.of("knobs", "tune", "loss");

@@ -14,7 +14,7 @@ import org.ackmark.results.report.Lanes.Lane;
 import org.ackmark.results.summary.Summary;
 import org.ackmark.results.text.Columns;
 
-/** Draws the device cost of a commit as bars from zero: syncs, bytes and flushes. */
+/** Draws bar charts of the I/O cost of a commit: syncs, bytes written and device flushes. */
 final class CostChart extends Chart<CostChart.Row> {
   private static final double NAMES = 190;
   private static final double NARROW_NAMES = 132;
@@ -62,10 +62,7 @@ final class CostChart extends Chart<CostChart.Row> {
     super(
         "costs",
         "Device work per commit",
-        "Shorter is cheaper. Below 1 sync per commit, several commits share one. Above 1 byte per"
-            + " byte of record is the overhead of headers and padding. Above 1 flush per sync, the"
-            + " file system adds flushes; below 1, concurrent syncs were merged or did not reach"
-            + " the device.");
+        "Shorter bars mean less I/O. Below 1 sync per commit, several commits share a sync. Above 1 byte written per record byte, the excess is headers and padding. Above 1 flush per sync, the file system adds flushes; below 1, concurrent syncs were merged or did not reach the device.");
   }
 
   @Override
@@ -92,22 +89,22 @@ final class CostChart extends Chart<CostChart.Row> {
             .min(Comparator.comparingDouble(Row::syncs));
     if (fewest.isPresent() && fewest.get().syncs() < SHARED) {
       Row row = fewest.get();
-      return "One sync of %s carries %s commits with %s"
+      return "One sync of %s covers %s commits with %s"
           .formatted(row.point.name(), Quantities.times(1 / row.syncs()), row.load);
     }
     if (rows.stream().anyMatch(row -> row.syncs() == null)) {
-      return "Syncs were not counted everywhere";
+      return "Sync counts are missing for some measurements";
     }
     return "No commit that survives %s %s"
         .formatted(
-            Words.survived(strongest), fewest.isPresent() ? "shares its sync" : "waits for a sync");
+            Words.survived(strongest), fewest.isPresent() ? "shares a sync with other commits" : "waits for a sync");
   }
 
   @Override
   public String remark(List<Row> rows, List<Row> all) {
     return rows.size() <= MAX_ROWS
         ? ""
-        : "The first %s of %s are drawn; the table is complete.".formatted(MAX_ROWS, rows.size());
+        : "The chart shows the first %s of %s rows. The table lists all rows.".formatted(MAX_ROWS, rows.size());
   }
 
   @Override

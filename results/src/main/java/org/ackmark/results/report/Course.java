@@ -7,14 +7,14 @@ import org.ackmark.results.Quantities;
 import org.ackmark.results.latency.Timing;
 
 /**
- * The time course of one observation, interval by interval. Immutable.
+ * The throughput and latency time series of one benchmark measurement. Immutable.
  *
  * @param beginSeconds time from the start of the measurement to the start of the first interval
  * @param intervals in order of time; periods in which nothing was recorded are missing
  */
 public record Course(
     Observation observation, Timing timing, double beginSeconds, List<Interval> intervals) {
-  /** Fewer intervals do not show a course. */
+  /** The minimum number of intervals for a useful time series. */
   public static final int MIN_INTERVALS = 5;
 
   /** The number of latency classes per factor of ten. */
@@ -63,7 +63,7 @@ public record Course(
     return Math.pow(10, (double) timeClass / CLASSES_PER_DECADE);
   }
 
-  /** Returns the end of the last interval of any course, in seconds. */
+  /** Returns the end of the last interval of any time series, in seconds. */
   static double end(List<Course> courses) {
     return courses.stream()
         .flatMap(course -> course.intervals().stream())

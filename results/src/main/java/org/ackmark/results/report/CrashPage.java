@@ -7,7 +7,7 @@ import org.ackmark.results.crash.CrashResult;
 import org.ackmark.results.crash.CrashRow;
 import org.ackmark.results.crash.LossWords;
 
-/** The page of a crash run that timed no commits: its broken promises, and all that it tried. */
+/** Renders the HTML report for a crash test without performance measurements. Lists the violated durability guarantees and all tested crash types. */
 record CrashPage(CrashResult result) {
   String render() {
     List<Element> sections = new ArrayList<>(FailureSection.all(result));
@@ -24,8 +24,8 @@ record CrashPage(CrashResult result) {
         Html.table(
             List.of("subject", "crash", "on", "may lose", "lost", "states"),
             result.rows().stream().map(CrashPage::cells).toList(),
-            "The worst state of each kind of crash");
-    return Html.section("tried", "All crashes", "What was tried")
+            "Worst outcome for each crash type");
+    return Html.section("tried", "All crashes", "Tested crash types and their results")
         .add(Html.scrolling("All crashes", table));
   }
 
@@ -45,6 +45,6 @@ record CrashPage(CrashResult result) {
     Html.fact(facts, "Seed", Long.toString(result.seed()));
     Html.fact(facts, "Kernel", result.kernel());
     Html.fact(facts, "Ackmark", result.toolVersion());
-    return Element.of("footer").add(Html.text("h2", "Where this comes from")).add(facts);
+    return Element.of("footer").add(Html.text("h2", "Run details")).add(facts);
   }
 }

@@ -10,7 +10,7 @@ import org.ackmark.results.Quantities;
 import org.ackmark.results.Run;
 import org.ackmark.results.compare.EnvironmentDifference;
 
-/** The report section on how two runs differ in machine, method and profile. */
+/** Renders the report section that lists the differences between two benchmark runs in machine, measurement method and workload profile. */
 final class Differences {
   private static final String UNKNOWN = "not recorded";
 
@@ -20,19 +20,18 @@ final class Differences {
     List<List<String>> rows = rows(left, right);
     String message =
         rows.isEmpty()
-            ? "Machine, method and profile are the same in both runs"
-            : "The setups of the runs differ in %s"
-                .formatted(Quantities.count(rows.size(), "fact"));
+            ? "Both runs have the same machine configuration, measurement method and profile"
+            : "The two run configurations have %s"
+                .formatted(Quantities.count(rows.size(), "difference"));
     Element section =
         Html.section("differences", "Setup", message)
             .add(
                 Html.text(
                     "p",
-                    "The runs stand side by side on the same axes. This is no verdict: what differs"
-                        + " here may explain what differs below."));
+                    "Both runs are plotted on the same axes, without a statistical verdict. Configuration differences may explain differences in the results below."));
     if (!rows.isEmpty()) {
       List<String> heads = List.of("fact", left.run().id(), right.run().id());
-      section.add(Html.scrolling("Differences", Html.table(heads, rows, "What differs")));
+      section.add(Html.scrolling("Differences", Html.table(heads, rows, "Configuration differences")));
     }
     return section;
   }

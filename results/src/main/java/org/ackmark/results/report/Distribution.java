@@ -8,8 +8,7 @@ import org.ackmark.results.latency.LatencyHistogram;
 import org.ackmark.results.latency.Quantile;
 
 /**
- * The latency distribution of one point, from the median as far into the tail as the samples allow:
- * each step has at least {@link Quantile#MIN_EXCEEDANCES} values beyond it. Immutable.
+ * The latency distribution of one benchmark configuration, as a list of quantiles. The list starts at the median and ends at the highest quantile that at least {@link Quantile#MIN_EXCEEDANCES} samples exceed. Immutable.
  *
  * @param steps from the shortest to the longest
  */

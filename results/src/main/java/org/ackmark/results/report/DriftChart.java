@@ -15,7 +15,7 @@ import org.ackmark.results.Status;
 import org.ackmark.results.report.Plot.Spot;
 import org.ackmark.results.text.Columns;
 
-/** Draws the device's drift: its probes before, between and after the blocks. */
+/** Plots raw disk latency before, between and after the measurement rounds, to show whether the disk's speed changed during a run. */
 final class DriftChart extends Chart<DriftChart.Data> {
   /** The largest ratio between probes that counts as stable; a quiet disk varies this much. */
   private static final double STABLE = 1.1;
@@ -65,8 +65,7 @@ final class DriftChart extends Chart<DriftChart.Data> {
     super(
         "drift",
         "Was the device stable?",
-        "Each mark is a probe of the bare device before, between or after the blocks. A level"
-            + " line means that blocks can be compared; a shaded block was marked as disturbed.");
+        "Each marker shows raw disk latency before, between or after the measurement blocks (rounds). A flat line means that the blocks are comparable. Shaded blocks were flagged as disturbed.");
   }
 
   @Override
@@ -110,7 +109,7 @@ final class DriftChart extends Chart<DriftChart.Data> {
     double min = medians.getMin();
     double max = medians.getMax();
     if (data.probes.size() == 1) {
-      return "The device took %s for one %s; it was probed once"
+      return "The device took %s for one %s; its latency was measured only once"
           .formatted(Quantities.time(min), data.method());
     }
     if (max / min < STABLE) {
@@ -156,7 +155,7 @@ final class DriftChart extends Chart<DriftChart.Data> {
         canvas.box("disturbed", plot.x(block), frame.top(), width, frame.height());
       }
       List<Double> whole = blocks.ticks(20).stream().filter(t -> t == Math.rint(t)).toList();
-      plot.up(Quantities::exactTime).across(whole, Quantities::plain, "blocks done");
+      plot.up(Quantities::exactTime).across(whole, Quantities::plain, "blocks completed");
       data.draw(plot, "p50", 0, "", DriftChart::p50Ns);
       data.draw(plot, "p99", 1, " dashed", DriftChart::p99Ns);
       plot.names();

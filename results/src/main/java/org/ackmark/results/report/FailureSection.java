@@ -8,20 +8,20 @@ import org.ackmark.results.crash.Diagnosis;
 import org.ackmark.results.crash.FailingState;
 import org.ackmark.results.crash.Timeline;
 
-/** The report section of a broken promise: what was lost, why, and the events before the crash. */
+/** Renders the report section for a violated durability guarantee: the lost data, the cause, and the I/O events before the crash. */
 final class FailureSection {
   private static final double BROAD = 1040;
   private static final double NARROW = 360;
 
   private FailureSection() {}
 
-  /** Returns a section for each broken promise that adds to the earlier ones. */
+  /** Returns a section for each guarantee violation that adds new information. */
   static List<Element> all(CrashResult result) {
     List<Element> sections = new ArrayList<>();
     for (BrokenPromise broken : BrokenPromise.of(result)) {
       if (sections.isEmpty() || !broken.repeated() && broken.state().isPresent()) {
         String id = "broken" + (sections.size() + 1);
-        Element section = Html.section(id, "A broken promise", broken.title());
+        Element section = Html.section(id, "Guarantee violated", broken.title());
         broken.state().ifPresent(state -> explain(section, id, state));
         sections.add(section);
       }
@@ -39,7 +39,7 @@ final class FailureSection {
         });
     Element again = Element.of("dd").add(Html.text("code", state.replay()));
     if (state.replay().contains("<out>")) {
-      again.add(Html.text("span", "quiet", " (<out> is the folder of the results)"));
+      again.add(Html.text("span", "quiet", " (<out> is the results directory)"));
     }
     section.add(facts.add(Element.of("div").add(Html.text("dt", "Again")).add(again)));
     Diagnosis why = state.diagnosis();
@@ -80,6 +80,6 @@ final class FailureSection {
     Element table = Html.table(List.of("time", "where", "event", "fate"), drawing.rows(), name);
     section
         .add(figure.add(Html.text("figcaption", TimelineDrawing.READING)))
-        .add(Html.folded("The events", Html.scrolling(name + ", " + id, table)));
+        .add(Html.folded("Event table", Html.scrolling(name + ", " + id, table)));
   }
 }

@@ -19,7 +19,7 @@ import org.ackmark.results.summary.Pace;
 import org.ackmark.results.text.Columns;
 import org.ackmark.results.text.Phrases;
 
-/** Draws throughput and latency while a replica is slow, down or returning. */
+/** Draws throughput and latency while a replica is slow, down or rejoining. */
 final class FaultChart extends Chart<FaultChart.Panel> {
   private static final int MAX_PANELS = 12;
 
@@ -79,11 +79,7 @@ final class FaultChart extends Chart<FaultChart.Panel> {
     super(
         "faults",
         "Does work continue when a replica fails?",
-        "Above: the throughput in each interval, from zero. Below: the 99th percentile of latency,"
-            + " or the maximum as a thin line where samples are too few. One line for each block,"
-            + " dashed where it did not run as intended. The fault starts at time zero and lasts as"
-            + " long as the background is tinted. A thick line at the bottom: nothing was"
-            + " acknowledged.");
+        "Top: throughput per interval. Bottom: p99 latency, or maximum latency (thin line) where there are too few samples. Each line is one measurement block, dashed if unreliable. The fault starts at time zero and lasts for the shaded period. A thick line on the axis marks periods without acknowledgements.");
   }
 
   @Override
@@ -106,7 +102,7 @@ final class FaultChart extends Chart<FaultChart.Panel> {
     return recorded.stream().filter(worst::contains).toList();
   }
 
-  /** Returns the panels that have a course and a start time for their fault. */
+  /** Returns the panels that have a time series and a start time for their fault. */
   private static List<Panel> withCourses(List<Panel> all) {
     return all.stream().filter(panel -> !panel.courses.isEmpty()).toList();
   }
@@ -149,7 +145,7 @@ final class FaultChart extends Chart<FaultChart.Panel> {
     double silence = panel.silenceSeconds();
     String throughput =
         !panel.hasComparablePhases()
-            ? "throughput before or during it is not known"
+            ? "throughput before or during the fault is unknown"
             : "throughput "
                 + (panel.left() < KEPT ? "fell to " : "stayed at ")
                 + panel.percentLeft();
@@ -166,7 +162,7 @@ final class FaultChart extends Chart<FaultChart.Panel> {
             ? ""
             : "No time series was recorded for %s."
                 .formatted(Quantities.count(all.size() - recorded.size(), "point"));
-    return Phrases.joined(" ", shownOnly(shown, "that suffered most", recorded), unrecorded);
+    return Phrases.joined(" ", shownOnly(shown, "most affected by the fault", recorded), unrecorded);
   }
 
   private record Line(int block, String seconds, double perSecond, String p99) {}
@@ -305,7 +301,7 @@ final class FaultChart extends Chart<FaultChart.Panel> {
       }
     }
     String tooltip =
-        "%s, block %s: from %s to %s %s, nothing for %s"
+        "%s, block %s: throughput went from %s to %s %s, longest outage %s"
             .formatted(
                 panel.title(),
                 course.block() + 1,

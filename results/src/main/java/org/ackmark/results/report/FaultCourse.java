@@ -11,8 +11,7 @@ import org.ackmark.results.Status;
 import org.ackmark.results.report.Course.Interval;
 
 /**
- * The course of one observation around its fault, in seconds from the start of the fault. Periods
- * without acknowledgements become slices with a count of 0. Immutable.
+ * The time series of one measurement with an injected replica fault. Times are in seconds since the fault began. Periods without acknowledgements appear as intervals with a count of 0. Immutable.
  *
  * @param unreliable whether it did not run as intended
  * @param slices in order, without gaps
@@ -36,7 +35,7 @@ record FaultCourse(int block, boolean unreliable, List<Interval> slices, double 
     }
   }
 
-  /** Aligns a course to its fault; empty if the start of the fault was not recorded. */
+  /** Aligns a time series to its fault; empty if the start of the fault was not recorded. */
   static Optional<FaultCourse> of(Course course) {
     Observation observation = course.observation();
     SortedMap<String, Double> metrics = observation.metrics();

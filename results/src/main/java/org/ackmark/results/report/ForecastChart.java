@@ -12,7 +12,7 @@ import org.ackmark.results.Status;
 import org.ackmark.results.report.Lanes.Lane;
 import org.ackmark.results.text.Columns;
 
-/** Draws measured commit times against those predicted from each node alone. */
+/** Plots measured quorum commit latency against the latency predicted from each node's round-trip and sync times. */
 final class ForecastChart extends Chart<ForecastChart.Group> {
   /** A time within this factor of its prediction counts as predicted. */
   private static final double AS_PREDICTED = 1.1;
@@ -102,13 +102,8 @@ final class ForecastChart extends Chart<ForecastChart.Group> {
   ForecastChart() {
     super(
         "forecast",
-        "Measured against predicted",
-        "W of N replicas have to answer. Hollow: the predicted time, which is the round trip and"
-            + " sync of the W-th fastest node, with all nodes probed separately at the same time."
-            + " Filled: the measured commit time. The bar between them is queueing, and the number"
-            + " beside it is measured divided by predicted; a broken line means faster than"
-            + " predicted. The small bar splits the predicted median into network (left, pale) and"
-            + " sync (right, strong).");
+        "Measured and predicted commit latency",
+        "A commit waits for W of N replicas. Hollow markers show predicted latency: the round-trip plus sync time of the W-th fastest node, with all nodes probed independently and concurrently. Filled markers show measured latency. The bar between them is queueing delay, and the number is measured divided by predicted latency. A dashed line means faster than predicted. The small bar splits the predicted median into network time (left, pale) and sync time (right, solid).");
   }
 
   @Override
@@ -133,11 +128,10 @@ final class ForecastChart extends Chart<ForecastChart.Group> {
     double smallest = best.p50().factor();
     if (greatest < AS_PREDICTED) {
       return smallest > 1 / AS_PREDICTED
-          ? "Half of the commits took what the nodes alone take, within 10 %: hardly any queue"
+          ? "Median commit latency matched the prediction within 10 %: almost no queueing"
           : String.format(
               Locale.ROOT,
-              "No queue: half of the commits took as little as %.0f %% of what the nodes alone take"
-                  + " (%s)",
+              "No queueing: median commit latency was as low as %.0f %% of the prediction (%s)",
               100 * smallest,
               best.label());
     }
@@ -146,14 +140,14 @@ final class ForecastChart extends Chart<ForecastChart.Group> {
             .map(Quantities::times)
             .distinct()
             .collect(Collectors.joining(" to "));
-    String where = rows(groups).count() == 1 ? "" : " (most: " + worst.label() + ")";
-    return "Half of the commits took %s times what the nodes alone take%s: the rest is queueing"
+    String where = rows(groups).count() == 1 ? "" : " (highest: " + worst.label() + ")";
+    return "Median commit latency was %s times the predicted network and sync time%s: the rest is queueing"
         .formatted(times, where);
   }
 
   @Override
   public String remark(List<Group> groups, List<Group> all) {
-    return rows(groups).anyMatch(Row::unreliable) ? "~ did not all run as intended." : "";
+    return rows(groups).anyMatch(Row::unreliable) ? "Rows marked ~ include unreliable measurements." : "";
   }
 
   @Override
@@ -220,7 +214,7 @@ final class ForecastChart extends Chart<ForecastChart.Group> {
       x += 44 + Labels.width(words);
     }
     shares(canvas, x, 10, 34, 0.5);
-    String words = canvas.broad() ? "of the predicted median: network, sync" : "network, sync";
+    String words = canvas.broad() ? "predicted median: network, sync" : "network, sync";
     canvas.text("quiet", x + 42, 14, words);
   }
 
@@ -234,7 +228,7 @@ final class ForecastChart extends Chart<ForecastChart.Group> {
     if (network != null && sync != null && network + sync > 0) {
       shares(canvas, x, y, SPLIT, network / (network + sync))
           .tooltip(
-              "%s: of the predicted median network %s, sync %s"
+              "%s: the predicted median consists of network time %s and sync time %s"
                   .formatted(row.label(), Quantities.time(network), Quantities.time(sync)));
     }
   }

@@ -15,7 +15,7 @@ import org.ackmark.results.report.Lanes.Band;
 import org.ackmark.results.report.Lanes.Lane;
 import org.ackmark.results.text.Columns;
 
-/** Draws a forest plot of a comparison: the effects, their intervals and the margin. */
+/** Draws a forest plot that compares a candidate build with a baseline. Shows each metric's change, confidence interval and tolerance margin. */
 final class ForestChart extends Chart<ForestChart.Panel> {
   private static final double MAX_AS_PERCENT = 200;
 
@@ -85,11 +85,8 @@ final class ForestChart extends Chart<ForestChart.Panel> {
   ForestChart() {
     super(
         "effects",
-        "What the candidate changes",
-        "Right is better, whatever the metric. A square is the estimate over the blocks, its line"
-            + " the 95 % interval, the grey band the margin of irrelevant changes, the small ticks"
-            + " the smallest detectable change. Bold: the declared metric, which alone is judged."
-            + " Hollow: not judged, or the base against itself.");
+        "Candidate compared with baseline",
+        "Right is better for every metric. A square is the estimated change, and its line is the 95 % confidence interval. The grey band is the tolerance margin, and the small ticks mark the smallest detectable change. Only the primary metric (bold) determines the verdict. Hollow squares have no verdict or compare the baseline with itself.");
   }
 
   @Override
@@ -136,7 +133,7 @@ final class ForestChart extends Chart<ForestChart.Panel> {
     List<Effect> lacking = judged.stream().filter(effect -> effect.failure() != null).toList();
     if (!lacking.isEmpty()) {
       Effect first = lacking.getFirst();
-      return "The candidate lacks %s of %s: %s, %s"
+      return "The candidate has no result in %s of %s comparisons: %s, %s"
           .formatted(lacking.size(), judged.size(), name(first), first.failure());
     }
     for (Verdict verdict : List.of(Verdict.REGRESSED, Verdict.IMPROVED)) {
@@ -144,7 +141,7 @@ final class ForestChart extends Chart<ForestChart.Panel> {
           rows(panels).filter(row -> row.effect.verdict() == verdict && !row.control).toList();
       if (!found.isEmpty()) {
         Row first = found.getFirst();
-        return "%s of %s %s: %s, %s %s (%s)"
+        return "%s of %s comparisons %s: %s, %s %s (%s)"
             .formatted(
                 found.size(),
                 judged.size(),
@@ -157,8 +154,8 @@ final class ForestChart extends Chart<ForestChart.Panel> {
     }
     long same = judged.stream().filter(effect -> effect.verdict() == Verdict.SAME).count();
     return same == judged.size()
-        ? "Nothing changed by more than its margin, in all %s that were judged".formatted(same)
-        : "Inconclusive: %s of %s may still be chance"
+        ? "No change exceeds its tolerance margin (comparisons: %s)".formatted(same)
+        : "Inconclusive: %s of %s differences may be noise"
             .formatted(judged.size() - same, judged.size());
   }
 

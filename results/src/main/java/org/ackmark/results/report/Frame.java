@@ -3,7 +3,7 @@ package org.ackmark.results.report;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** The rectangle in which data are drawn, without the axis labels, in pixels. */
+/** The rectangular plot area of a chart, in pixels, excluding the axis labels. */
 public record Frame(double left, double top, double width, double height) {
   public double right() {
     return left + width;

@@ -12,7 +12,7 @@ import org.ackmark.results.report.Course.Interval;
 import org.ackmark.results.report.Plot.Spot;
 import org.ackmark.results.text.Columns;
 
-/** Draws a heat map of latency over time; a stronger tone means more commits. */
+/** Draws a heat map of latency over time; a more intense colour means more commits. */
 final class HeatChart extends Chart<HeatChart.Panel> {
   /** Only the points with the longest stalls are shown, since more panels would bury them. */
   private static final int MAX_PANELS = 4;
@@ -49,10 +49,8 @@ final class HeatChart extends Chart<HeatChart.Panel> {
   HeatChart() {
     super(
         "stalls",
-        "When the slow commits came",
-        "Each column is an interval of the run; the stronger the tone, the more commits took"
-            + " that long. The line is the longest of each interval: a stall is a peak, a cache"
-            + " that fills up a step.");
+        "Commit latency over time",
+        "Each column is a time interval. A more intense colour means more commits at that latency. The line shows each interval's maximum latency. A stall appears as a spike, and a cache filling up appears as a step.");
   }
 
   @Override
@@ -77,11 +75,11 @@ final class HeatChart extends Chart<HeatChart.Panel> {
 
   private static Panel panel(Measured measured, Course course) {
     return new Panel(
-        "%s, block %s, from %s"
+        "%s, block %s, %s"
             .formatted(
                 Words.title(measured),
                 course.observation().block() + 1,
-                course.timing() == Timing.RESPONSE ? "intended start" : "submit"),
+                course.timing() == Timing.RESPONSE ? "response time" : "service time"),
         course);
   }
 
@@ -90,10 +88,10 @@ final class HeatChart extends Chart<HeatChart.Panel> {
     Panel worst = panels.getFirst();
     String longest = Quantities.time(worst.worst().maxNs());
     if (worst.stall() < STANDS_OUT) {
-      return "No stall stands out: none is more than %s times as long as usual"
+      return "No stall stands out: no latency spike exceeds %s times the typical peak"
           .formatted(Quantities.times(worst.stall()));
     }
-    return "A stall of %s stands out, %s after the start, %s times as long as usual (%s)"
+    return "A stall of %s occurred %s after the start, %s times the typical peak latency (%s)"
         .formatted(
             longest,
             Course.seconds(worst.worst().startSeconds()),
@@ -103,7 +101,7 @@ final class HeatChart extends Chart<HeatChart.Panel> {
 
   @Override
   public String remark(List<Panel> shown, List<Panel> all) {
-    return shownOnly(shown, "whose stalls stand out most", all);
+    return shownOnly(shown, "with the most pronounced stalls", all);
   }
 
   @Override
@@ -145,7 +143,7 @@ final class HeatChart extends Chart<HeatChart.Panel> {
 
   private static Spot spot(Interval interval) {
     String tooltip =
-        "After %s: longest %s"
+        "At %s: maximum latency %s"
             .formatted(Course.seconds(interval.startSeconds()), Quantities.time(interval.maxNs()));
     return new Spot(interval.middle(), interval.maxNs(), false, tooltip);
   }

@@ -3,7 +3,7 @@ package org.ackmark.results.report;
 import java.util.List;
 import java.util.function.BiFunction;
 
-/** Builds the recurring parts of a page. */
+/** Builds common HTML elements for reports, such as sections, tables and links. */
 final class Html {
   private Html() {}
 

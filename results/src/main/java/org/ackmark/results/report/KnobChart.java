@@ -10,7 +10,7 @@ import org.ackmark.results.text.Columns;
 import org.ackmark.results.tune.KnobCurve;
 import org.ackmark.results.tune.KnobCurve.Point;
 
-/** Draws p50 and p99 against each knob of a search, and marks the choice. */
+/** Plots p50 and p99 response time against each parameter that {@code ackmark tune} varied, and highlights the chosen value. */
 final class KnobChart extends Chart<KnobChart.Panel> {
   private static final double HEIGHT = 310;
   private static final double NAMES = 50;
@@ -55,9 +55,8 @@ final class KnobChart extends Chart<KnobChart.Panel> {
   KnobChart() {
     super(
         "knobs",
-        "Response time against each knob",
-        "Each mark is a setting in the short trials of the search; lower is faster. The ring marks"
-            + " the choice, which longer loads have decided. Hollow: the rate was not held.");
+        "Response time by tuning parameter",
+        "Each marker is a setting tested in short search trials; lower is faster. The ring marks the setting chosen after longer load tests. Hollow markers did not sustain the target rate.");
   }
 
   @Override
@@ -123,7 +122,7 @@ final class KnobChart extends Chart<KnobChart.Panel> {
     if (panel.limitNs() != null && panel.limitNs() <= times.max()) {
       double y = plot.y(panel.limitNs());
       canvas.line("interval dashed", frame.left(), y, frame.right(), y);
-      canvas.text("quiet", frame.left() + 4, y - 5, "limit of p99");
+      canvas.text("quiet", frame.left() + 4, y - 5, "p99 limit");
     }
     series(plot, panel, "p99", new SeriesStyle(0), Point::p99Ns);
     series(plot, panel, "p50", new SeriesStyle(1), Point::p50Ns);

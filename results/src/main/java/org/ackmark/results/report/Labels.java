@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Places labels so that they do not overlap, and truncates text to fit. */
+/** Positions chart labels so that they do not overlap, and truncates text to fit. */
 public final class Labels {
   /**
    * The character width of a 12-pixel system font. No font is measured, so output is reproducible.
@@ -29,7 +29,7 @@ public final class Labels {
   }
 
   /**
-   * Returns positions near the wished ones and in their order, at least {@code gap} apart and
+   * Returns positions close to the requested positions and in the same order, at least {@code gap} apart and
    * between {@code top} and {@code bottom}. The gap shrinks if there is not enough room.
    */
   public static List<Double> apart(List<Double> wished, double gap, double top, double bottom) {

@@ -6,8 +6,7 @@ import java.util.function.Function;
 import org.ackmark.results.summary.Groups;
 
 /**
- * Lays out rows in bands, each row in its own lane so that labels do not overlap. On a narrow
- * canvas a row's label goes above its marks. Immutable.
+ * Lays out a chart as groups of horizontal rows, spaced so that labels do not overlap. On narrow screens, each label is placed above its row's markers. Immutable.
  *
  * @param <R> the type of a row
  */

@@ -3,7 +3,7 @@ package org.ackmark.results.report;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A linear scale. Its ticks are multiples of 1, 2 or 5 times a power of ten. */
+/** A linear scale for a chart axis. Its ticks are multiples of 1, 2 or 5 times a power of ten. */
 public record LinearScale(double min, double max) implements Scale {
   private static final int STEPS = 5;
 

@@ -56,7 +56,7 @@ final class LoadChart extends Chart<LoadChart.Sweep> {
       Optional<String> held =
           highestHeld()
               .map(step ->
-                  "holds %s commits/s%s%s"
+                  "sustains %s commits/s%s%s"
                       .formatted(
                           Quantities.rate(step.offeredPerSecond()),
                           P99.ns(step) == null
@@ -67,9 +67,9 @@ final class LoadChart extends Chart<LoadChart.Sweep> {
           steps.stream()
               .filter(step -> status(step) == Status.MISSED)
               .findFirst()
-              .map(step -> "misses its rate at " + Quantities.rate(step.offeredPerSecond()) + "/s");
+              .map(step -> "cannot sustain " + Quantities.rate(step.offeredPerSecond()) + "/s");
       return held.isEmpty() && missed.isEmpty()
-          ? "failed at its lowest rate"
+          ? "failed at the lowest offered rate"
           : Phrases.joined(", and ", held.orElse(""), missed.orElse(""));
     }
   }
@@ -78,9 +78,7 @@ final class LoadChart extends Chart<LoadChart.Sweep> {
     super(
         "load",
         "Response time under an offered rate",
-        "Each mark is one offered rate, right is more; times run from the intended start, so a late"
-            + " start counts. Where the lines bend up, the log has no room left. Hollow: the rate"
-            + " was not held.");
+        "Each marker is one offered rate. Response time is measured from the scheduled start, so it includes any delay in sending. The lines bend upwards where the log saturates. Hollow markers show rates that were not sustained.");
   }
 
   private static Status status(Measured step) {

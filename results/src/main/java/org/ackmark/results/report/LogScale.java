@@ -7,7 +7,7 @@ import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 
 /**
- * A logarithmic scale.
+ * A logarithmic scale for a chart axis.
  *
  * @param min the value at position 0; above 0
  */

@@ -16,13 +16,13 @@ import org.ackmark.results.crash.CrashRow;
 import org.ackmark.results.crash.LossWords;
 import org.ackmark.results.text.Columns;
 
-/** The chart of commit cost against measured loss, with a row for each log. */
+/** Charts commit latency against the data loss measured in crash tests, with one row per log variant. */
 final class LossChart extends Chart<LossChart.Data> {
   enum Kind {
     NOTHING("loses nothing"),
-    BOUNDED("loses no more than it states"),
-    UNBOUNDED("loses whatever the disk did not have yet"),
-    BROKEN("struck out: loses more than it promises");
+    BOUNDED("loss stays within its stated limit"),
+    UNBOUNDED("loses any data not yet on disk"),
+    BROKEN("disqualified: violates its guarantee");
 
     final String words;
 
@@ -103,10 +103,8 @@ final class LossChart extends Chart<LossChart.Data> {
   LossChart() {
     super(
         "loss",
-        "What an acknowledged write costs, and what it is worth",
-        "Left: the 99th percentile of a commit. Right: the worst loss in the tested power cuts. The"
-            + " vertical line is the variant's promised limit; an arrow means that there is none."
-            + " Bold: the fastest of its group.");
+        "Commit latency and data loss",
+        "Left: p99 commit latency. Right: the worst data loss in the power-loss tests. A vertical line marks the variant's guaranteed loss limit, and an arrow means unbounded loss. The fastest variant in each group is bold.");
   }
 
   @Override
@@ -153,7 +151,7 @@ final class LossChart extends Chart<LossChart.Data> {
             .map(CrashResult::kernel)
             .distinct()
             .collect(Collectors.joining(", "));
-    return "Losses: on %s under %s, from at least %s and %s of each variant."
+    return "Data loss was measured on %s (%s), with at least %s and %s per variant."
         .formatted(
             rows.stream().map(LossChart::disk).distinct().collect(Collectors.joining(", ")),
             kernels,
@@ -178,25 +176,24 @@ final class LossChart extends Chart<LossChart.Data> {
       return "With " + data.widestContrast() + ", " + prices;
     }
     return data.rows.stream().allMatch(row -> row.kind() == Kind.BROKEN)
-        ? "Every log loses more than it promises"
-        : "None of these costs can be trusted";
+        ? "Every log violates its durability guarantee"
+        : "None of these latency measurements is reliable";
   }
 
   private static String prices(Data data, String load) {
     StringJoiner prices = new StringJoiner(", ");
-    double min = Double.MAX_VALUE; // a weaker promise is named only if it is faster
+    double min = Double.MAX_VALUE; // a weaker guarantee is named only if it is faster
     for (Kind kind : List.of(Kind.NOTHING, Kind.BOUNDED, Kind.UNBOUNDED)) {
       Row row = data.best(kind, load).orElse(null);
       if (row != null && row.p99Ns(load) < min) {
         min = row.p99Ns(load);
         boolean first = prices.length() == 0;
         prices.add(
-            "%s%s if %s may be%s (%s)"
+            "%s%s if %s may be lost (%s)"
                 .formatted(
-                    first ? "the p99 of a commit is " : "",
+                    first ? "p99 commit latency is " : "",
                     Quantities.time(min),
                     allowed(row),
-                    first ? " lost" : "",
                     row.name));
       }
     }
@@ -207,7 +204,7 @@ final class LossChart extends Chart<LossChart.Data> {
     Long windowNs = row.loss.log().statedWindowNs();
     return switch (row.kind()) {
       case NOTHING -> "nothing";
-      case BOUNDED -> windowNs == null ? "a little" : Quantities.exactTime(windowNs);
+      case BOUNDED -> windowNs == null ? "a bounded amount" : Quantities.exactTime(windowNs);
       default -> "anything";
     };
   }
@@ -216,8 +213,8 @@ final class LossChart extends Chart<LossChart.Data> {
   public String remark(List<Data> panels, List<Data> all) {
     Data data = panels.getFirst();
     return data.source
-        + missing("Not measured, so not drawn: ", data.unknown)
-        + missing("Too few commits for a p99, so not drawn: ", data.untimed);
+        + missing("Not shown because data loss was not measured: ", data.unknown)
+        + missing("Not shown because there are too few commits for a p99: ", data.untimed);
   }
 
   private static String missing(String why, List<String> names) {

@@ -9,8 +9,7 @@ import org.ackmark.results.crash.LossWords;
 import org.ackmark.results.report.Lanes.Lane;
 
 /**
- * Draws costs on the left and losses on the right, with a row for each log and a band for each kind
- * of loss. Not thread-safe.
+ * Draws {@link LossChart}, with commit latency on the left and data loss on the right. Each log variant has a row, and rows are grouped by loss category. Not thread-safe.
  */
 final class LossDrawing {
   private static final double NAMES = 166;

@@ -9,8 +9,7 @@ import org.ackmark.results.table.DiskColumn;
 import org.ackmark.results.table.DiskWords;
 
 /**
- * Renders the page of ranked disks: one table that sorts by any column, within each group of disks
- * that were measured in the same way. Equal disks give an equal page.
+ * Renders the HTML page that ranks disks from several machines in a sortable table. Disks are grouped by measurement method. The output is deterministic.
  */
 public final class MachinesPage {
   private MachinesPage() {}
@@ -24,7 +23,7 @@ public final class MachinesPage {
     int disks = machines.disks().size();
     String heading = "What a durable commit costs on " + Quantities.count(disks, "disk");
     Element section =
-        Html.section("disks", "Ranked within each way of measuring", message(machines));
+        Html.section("disks", "Ranked separately for each measurement method", message(machines));
     section.add(table(machines));
     Element reading = Element.of("div", "asides");
     DiskWords.reading(machines).forEach(text -> reading.add(Html.text("p", "quiet", text)));
@@ -45,7 +44,7 @@ public final class MachinesPage {
     String disks = Quantities.count(group.disks().size(), "disk");
     if (group.disks().size() == 1) {
       return machines.disks().size() == 1
-          ? "One disk alone is not ranked"
+          ? "A ranking needs at least two disks"
           : "No two disks were measured in the same way";
     }
     return group
@@ -114,7 +113,7 @@ public final class MachinesPage {
                     disk.disk().version()))
             .toList();
     return Element.of("footer")
-        .add(Html.text("h2", "Where this comes from"))
+        .add(Html.text("h2", "Run details"))
         .add(
             Html.scrolling(
                 "Runs",

@@ -16,11 +16,11 @@ import org.ackmark.results.summary.Groups;
 import org.ackmark.results.summary.Summary;
 
 /**
- * One point of one arm: its summary, its observations and their distributions. Immutable.
+ * The results for one log variant, workload and build: summary statistics, individual measurements and latency distributions. Immutable.
  *
  * @param distributions the merged distributions of the used observations; a timing without samples
  *     is absent
- * @param courses the time course of each observation that recorded one
+ * @param courses the time series of each observation that recorded one
  */
 public record Measured(
     Summary summary,
@@ -106,7 +106,7 @@ public record Measured(
     return Optional.ofNullable(distributions.get(timing));
   }
 
-  /** Returns one course for each block, preferring response times to service times. */
+  /** Returns one time series for each block, preferring response times to service times. */
   public List<Course> blocks() {
     return Groups.by(courses, course -> course.observation().block()).values().stream()
         .map(block ->

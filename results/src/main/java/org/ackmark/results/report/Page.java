@@ -17,7 +17,7 @@ import org.ackmark.results.Status;
 import org.ackmark.results.crash.LossWords;
 import org.ackmark.results.table.MetricColumn;
 
-/** The whole page of one run, or of two side by side. Equal runs give an equal page. */
+/** Renders the complete HTML report for one benchmark run, or for two runs side by side. The output is deterministic. */
 public final class Page {
   private final List<RunView> runs;
   private final Path file;
@@ -117,7 +117,7 @@ public final class Page {
   private Element footer() {
     Provenance provenance = new Provenance(file);
     return Element.of("footer")
-        .add(Html.text("h2", "Where this comes from"))
+        .add(Html.text("h2", "Run details"))
         .add(Html.beside(runs, false, (run, _) -> List.of(provenance.of(run))));
   }
 
@@ -130,32 +130,27 @@ public final class Page {
       Html.fact(
           terms,
           "guarantee",
-          "What an acknowledged commit survives. Compare within a guarantee: results of different"
-              + " guarantees answer different questions.");
+          "The type of failure that an acknowledged commit survives. Compare only results with the same guarantee.");
       Html.fact(terms, "loss", LossWords.MEANING);
       Html.fact(terms, "simulated", LossWords.SIMULATED_MEANING);
       Html.fact(
-          terms, "writers", "How many writes wait for their acknowledgement at the same time.");
+          terms, "writers", "The number of concurrent writes waiting for an acknowledgement.");
       MetricColumn.ofPage(
               runs.stream().flatMap(run -> run.points().stream()).map(Measured::summary).toList())
           .forEach(column -> Html.fact(terms, column.name(), column.meaning()));
       Html.fact(
           terms,
           "response time",
-          "From the moment at which a write was to start: a late start counts. Service time begins"
-              + " with the submit.");
+          "The time from a write's scheduled start to its acknowledgement, including any delay in sending. Service time is measured from the actual submission.");
       Html.fact(
           terms,
           "block",
-          "One round in which everything is measured once, each in a fresh process. Values are"
-              + " medians over the blocks; the range below a rate is from its slowest to its"
-              + " fastest block.");
+          "One round in which every configuration is measured once. Values are medians across blocks. The range below a throughput value shows the slowest and fastest block.");
       Html.fact(
           terms,
           "disturbed",
-          "The device changed so much during the block that its values are marked, and are used for"
-              + " medians only if there are no others.");
-      return Html.section("guide", "How to read this", "What the words mean").add(terms);
+          "The disk's speed changed significantly during the measurement block. Such results are flagged, and count towards medians only if there are no undisturbed results.");
+      return Html.section("guide", "How to read this", "Glossary").add(terms);
     }
   }
 
@@ -180,7 +175,7 @@ public final class Page {
       Html.fact(facts, "Ackmark", version(run));
       String versions = "method " + run.methodVersion() + ", schema " + run.schemaVersion();
       Html.fact(facts, "Versions", versions);
-      view.environment().ifPresent(e -> Html.fact(facts, "Machine's fingerprint", e.fingerprint()));
+      view.environment().ifPresent(e -> Html.fact(facts, "Machine fingerprint", e.fingerprint()));
       return Element.of("div").add(facts).add(files(view));
     }
 
@@ -248,7 +243,7 @@ public final class Page {
               .formatted(
                   Quantities.number(marked),
                   Quantities.count(view.observations().size(), "observation"));
-      return Optional.of(Html.section("marks", "Marked observations", message).add(list(view)));
+      return Optional.of(Html.section("marks", "Flagged measurements", message).add(list(view)));
     }
 
     static Element list(RunView view) {

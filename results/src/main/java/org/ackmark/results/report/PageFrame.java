@@ -9,7 +9,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.List;
 
-/** The frame around every page's content: the security policy, the style sheet and the script. */
+/** The HTML template shared by all report pages, with the Content Security Policy, style sheet and script. */
 record PageFrame(String title, String toolVersion) {
   private static final String STYLE_SHEET = resource("report.css");
   private static final String SCRIPT = resource("report.js");
@@ -59,7 +59,7 @@ record PageFrame(String title, String toolVersion) {
   private static String resource(String name) {
     try (InputStream in = PageFrame.class.getResourceAsStream(name)) {
       if (in == null) {
-        throw new IllegalStateException(name + " is missing in the program");
+        throw new IllegalStateException("resource " + name + " is missing from the class path");
       }
       return new String(in.readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException e) {

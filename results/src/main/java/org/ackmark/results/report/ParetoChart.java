@@ -10,7 +10,7 @@ import org.ackmark.results.report.Lanes.Band;
 import org.ackmark.results.report.Lanes.Lane;
 import org.ackmark.results.text.Columns;
 
-/** Draws the cost of each guarantee: latency across, guarantees as bands, throughput as area. */
+/** Draws a bubble chart of commit latency, grouped by durability guarantee. Bubble area represents throughput. */
 final class ParetoChart extends Chart<ParetoChart.Panel> {
   private static final double INSET = 16;
   private static final double MAX_RADIUS = 13;
@@ -64,10 +64,8 @@ final class ParetoChart extends Chart<ParetoChart.Panel> {
   ParetoChart() {
     super(
         "pareto",
-        "Cost against guarantee",
-        "Further left is faster, higher survives more; the area of a mark is its throughput. The"
-            + " line joins the fastest of each guarantee that no stronger one beats. Hollow: did"
-            + " not run as intended.");
+        "Latency by durability guarantee",
+        "Further left is faster, and higher is more durable. Marker area represents throughput. The line joins the fastest variant of each guarantee, unless a more durable variant is faster. Hollow markers are unreliable measurements.");
   }
 
   @Override
@@ -100,7 +98,7 @@ final class ParetoChart extends Chart<ParetoChart.Panel> {
             .orElseThrow();
     List<Measured> frontier = panel.frontier();
     if (frontier.isEmpty()) {
-      return "None of these times can be trusted";
+      return "None of these latency measurements is reliable";
     }
     Measured first = frontier.getFirst();
     String message =
@@ -115,7 +113,7 @@ final class ParetoChart extends Chart<ParetoChart.Panel> {
     }
     Measured second = frontier.get(1);
     return message
-        + ", surviving %s %s (%s)"
+        + ", and surviving %s costs %s (%s)"
             .formatted(
                 Words.survived(second.guarantee()), Quantities.time(second.p99Ns()), second.name());
   }
@@ -179,7 +177,7 @@ final class ParetoChart extends Chart<ParetoChart.Panel> {
                     Quantities.time(point.p99Ns()),
                     rate,
                     Words.survived(point.guarantee()),
-                    point.unreliable() ? "; did not run as intended" : ""));
+                    point.unreliable() ? "; unreliable measurement" : ""));
     Lanes.beside(
         canvas, "label inband", frame, x - radius, x + radius, lane.y(), point.name(), rate + "/s");
   }

@@ -14,7 +14,7 @@ import org.ackmark.results.report.Plot.Spot;
 import org.ackmark.results.summary.Groups;
 import org.ackmark.results.text.Columns;
 
-/** Draws tail latency: percentiles on an axis that gives each nine the same room. */
+/** Plots latency by percentile on a logarithmic axis, so that p90, p99 and p99.9 are evenly spaced. */
 final class PercentileChart extends Chart<PercentileChart.Panel> {
   /** The quantiles that the message can cite, as one commit in this many, rarest first. */
   private static final List<Double> SHARES = List.of(1000.0, 100.0, 10.0);
@@ -70,9 +70,8 @@ final class PercentileChart extends Chart<PercentileChart.Panel> {
   PercentileChart() {
     super(
         "percentiles",
-        "The slow commits",
-        "To the right, ever rarer commits; up, ever longer ones. A flat line is a promise kept. A"
-            + " line ends where fewer than ten commits lie beyond. Times of all blocks together.");
+        "Tail latency",
+        "Commit latency by percentile, for all measurement blocks combined. A flat line means consistent latency. Each line ends at the highest percentile that at least ten commits exceed.");
   }
 
   @Override
@@ -89,7 +88,7 @@ final class PercentileChart extends Chart<PercentileChart.Panel> {
             .map(rates ->
                 Collections.max(rates, Comparator.comparingDouble(Measured::offeredPerSecond)))
             .toList();
-    panels.addAll(panels("highest offered rate that was held", highestHeld));
+    panels.addAll(panels("highest sustained rate", highestHeld));
     return panels;
   }
 
@@ -116,18 +115,18 @@ final class PercentileChart extends Chart<PercentileChart.Panel> {
         curves(panels).stream().filter(curve -> curve.point.guarantee() == strongest).toList();
     List<Curve> valid = all.stream().filter(curve -> !curve.point.unreliable()).toList();
     if (valid.isEmpty()) {
-      return "None of these times can be trusted";
+      return "None of these latency measurements is reliable";
     }
     return SHARES.stream()
         .filter(oneIn -> valid.stream().allMatch(curve -> curve.ns(oneIn) != null))
         .findFirst()
         .map(oneIn ->
-            "Of what %ssurvives %s, %s"
+            "Among the %svariants that survive %s, %s"
                 .formatted(
-                    valid.size() < all.size() ? "ran as intended and " : "",
+                    valid.size() < all.size() ? "reliably measured " : "",
                     Words.survived(strongest),
                     longest(valid, oneIn)))
-        .orElse("There are too few commits to compare the tails");
+        .orElse("There are too few commits to compare tail latencies");
   }
 
   /** Names the curve with the longest tail, at a quantile that all curves reach. */
@@ -145,7 +144,7 @@ final class PercentileChart extends Chart<PercentileChart.Panel> {
   @Override
   public String remark(List<Panel> panels, List<Panel> all) {
     return anyFromIntendedStart(panels)
-        ? "Dashed: from the submit. Solid: from the intended start."
+        ? "Dashed lines show service time (from submission). Solid lines show response time (from the scheduled start)."
         : "";
   }
 

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.function.DoubleFunction;
 
 /**
- * A line plot over two axes, with non-overlapping names at the ends of the lines. Not thread-safe.
+ * An x-y line plot that labels each line at its end, without overlapping labels. Not thread-safe.
  */
 final class Plot {
   private static final double HEAD = 26;

@@ -9,7 +9,7 @@ import org.ackmark.results.report.Tiles.Tile;
 import org.ackmark.results.summary.Pace;
 import org.ackmark.results.text.Columns;
 
-/** Draws the cost of one more replica, one more acknowledgement and the next level. */
+/** Draws heat maps of throughput by replica count (N), write quorum (W) and durability level. */
 final class QuorumChart extends Chart<QuorumChart.Group> {
   /** One quorum and its operations per second. */
   record Cell(Replication quorum, double perSecond, Measured point) {
@@ -71,7 +71,7 @@ final class QuorumChart extends Chart<QuorumChart.Group> {
       return new Tiles(
           level,
           "replicas",
-          "of which acknowledge",
+          "write quorum",
           replicas.stream().map(count -> "N " + count).toList(),
           answers,
           (row, column) ->
@@ -87,10 +87,8 @@ final class QuorumChart extends Chart<QuorumChart.Group> {
   QuorumChart() {
     super(
         "quorums",
-        "What does the next replica cost?",
-        "Down, more replicas (N); to the right, more of them acknowledge a write (W), and so"
-            + " fewer may be down. Operations a second; the stronger the tone, the more. Reads"
-            + " ask N - W + 1 unless R says otherwise.");
+        "Throughput by replica count and quorum size",
+        "Rows show the replica count (N), and columns the write quorum (W). A larger W tolerates fewer failed replicas. Cells show operations per second; a more intense colour means higher throughput. The read quorum (R) is N - W + 1 unless shown.");
   }
 
   @Override
@@ -134,7 +132,7 @@ final class QuorumChart extends Chart<QuorumChart.Group> {
         .filter(cell -> cell.quorum.writeQuorum() == cell.quorum.replicas() / 2 + 1)
         .min(Comparator.comparingInt(cell -> cell.quorum.replicas()))
         .map(majority ->
-            "At %s, %s, %s %% of what one log does"
+            "At level %s, %s, %s %% of a single log's throughput"
                 .formatted(
                     level,
                     majority.sentence(),
@@ -149,13 +147,13 @@ final class QuorumChart extends Chart<QuorumChart.Group> {
     Comparator<Cell> byRate = Comparator.comparingDouble(Cell::perSecond);
     List<Cell> valid = group.at(level).stream().filter(Cell::valid).toList();
     if (valid.isEmpty()) {
-      return "None of the rates at %s can be trusted".formatted(level);
+      return "No throughput measurement at level %s is reliable".formatted(level);
     }
     Cell fastest = valid.stream().max(byRate).orElseThrow();
     Cell slowest = valid.stream().min(byRate).orElseThrow();
     return fastest.equals(slowest) || valid.size() < group.at(level).size()
-        ? "At %s, %s".formatted(level, fastest.sentence())
-        : "At %s, %s a second go from %s (%s) to %s (%s)"
+        ? "At level %s, %s".formatted(level, fastest.sentence())
+        : "At level %s, %s per second range from %s (%s) to %s (%s)"
             .formatted(
                 level,
                 slowest.reads() ? "reads" : "writes",

@@ -11,7 +11,7 @@ import org.ackmark.results.summary.Groups;
 import org.ackmark.results.summary.Work;
 import org.ackmark.results.text.Phrases;
 
-/** Orders, groups and names replicated points for the charts. */
+/** Sorts, groups and labels quorum benchmark results for the report's charts. */
 final class Quorums {
   /** The order of the table: by replicas, then by write quorum. */
   static final Comparator<Measured> ORDER =

@@ -13,7 +13,7 @@ import org.ackmark.results.summary.Summary;
 import org.ackmark.results.summary.Work;
 
 /**
- * The points of one workload, ranked within each guarantee.
+ * The benchmark results for one workload, grouped by durability guarantee and ranked by throughput.
  *
  * @param points the measured points: strongest guarantee first, then by load, then fastest first;
  *     within a guarantee, those that are struck out come last
@@ -79,7 +79,7 @@ record RankedPoints(Work work, List<Measured> points, RunView run) {
     Measured slowest = rivals.stream().min(byRate).orElseThrow();
     String load = Words.load(fastest.point());
     if (!fastest.contender().leads(slowest.contender())) {
-      return "With %s, %s and %s differ no more than their blocks do, at the same guarantee"
+      return "With %s, %s and %s differ only within measurement noise, at the same guarantee"
           .formatted(load, fastest.name(), slowest.name());
     }
     boolean once = Stream.of(fastest, slowest).anyMatch(point -> point.contender().once());
@@ -90,7 +90,7 @@ record RankedPoints(Work work, List<Measured> points, RunView run) {
             does(fastest),
             faster(Pace.of(fastest.summary()) / Pace.of(slowest.summary())),
             slowest.name(),
-            once ? ", judging by one block" : "");
+            once ? ", based on a single measurement" : "");
   }
 
   private static String does(Measured measured) {
@@ -115,6 +115,6 @@ record RankedPoints(Work work, List<Measured> points, RunView run) {
                     Quantities.rate(Pace.of(first.summary())),
                     Words.load(first.point()),
                     Words.survived(first.guarantee())))
-        .orElse("None of these rates can be trusted");
+        .orElse("None of these throughput measurements is reliable");
   }
 }

@@ -19,7 +19,7 @@ import org.ackmark.results.summary.WriteAmplification;
 import org.ackmark.results.table.MetricColumn;
 
 /**
- * The ranked table of one workload. Each guarantee has its own body, so sorting never mixes them.
+ * Renders the HTML table that ranks log variants for one workload. Each durability guarantee has its own {@code tbody}, so sorting never mixes guarantees.
  */
 final class RankedTable {
   /** The columns that a small screen hides, with the classes of their cells. */
@@ -109,7 +109,7 @@ final class RankedTable {
     }
     boolean struck = ranking.run().struckOut(measured);
     if (struck) {
-      name.text(" ").add(Html.text("span", "mark-word", "loses more than it promises"));
+      name.text(" ").add(Html.text("span", "mark-word", "violates its guarantee"));
     }
     WriteAmplification.excessive(measured.summary())
         .ifPresent(found -> name.add(Html.text("span", "note gap", "writes " + found.factor())));
@@ -137,9 +137,9 @@ final class RankedTable {
     Canvas canvas = new Canvas(14, names);
     canvas.strip(14);
     canvas.style(measured.name()).mark(canvas, 7, 7, 4.5, false);
-    String title = "How " + measured.name() + " is drawn in the charts";
+    String title = "Chart marker for " + measured.name();
     return canvas
-        .drawing(id + "-k" + number, title, "A mark with its colour and shape")
+        .drawing(id + "-k" + number, title, "The colour and shape that identify this variant")
         .with("class", "swatch");
   }
 
@@ -180,7 +180,7 @@ final class RankedTable {
     CrashRow loss = ranking.run().lossOf(measured).orElse(null);
     if (loss == null) {
       return measured.guarantee() == Guarantee.NOTHING
-          ? Html.text("td", "number", "all").with("title", "it has no files, so it was not tested")
+          ? Html.text("td", "number", "all").with("title", "not crash-tested because this variant writes no files")
           : Html.text("td", "number quiet", "not measured");
     }
     Element cell =
@@ -269,7 +269,7 @@ final class RankedTable {
       }
       return canvas.drawing(
           id,
-          "Blocks of " + measured.name() + ", " + Words.load(measured.point()),
+          "Throughput per measurement block for " + measured.name() + ", " + Words.load(measured.point()),
           "In " + Pace.unit(measured.summary()) + ": " + String.join(", ", values));
     }
   }

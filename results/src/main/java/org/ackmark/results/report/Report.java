@@ -13,8 +13,7 @@ import org.ackmark.results.files.StoredRun;
 import org.ackmark.results.watch.WatchResult;
 
 /**
- * Writes reports. The same files of a run give the same report, byte for byte, as long as its path
- * relative to them is the same.
+ * Writes the HTML report for a benchmark run. The output is byte-for-byte reproducible, given the same result files and the same relative path to them.
  */
 public final class Report {
   public static final String FILE = "report.html";
@@ -50,12 +49,12 @@ public final class Report {
     }
     if (runs.size() > 1) {
       throw new ResultsException(
-          watch.get(), "is a watch, which can't be shown side by side; report it alone");
+          watch.get(), "contains ackmark watch results, which cannot be shown side by side; create a separate report");
     }
     return new WatchPage(WatchResult.read(watch.get())).render();
   }
 
-  /** Returns the result of a single crash run that broke a promise, and timed no commits. */
+  /** Returns the result of a single crash run that violated a guarantee and timed no commits. */
   private static Optional<CrashResult> failuresOnly(List<Path> runs) {
     return runs.size() > 1 || !StoredRun.ofCrashesOnly(runs.getFirst())
         ? Optional.empty()

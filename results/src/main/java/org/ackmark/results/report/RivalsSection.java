@@ -6,7 +6,7 @@ import org.ackmark.results.answer.Rivals;
 import org.ackmark.results.text.Columns;
 
 /**
- * Compares Ackmark's logs with the fastest third-party log under each load, and describes how the
+ * Renders the report section that compares Ackmark's write-ahead logs with the fastest third-party log under each load, and describes how the
  * third-party logs were run.
  */
 final class RivalsSection {
@@ -20,7 +20,7 @@ final class RivalsSection {
     }
     Columns<?> columns = rivals.columns();
     Element section =
-        Html.section("rivals", "Beside other logs", Rivals.TITLE)
+        Html.section("rivals", "Comparison with third-party logs", Rivals.TITLE)
             .add(Html.table(columns.heads(), columns.cells(), "Medians over the blocks"));
     rivals.legend().ifPresent(legend -> section.add(Html.text("p", "quiet", legend)));
     Element facts = Html.facts();
@@ -36,7 +36,7 @@ final class RivalsSection {
     }
     Columns<?> columns = engines.columns();
     Element section =
-        Html.section("engines", "Beside other stores", Engines.TITLE)
+        Html.section("engines", "Comparison with third-party stores", Engines.TITLE)
             .add(Html.table(columns.heads(), columns.cells(), "Medians over the blocks"));
     engines.differences().forEach(said -> section.add(Html.text("p", "quiet", said)));
     return Optional.of(section);

@@ -16,7 +16,7 @@ import org.ackmark.results.RunStatus;
 import org.ackmark.results.Status;
 import org.ackmark.results.compare.Comparison;
 
-/** Describes in a few sentences what a run measured and how reliable its results are. */
+/** Describes in a few sentences what a benchmark run measured and how reliable its results are. */
 final class RunNotes {
   /** Fewer blocks give no confidence interval. */
   private static final int BLOCKS_FOR_INTERVALS = 6;
@@ -35,8 +35,8 @@ final class RunNotes {
   String word() {
     return switch (view.run().status()) {
       case INTERRUPTED -> "interrupted";
-      case FAILED -> "some failed";
-      case COMPLETE -> marked() > 0 ? "complete, with marks" : "complete";
+      case FAILED -> "some measurements failed";
+      case COMPLETE -> marked() > 0 ? "complete, with warnings" : "complete";
     };
   }
 
@@ -52,7 +52,7 @@ final class RunNotes {
     long variants = view.points().stream().map(p -> p.point().variant()).distinct().count();
     List<Arm> arms = view.run().arms();
     String builds = arms == null ? "" : " of " + Quantities.count(arms.size(), "build");
-    return "Profile %s: %s%s %s, %s in all, begun on %s%s."
+    return "Profile %s: %s%s %s, %s in total, started on %s%s."
         .formatted(
             view.run().profileName(),
             Quantities.count(variants, "variant"),
@@ -90,7 +90,7 @@ final class RunNotes {
     if (view.run().status() == RunStatus.INTERRUPTED) {
       String reason = view.run().reason() == null ? "" : " (" + view.run().reason() + ")";
       sentences.add(
-          "The run did not finish%s: these results are valid, the rest was not measured."
+          "The run did not finish%s. The results shown are valid but incomplete."
               .formatted(reason));
     }
     view.comparisons().forEach(comparison -> sentences.add(found(comparison)));
@@ -99,7 +99,7 @@ final class RunNotes {
     long warnings = warnings().size();
     if (warnings > 0) {
       sentences.add(
-          "The doctor has %s about this machine.".formatted(Quantities.count(warnings, "warning")));
+          "The machine check (ackmark doctor) reported %s.".formatted(Quantities.count(warnings, "warning")));
     }
     return sentences;
   }
@@ -138,16 +138,15 @@ final class RunNotes {
   private String blocks() {
     int blocks = view.repetitions();
     if (view.offered() && blocks == 1) {
-      return "Each rate was offered once: a small difference means nothing.";
+      return "Each rate was tested only once, so small differences may be noise.";
     }
     if (blocks == 1) {
-      return "One block says nothing about how results vary: a small difference means nothing.";
+      return "A single measurement block gives no estimate of variance, so small differences may be noise.";
     }
     return blocks < BLOCKS_FOR_INTERVALS
         ? blocks
-            + " blocks are too few for a confidence interval: a difference within the ranges"
-            + " shown means nothing."
-        : "Values are medians over %s blocks.".formatted(blocks);
+            + " measurement blocks are too few for a confidence interval. Differences within the ranges shown may be noise."
+        : "Values are medians over %s measurement blocks.".formatted(blocks);
   }
 
   private long marked() {

@@ -37,8 +37,7 @@ import org.ackmark.results.summary.Summary;
 import org.ackmark.results.tune.TuneResult;
 
 /**
- * Reads the files of a run for a report. {@code run.json} and one observation are required; any
- * other missing or damaged file is left out and reported. Not thread-safe or reusable.
+ * Reads a benchmark run's result files for the HTML report. Requires {@code run.json} and at least one measurement. Other missing or corrupt files are skipped and listed in the report. Not thread-safe or reusable.
  */
 public final class RunReader {
   private final RunDirectory directory;
@@ -58,7 +57,7 @@ public final class RunReader {
    */
   public static RunView read(Path path) {
     if (Files.isDirectory(path) && !Files.exists(path.resolve("run.json"))) {
-      throw new ResultsException(path, "not the folder of a run: there is no run.json in it");
+      throw new ResultsException(path, "not a run directory: run.json is missing");
     }
     return new RunReader(RunDirectory.open(path)).read();
   }
@@ -71,7 +70,7 @@ public final class RunReader {
     var probe = optional(() -> Optional.of(directory.probe())).orElse(List.of());
     List<Measured> points = points(observations.all());
     if (observations.torn()) {
-      gaps.add("The last line of observations.jsonl was cut off and is left out.");
+      gaps.add("The last line of observations.jsonl is truncated and was skipped.");
     }
     return new RunView(
         directory.path(),
@@ -99,8 +98,7 @@ public final class RunReader {
     if (costs.isEmpty()) {
       throw new ResultsException(
           directory.path(),
-          "holds crashes and no costs: they are shown in the report of the next ackmark run, or"
-              + " those of a driver with --cost");
+          "contains crash test results but no performance measurements; see the report of the next ackmark run, or test a driver with --cost");
     }
     return new RunDirectory.Observations(costs, false);
   }
@@ -198,7 +196,7 @@ public final class RunReader {
         return List.of();
       }
       if (name.indexOf('/') >= 0 || name.indexOf('\0') >= 0) {
-        faults.add("The histogram " + name + " is not a file of the run.");
+        faults.add("The histogram " + name + " is not a file in the run directory.");
         return List.of();
       }
       try {
@@ -217,13 +215,13 @@ public final class RunReader {
     }
 
     /**
-     * Reduces histogram logs to courses, which are small enough to keep for hundreds of
+     * Reduces histogram logs to time series, which are small enough to keep for hundreds of
      * observations.
      */
     private static final class CourseReader {
       private CourseReader() {}
 
-      /** Returns one course for each timing that has enough intervals. */
+      /** Returns one time series for each timing that has enough intervals. */
       static List<Course> courses(Observation observation, List<LatencyInterval> intervals) {
         List<Course> courses = new ArrayList<>();
         for (Timing timing : Timing.values()) {

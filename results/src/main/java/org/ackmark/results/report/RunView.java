@@ -17,7 +17,7 @@ import org.ackmark.results.environment.Environment;
 import org.ackmark.results.tune.TuneResult;
 
 /**
- * The data of one run for a report. Immutable.
+ * All data from one benchmark run that the HTML report needs. Immutable.
  *
  * @param environment the machine; empty if that file is missing
  * @param findings the doctor's findings; empty if that file is missing
@@ -54,7 +54,7 @@ public record RunView(
     return Answers.of(run, observations, losses, replicaLosses).on(findings);
   }
 
-  /** Returns whether the log loses more than it promises, which makes its results meaningless. */
+  /** Returns whether the log violates its guarantee, which makes its results meaningless. */
   public boolean struckOut(Measured measured) {
     return lossOf(measured).filter(CrashRow::broken).isPresent();
   }
@@ -102,7 +102,7 @@ public record RunView(
     return label;
   }
 
-  /** Returns the unreplicated points that have courses. */
+  /** Returns the unreplicated points that have time series. */
   public List<Measured> watched() {
     return points.stream()
         .filter(point -> !point.replicated() && !point.courses().isEmpty())

@@ -11,7 +11,7 @@ import org.ackmark.results.summary.Groups;
 import org.ackmark.results.summary.Work;
 import org.ackmark.results.text.Phrases;
 
-/** The work and load that all points in one panel of a chart share. */
+/** The workload, thread type and writer count shared by all results in one chart panel. */
 record SharedLoad(Work work, ThreadKind threadKind, int writers) {
   private static final Comparator<SharedLoad> ORDER =
       Comparator.comparing((SharedLoad load) -> load.work.benchmark())

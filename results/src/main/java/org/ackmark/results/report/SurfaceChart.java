@@ -11,7 +11,7 @@ import org.ackmark.results.report.Tiles.Tile;
 import org.ackmark.results.summary.Groups;
 import org.ackmark.results.text.Columns;
 
-/** Draws the effect of the group delay on group commit, for each number of writers. */
+/** Draws heat maps of p99 latency and commits per sync, by group commit delay and number of writers. */
 final class SurfaceChart extends Chart<SurfaceChart.Surface> {
   private static final String DELAY = "groupDelayNs";
 
@@ -64,9 +64,8 @@ final class SurfaceChart extends Chart<SurfaceChart.Surface> {
   SurfaceChart() {
     super(
         "surface",
-        "Does a group delay pay?",
-        "Down, a group waits longer for more commits to join it; to the right, more writes wait"
-            + " at once. The stronger the tone, the greater the value.");
+        "Does a group commit delay help?",
+        "Rows show how long a group commit waits for more commits. Columns show the number of concurrent writes. A more intense colour means a higher value.");
   }
 
   private static long delayNs(Measured point) {
@@ -116,15 +115,15 @@ final class SurfaceChart extends Chart<SurfaceChart.Surface> {
         surface.points.stream().filter(point -> point.point().writers() == writers).toList();
     String load = Words.load(writers, surface.threadKind);
     if (known.size() < 2 || known.stream().anyMatch(p -> p.p99Ns() == null || p.unreliable())) {
-      return "With %s, not every delay has a 99th percentile that can be trusted".formatted(load);
+      return "With %s, some group commit delays have no reliable p99 measurement".formatted(load);
     }
     Measured best = known.stream().min(Comparator.comparing(Measured::p99Ns)).orElseThrow();
     Measured shortest = known.getFirst();
     String shortestDelay = delay(delayNs(shortest));
     return best.equals(shortest) || best.p99Ns() * SAME > shortest.p99Ns()
-        ? "Waiting does not pay: with %s, no delay of %s has a shorter 99th percentile than %s (%s)"
+        ? "A longer delay does not help: with %s, no delay gives %s a lower p99 than a delay of %s (%s)"
             .formatted(load, surface.title, shortestDelay, Quantities.time(shortest.p99Ns()))
-        : "With %s, a delay of %s brings the 99th percentile of %s from %s to %s"
+        : "With %s, a delay of %s reduces the p99 latency of %s from %s to %s"
             .formatted(
                 load,
                 delay(delayNs(best)),

@@ -10,7 +10,7 @@ import org.ackmark.results.crash.ReplicaLoss;
 import org.ackmark.results.report.Lanes.Lane;
 import org.ackmark.results.text.Columns;
 
-/** Draws the cost of each quorum against what it survives, and what it lost. */
+/** Plots the throughput of each quorum configuration, grouped by the failures it tolerates, along with its measured data loss. */
 final class SurvivalChart extends Chart<SurvivalChart.Panel> {
   private static final double INSET = 16;
   private static final double NAMES = 150;
@@ -29,7 +29,7 @@ final class SurvivalChart extends Chart<SurvivalChart.Panel> {
       int machines = setting.machinesSurvived();
       String failing = "survives " + Quantities.count(machines, "machine") + " failing";
       if (setting.survivesPowerLoss()) {
-        return machines > 0 ? failing + ", or all losing power" : "survives only losses of power";
+        return machines > 0 ? failing + ", or all losing power" : "survives only power loss";
       }
       return machines > 0 ? failing : "survives neither";
     }
@@ -53,12 +53,8 @@ final class SurvivalChart extends Chart<SurvivalChart.Panel> {
   SurvivalChart() {
     super(
         "survival",
-        "Cost against what is survived",
-        "Higher survives more, further right is faster. A line spans the blocks; where lines"
-            + " overlap, the difference may be noise. A machine's failure is survived if nothing"
-            + " acknowledged is lost and writes go on. If it is the leader's, writes wait until"
-            + " you start another leader. Lost: the most records when one replica /"
-            + " all replicas lost power, on simulated disks. Hollow: did not run as intended.");
+        "Throughput and fault tolerance",
+        "Higher rows tolerate more failures, and further right is faster. Each line spans the slowest to the fastest measurement; where lines overlap, the difference may be noise. Surviving a machine failure means that no acknowledged write is lost and writes continue. If the leader fails, writes wait until you start another leader. 'Lost' is the maximum number of records lost in a simulated power loss on one replica / all replicas. Hollow markers are unreliable measurements.");
   }
 
   @Override
@@ -93,7 +89,7 @@ final class SurvivalChart extends Chart<SurvivalChart.Panel> {
             "%s %s, at %s commits a second"
                 .formatted(
                     row.setting.label(), row.survives(), Quantities.rate(row.setting.perSecond())))
-        .orElse("No setting with reliable results survives a failure");
+        .orElse("None of the reliably measured quorum configurations tolerates a failure");
   }
 
   @Override

@@ -52,9 +52,7 @@ final class ThroughputChart extends Chart<ThroughputChart.Panel> {
     super(
         "throughput",
         "Throughput over time",
-        "Acknowledged commits per second in each interval, from zero; one line for each block,"
-            + " dashed where it did not run as intended. A level line can stand for the whole;"
-            + " where it does not, both levels that were found are drawn.");
+        "Acknowledged commits per second in each interval. Each line is one measurement block, dashed if unreliable. A flat line means that the average is representative. If throughput shifted between two plateaus, both are drawn.");
   }
 
   @Override
@@ -88,7 +86,7 @@ final class ThroughputChart extends Chart<ThroughputChart.Panel> {
 
   @Override
   public String remark(List<Panel> shown, List<Panel> all) {
-    return shownOnly(shown, "that are least steady", all);
+    return shownOnly(shown, "with the most variable throughput", all);
   }
 
   @Override
@@ -97,7 +95,7 @@ final class ThroughputChart extends Chart<ThroughputChart.Panel> {
       for (Course block : panel.blocks) {
         if (Plateaus.of(block).isPresent()) {
           Plateaus plateaus = Plateaus.of(block).get();
-          return "%s has two levels: %s commits/s, and %s from %s on"
+          return "%s has two throughput plateaus: %s commits/s, then %s after %s"
               .formatted(
                   panel.title,
                   Quantities.rate(plateaus.firstPerSecond),
@@ -110,11 +108,11 @@ final class ThroughputChart extends Chart<ThroughputChart.Panel> {
     if (worst.unrest() < STEADY) {
       return String.format(
           Locale.ROOT,
-          "Throughput is steady: nothing varies by more than %.0f %%",
+          "Throughput is steady: no measurement varies by more than %.0f %%",
           Math.max(1, 100 * worst.unrest()));
     }
     DoubleSummaryStatistics rates = worst.rates().summaryStatistics();
-    return "Least steady: %s varies between %s and %s commits/s"
+    return "Least stable throughput: %s varies between %s and %s commits/s"
         .formatted(worst.title, Quantities.rate(rates.getMin()), Quantities.rate(rates.getMax()));
   }
 

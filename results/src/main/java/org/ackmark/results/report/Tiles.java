@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.function.BiFunction;
 
 /**
- * A grid of values in which larger values have a stronger tone. Immutable.
+ * A heat map: a grid of values in which larger values have a more intense colour. Immutable.
  *
  * @param down the label of the rows; may be empty
  * @param across the label of the columns; may be empty

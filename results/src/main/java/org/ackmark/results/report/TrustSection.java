@@ -13,8 +13,7 @@ import org.ackmark.results.summary.DiskSpread;
 import org.ackmark.results.text.Phrases;
 
 /**
- * The report section on a run's conditions: what was measured, how reliably, on which machine, and
- * the doctor's warnings.
+ * Renders the report section on test conditions: the scope and reliability of the measurements, the machine, and warnings from {@code ackmark doctor}.
  */
 final class TrustSection {
   /** The section's id in links. */
@@ -23,7 +22,7 @@ final class TrustSection {
   private TrustSection() {}
 
   static Element section(List<RunView> runs) {
-    return Html.section(ID, "How far to trust this", "The run and its machine")
+    return Html.section(ID, "Test conditions", "The run and its machine")
         .add(Html.beside(runs, true, (run, _) -> parts(run)));
   }
 
@@ -33,10 +32,10 @@ final class TrustSection {
         verdict(run),
         run.environment()
             .map(TrustSection::machine)
-            .orElseGet(() -> Html.text("p", "quiet", "Nothing is known about the machine.")),
+            .orElseGet(() -> Html.text("p", "quiet", "No machine information is available.")),
         warnings.empty()
-            ? Html.text("p", "quiet", "The doctor found nothing to warn about.")
-            : Element.of("div", "doctor").add(Html.text("h3", "The doctor warns")).add(warnings));
+            ? Html.text("p", "quiet", "The machine check (ackmark doctor) reported no warnings.")
+            : Element.of("div", "doctor").add(Html.text("h3", "Warnings from ackmark doctor")).add(warnings));
   }
 
   private static Element verdict(RunView view) {

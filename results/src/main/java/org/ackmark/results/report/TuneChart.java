@@ -12,7 +12,7 @@ import org.ackmark.results.tune.TuneWords;
 import org.ackmark.results.tune.TunedSetting;
 import org.ackmark.results.tune.TunedSetting.Place;
 
-/** Draws the settings of a tuning run: cost against allowed loss, with the requirement. */
+/** Plots p99 response time against possible data loss for the settings that {@code ackmark tune} tested, and outlines the region that meets the user's requirement. */
 final class TuneChart extends Chart<TuneResult> {
   private static final double INSET = 16;
   private static final double RADIUS = 6;
@@ -23,10 +23,8 @@ final class TuneChart extends Chart<TuneResult> {
   TuneChart() {
     super(
         "tune",
-        "Cost against loss",
-        "Further left is faster, higher loses less; what was asked lies above and to the left of"
-            + " the line. Bars: where the p99 lies with 90 % confidence. Hollow: seen in short"
-            + " trials only.");
+        "Response time and possible data loss",
+        "Further left is faster, and higher loses less data. Settings above and to the left of the line meet the requirement. Bars show the 90 % confidence interval of the p99. Hollow markers were measured only in short trials.");
   }
 
   @Override
@@ -124,7 +122,7 @@ final class TuneChart extends Chart<TuneResult> {
     double x = frame.x(times, result.p99LimitNs());
     double top = frame.top() - 18;
     canvas.path("promise", Outline.from(x, top).to(x, bottom).to(frame.left() - INSET, bottom));
-    Lanes.beside(canvas, "best", frame, x, x, frame.top() - 12, "asked: " + result.bounds(), "");
+    Lanes.beside(canvas, "best", frame, x, x, frame.top() - 12, "required: " + result.bounds(), "");
   }
 
   private static void draw(
@@ -147,7 +145,7 @@ final class TuneChart extends Chart<TuneResult> {
                 .formatted(
                     setting.setting(),
                     Quantities.time(setting.p99Ns()),
-                    Quantities.count(setting.blocks(), "load")));
+                    Quantities.count(setting.blocks(), "load test")));
     String label = best ? "best label inband" : "label inband";
     Lanes.beside(
         canvas, label, frame, left, right, y, setting.setting() + remark(setting, best), "");

@@ -17,7 +17,7 @@ import org.ackmark.results.watch.WatchResult;
 import org.ackmark.results.watch.WatchWords;
 import org.ackmark.results.watch.WatchedDisk;
 
-/** The page of a watched program: the conclusions, a time line, and the figures behind them. */
+/** Renders the HTML report for a program traced by {@code ackmark watch}: conclusions, a timeline and I/O statistics. */
 final class WatchPage {
   private final WatchResult result;
   private final WatchWords words;
@@ -41,7 +41,7 @@ final class WatchPage {
     }
     if (!words.unseen().isEmpty()) {
       sections.add(
-          Html.section("unseen", "Not seen", "The program may have done more than this")
+          Html.section("unseen", "Not traced", "The trace may not include all of the program's I/O")
               .add(list(words.unseen())));
     }
     return new PageFrame("Ackmark: watch of " + result.program(), result.toolVersion())
@@ -53,12 +53,12 @@ final class WatchPage {
         PageFrame.header("How " + result.program() + " writes and syncs")
             .also("watch")
             .add(Html.text("p", "subtitle", words.head()));
-    words.lostEvents().ifPresent(lost -> header.add(warning("Events were lost", List.of(lost))));
+    words.lostEvents().ifPresent(lost -> header.add(warning("Trace events were lost", List.of(lost))));
     Element conclusions = Element.of("div", "conclusions");
     Conclusions.of(result).forEach(text -> conclusions.add(Html.text("p", Words.unbroken(text))));
     header.add(conclusions);
     List<String> failures = words.failures();
-    return failures.isEmpty() ? header : header.add(warning("Calls failed", failures));
+    return failures.isEmpty() ? header : header.add(warning("System calls failed", failures));
   }
 
   private static Element warning(String heading, List<String> sentences) {
@@ -93,10 +93,10 @@ final class WatchPage {
         switch (slowest.waited()) {
           case WRITE -> "a write, not a sync";
           case SYNC -> "a sync";
-          case SYNCED_WRITE -> "a write that syncs itself";
+          case SYNCED_WRITE -> "a synchronous write";
           case OTHER -> "neither a write nor a sync";
         };
-    return Html.section("moments", "Slowest moments", "The slowest call was " + what).add(list);
+    return Html.section("moments", "Slowest system calls", "The slowest call was " + what).add(list);
   }
 
   private Element families() {
@@ -113,10 +113,8 @@ final class WatchPage {
             .add(Element.of("thead").add(heads))
             .add(List.copyOf(byDisk.values()));
     String reading =
-        "A * stands for the part in which names differ. Bytes per sync are a median. Data is"
-            + " unsynced from the end of its write to the end of the sync that covers it. The"
-            + " sign >\u00a0means at least.";
-    return Html.section("files", "All files", "How each is made durable")
+        "A * replaces the varying part of a file name. Bytes per sync is the median. Data is unsynced from the end of its write to the end of the sync that covers it. The sign >\u00a0means at least.";
+    return Html.section("files", "All files", "How each file is made durable")
         .add(Html.scrolling("Table of files", table))
         .add(
             Element.of("div", "asides")
@@ -129,7 +127,7 @@ final class WatchPage {
         Element.of("th", "promise")
             .with("scope", "rowgroup")
             .with("colspan", Integer.toString(FamilyColumn.values().length + 1))
-            .add(Html.text("span", disk.map(this::title).orElse("disk not known")));
+            .add(Html.text("span", disk.map(this::title).orElse("unknown disk")));
     return Element.of("tbody").add(Element.of("tr").add(title));
   }
 
@@ -145,7 +143,7 @@ final class WatchPage {
     String traits =
         Phrases.joined(
             ", ",
-            family.kind() == FileFamily.Kind.FOLDERS ? "folder" : null,
+            family.kind() == FileFamily.Kind.FOLDERS ? "directory" : null,
             family.direct() ? "O_DIRECT" : null,
             family.mapped() ? "mapped" : null);
     Element name =
@@ -171,7 +169,7 @@ final class WatchPage {
     List<String> unsynced = words.unsyncedRenames();
     Element table =
         Html.table(
-            List.of("from", "to", "renames", "file not synced first", "folder not synced after"),
+            List.of("from", "to", "renames", "file not synced first", "directory not synced after"),
             result.renames().stream()
                 .map(renames ->
                     List.of(
@@ -186,21 +184,21 @@ final class WatchPage {
         Html.section(
             "renames",
             "Renames",
-            unsynced.isEmpty() ? "No rename was seen to lack a sync" : "Some renames lack a sync");
+            unsynced.isEmpty() ? "No traced rename is missing a sync" : "Some renames lack a sync");
     if (!unsynced.isEmpty()) {
       section.add(list(unsynced));
     }
-    return section.add(Html.folded("The numbers", Html.scrolling("All renames", table)));
+    return section.add(Html.folded("Data table", Html.scrolling("All renames", table)));
   }
 
   private Element footer() {
     Element facts = Html.facts();
-    Html.fact(facts, "Source", "ackmark watch: the kernel's trace of system calls, no contents");
-    Html.fact(facts, "Began", result.startedAt().truncatedTo(ChronoUnit.SECONDS).toString());
+    Html.fact(facts, "Source", "ackmark watch: kernel system call trace, without file contents");
+    Html.fact(facts, "Started", result.startedAt().truncatedTo(ChronoUnit.SECONDS).toString());
     Html.fact(facts, "Lost events", Quantities.number(result.lostEvents()));
     Html.fact(facts, "Kernel", result.kernel());
     Html.fact(facts, "Ackmark", result.toolVersion());
     Html.fact(facts, "All figures", WatchResult.FILE);
-    return Element.of("footer").add(Html.text("h2", "Where this comes from")).add(facts);
+    return Element.of("footer").add(Html.text("h2", "Run details")).add(facts);
   }
 }

@@ -16,7 +16,7 @@ import org.ackmark.results.watch.SlowCall;
 import org.ackmark.results.watch.WatchResult;
 import org.ackmark.results.watch.WatchWords;
 
-/** Draws the main families of a watch over one axis of time, and marks its slowest moments. */
+/** Plots a traced program's writes and syncs over time for its main file groups, and marks the slowest system calls. */
 final class WatchTimeline {
   private static final int MAX_FAMILIES = 4;
   private static final double BROAD = 1180;
@@ -61,17 +61,16 @@ final class WatchTimeline {
       return Optional.empty();
     }
     String reading =
-        "The files that the program waited for longest, in steps of %s. A call counts in the step"
+        "The files with the most I/O wait time, in intervals of %s. Each call is counted in the interval"
                 .formatted(Quantities.time(result.stepNs()))
-            + " in which it ended. Times are on a logarithmic axis; the numbers are the slowest"
-            + " moments, which are listed below.";
+            + " in which it ended. The latency axis is logarithmic. Numbered markers are the slowest calls, which are listed below.";
     String heading = "Syncs, writes and the slowest calls over time";
     Element figure =
         Element.of("figure")
             .add(drawn(BROAD, "broad", heading, reading))
             .add(drawn(NARROW, "narrow", heading, reading))
             .add(Html.text("figcaption", Words.unbroken(reading)));
-    return Optional.of(Html.section("timeline", "Time line", heading).add(figure));
+    return Optional.of(Html.section("timeline", "Timeline", heading).add(figure));
   }
 
   private Element drawn(double width, String cssClass, String title, String description) {
@@ -168,7 +167,7 @@ final class WatchTimeline {
   }
 
   private void strokes(Canvas canvas, List<Step> steps) {
-    Frame lane = lane(canvas, "steps with a sync", STROKE_HEIGHT);
+    Frame lane = lane(canvas, "intervals with a sync", STROKE_HEIGHT);
     Outline strokes = new Outline();
     for (int i = 0; i < steps.size(); i++) {
       if (steps.get(i).syncs() > 0) {

@@ -19,7 +19,7 @@ class BadRunTest {
 
   @Test
   void shouldRejectAFolderThatIsNotARun() {
-    refused(folder, "not the folder of a run");
+    refused(folder, "not a run directory");
   }
 
   @Test

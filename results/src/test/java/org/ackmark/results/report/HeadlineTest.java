@@ -163,7 +163,7 @@ class HeadlineTest {
   }
 
   private static final Pattern HELD =
-      Pattern.compile("(\\S+) holds ([\\d,]+) commits/s(?:.*misses its rate at ([\\d,]+)/s)?");
+      Pattern.compile("(\\S+) sustains ([\\d,]+) commits/s(?:.*cannot sustain ([\\d,]+)/s)?");
 
   private void held(Matcher claim, RunView run, String where) {
     double held = Double.parseDouble(claim.group(2).replace(",", ""));
@@ -180,7 +180,7 @@ class HeadlineTest {
 
   private static final Pattern SHARED =
       Pattern.compile(
-          "One sync of (\\S+) carries (\\S+) commits with (.+)|No commit that survives");
+          "One sync of (\\S+) covers (\\S+) commits with (.+)|No commit that survives");
 
   private void shared(Matcher claim, RunView run, String where) {
     if (claim.group(1) != null) {
@@ -197,7 +197,7 @@ class HeadlineTest {
 
   private static final Pattern WAITING =
       Pattern.compile(
-          "Waiting does not pay: with (.+?), no delay|With (.+?), a delay of (.+?) brings");
+          "A longer delay does not help: with (.+?), no delay|With (.+?), a delay of (.+?) reduces");
 
   private void waiting(Matcher claim, RunView run, String where) {
     String load = claim.group(1) == null ? claim.group(2) : claim.group(1);
@@ -215,7 +215,7 @@ class HeadlineTest {
   }
 
   private static final Pattern STALL =
-      Pattern.compile("No stall stands out: none is more than (\\S+) times");
+      Pattern.compile("No stall stands out: no latency spike exceeds (\\S+) times");
 
   private void stall(Matcher claim, RunView run, String where) {
     double most = Double.parseDouble(claim.group(1).replace(",", ""));

@@ -40,14 +40,13 @@ class LossReportTest {
             power(CrashSamples.async(), CrashSamples.lost(900, 18)));
     Element section = page.byId("loss").orElseThrow();
     assertEquals(
-        "With 64 callbacks, the p99 of a commit is 900 µs if nothing may be lost (group), 15.0 µs"
-            + " if 20 ms may be (async)",
+        "With 64 callbacks, p99 commit latency is 900 µs if nothing may be lost (group), 15.0 µs if 20 ms may be lost (async)",
         heading(section));
     List<String> tooltips = ParsedPage.tooltips(section);
     assertTrue(tooltips.contains("sync: lost nothing, may lose nothing"), tooltips.toString());
     assertTrue(
         tooltips.contains("async: lost 18.0 ms, may lose 20 ms, 4 MiB"), tooltips.toString());
-    assertTrue(section.getTextContent().contains("Not measured, so not drawn: buffered."));
+    assertTrue(section.getTextContent().contains("Not shown because data loss was not measured: buffered."));
     assertTrue(section.getTextContent().contains("at least 24 recorded runs and 11,870 crash"));
     assertTrue(ParsedPage.cells(section).contains("18.0 ms"));
     assertEquals(List.of(), struck(page));
@@ -92,9 +91,9 @@ class LossReportTest {
                 power(buffered, CrashSamples.lost(9_000, 1_200)))));
     Element section = ParsedPage.of(path).byId("loss").orElseThrow();
     assertEquals(
-        "With 1 writer, the p99 of a commit is 12.0 µs if anything may be lost (buffered)",
+        "With 1 writer, p99 commit latency is 12.0 µs if anything may be lost (buffered)",
         heading(section));
-    assertTrue(section.getTextContent().contains("Too few commits for a p99, so not drawn: sync."));
+    assertTrue(section.getTextContent().contains("Not shown because there are too few commits for a p99: sync."));
   }
 
   /** A run that crashed a driver has no other observations than what its commits cost. */
@@ -106,13 +105,13 @@ class LossReportTest {
     CrashResult.write(directory, List.of(losses));
     ResultsException refused =
         assertThrows(ResultsException.class, () -> ParsedPage.of(directory.path()));
-    assertTrue(refused.problem().contains("no costs"), refused.problem());
+    assertTrue(refused.problem().contains("no performance measurements"), refused.problem());
 
     Observation cost = Samples.ok(Samples.point("sync", Guarantee.POWER_LOSS, 1), 0, 900, 360_000);
     CrashResult.write(directory, List.of(CrashSamples.costing(losses, cost)));
     Element section = ParsedPage.of(directory.path()).byId("loss").orElseThrow();
     assertEquals(
-        "With 1 writer, the p99 of a commit is 720 µs if nothing may be lost (sync)",
+        "With 1 writer, p99 commit latency is 720 µs if nothing may be lost (sync)",
         heading(section));
   }
 

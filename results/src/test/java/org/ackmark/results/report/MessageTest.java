@@ -24,16 +24,14 @@ class MessageTest {
             .add(ok("group", 1, 41_000))
             .add(ok("sync", 0, 1_000))
             .add(ok("sync", 1, 1_000)),
-        "With 64 callbacks, group commits 41 times as fast as sync, at the same guarantee"
-            + "commit"); // the next words: no caveat follows
+        "With 64 callbacks, group commits 41 times as fast as sync, at the same guaranteecommit"); // the next words: no caveat follows
   }
 
   @Test
   void shouldSayASmallLeadInPercentAndThatOneBlockProvesLittle() {
     says(
         run().add(ok("group", 0, 1_300)).add(ok("sync", 0, 1_000)),
-        "With 64 callbacks, group commits 30 % faster than sync, at the same guarantee,"
-            + " judging by one block");
+        "With 64 callbacks, group commits 30 % faster than sync, at the same guarantee, based on a single measurement");
   }
 
   @Test
@@ -44,7 +42,7 @@ class MessageTest {
             .add(ok("group", 1, 3_000))
             .add(ok("sync", 0, 1_000))
             .add(ok("sync", 1, 1_100)),
-        "With 64 callbacks, group and sync differ no more than their blocks do");
+        "With 64 callbacks, group and sync differ only within measurement noise");
   }
 
   @Test
@@ -62,8 +60,7 @@ class MessageTest {
         run()
             .add(ok("group", 0, 900))
             .add(Samples.ok(SampleRun.point("async", Guarantee.PROCESS_CRASH, 64), 0, 90, 5_000)),
-        "With 64 callbacks, surviving a power loss costs 800 µs at the 99th percentile (group),"
-            + " surviving a process crash 10.0 µs (async)");
+        "With 64 callbacks, surviving a power loss costs 800 µs at the 99th percentile (group), and surviving a process crash costs 10.0 µs (async)");
   }
 
   @Test
@@ -73,7 +70,7 @@ class MessageTest {
             .add(Samples.ok(quorum(1, 1), 0, 40_000, 300))
             .add(Samples.ok(quorum(3, 2), 0, 23_400, 500))
             .add(Samples.ok(quorum(5, 5), 0, 9_000, 900)),
-        "At SYNCED, 2 of 3 replicas acknowledge 23,400 writes a second, 59 % of what one log does");
+        "At level SYNCED, 2 of 3 replicas acknowledge 23,400 writes a second, 59 % of a single log's throughput");
   }
 
   private static Point quorum(int n, int w) {
@@ -105,7 +102,7 @@ class MessageTest {
                 Samples.observation(SampleRun.point("group", Guarantee.POWER_LOSS, 64), 0)
                     .cost(Samples.cost(900, 0.02))
                     .ok()),
-        "One sync of group carries 50 commits with 64 callbacks");
+        "One sync of group covers 50 commits with 64 callbacks");
   }
 
   @Test
@@ -116,7 +113,7 @@ class MessageTest {
             .compared(
                 SampleRun.effect("sync", 20.0, 10.0, 30.0, Verdict.IMPROVED),
                 SampleRun.effect("group", -20.0, -30.0, -10.0, Verdict.REGRESSED)),
-        "1 of 2 regressed: group, 64 callbacks, commitsPerSecond -20.0 % (-30.0 % to -10.0 %)");
+        "1 of 2 comparisons regressed: group, 64 callbacks, commitsPerSecond -20.0 % (-30.0 % to -10.0 %)");
   }
 
   @Test
@@ -125,14 +122,14 @@ class MessageTest {
         run()
             .add(ok("group", 0, 900))
             .compared(SampleRun.effect("sync", 20.0, -10.0, 50.0, Verdict.INCONCLUSIVE)),
-        "Inconclusive: 1 of 1 may still be chance");
+        "Inconclusive: 1 of 1 differences may be noise");
   }
 
   @Test
   void shouldNameAStallThatStandsOut() {
     says(
         run().offered("group", Guarantee.POWER_LOSS, 40_000, 90_000),
-        "A stall of 400 ms stands out, 7 s after the start");
+        "A stall of 400 ms occurred 7 s after the start");
   }
 
   private SampleRun run() {

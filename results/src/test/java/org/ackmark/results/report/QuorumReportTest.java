@@ -45,8 +45,7 @@ class QuorumReportTest {
     Element section = section(run.add(two).add(three).written(), "forecast");
     says(
         section,
-        "Half of the commits took 1.3 to 2.4 times what the nodes alone take (most: 3 of 3"
-            + " SYNCED): the rest is queueing");
+        "Median commit latency was 1.3 to 2.4 times the predicted network and sync time (highest: 3 of 3 SYNCED): the rest is queueing");
     assertTrue(ParsedPage.cells(section).containsAll(List.of("2 of 3", "1.3×", "2.4×", "100 µs")));
   }
 
@@ -56,7 +55,7 @@ class QuorumReportTest {
     ObservationBuilder two = processes(run, 3, 2, 520_000);
     QuorumRun.predicted(two, 500_000, 2_000_000, 100_000, 400_000);
     Element section = section(run.add(two).written(), "forecast");
-    says(section, "within 10 %: hardly any queue");
+    says(section, "within 10 %: almost no queueing");
     assertFalse(section.getTextContent().contains("the rest is queueing"));
   }
 
@@ -66,7 +65,7 @@ class QuorumReportTest {
     ObservationBuilder two = processes(run, 3, 2, 250_000);
     QuorumRun.predicted(two, 500_000, 2_000_000, 100_000, 400_000);
     Element section = section(run.add(two).written(), "forecast");
-    says(section, "as little as 50 % of what the nodes alone take (2 of 3 SYNCED)");
+    says(section, "as low as 50 % of the prediction (2 of 3 SYNCED)");
     assertTrue(
         ParsedPage.within(section, "path")
             .anyMatch(path -> path.getAttribute("class").startsWith("line thin dashed")));
@@ -103,7 +102,7 @@ class QuorumReportTest {
     assertFalse(ParsedPage.of(single.written()).byId("quorums").isPresent());
     QuorumRun both = run().add(reads(3, 2, 20_000)).add(reads(5, 3, 10_000));
     ParsedPage page = ParsedPage.of(both.written());
-    says(page.byId("quorums").orElseThrow(), "reads a second go from 10,000");
+    says(page.byId("quorums").orElseThrow(), "reads per second range from 10,000");
     says(page.byId("ranking1").orElseThrow(), "3/2/2 SYNCED reads 2.0 times as fast as");
     assertTrue(page.byId("ranking1").orElseThrow().getTextContent().contains("gets/s"));
   }
@@ -132,8 +131,7 @@ class QuorumReportTest {
     Element section = section(run, "faults");
     says(
         section,
-        "With one replica down, then back, 3/1/3 SYNCED acknowledged nothing for 3 s, and its"
-            + " throughput fell to 0 %");
+        "With one replica down, then back, 3/1/3 SYNCED acknowledged nothing for 3 s, and its throughput fell to 0 %");
     assertTrue(classes(section).contains("silent"), "times without commits are not drawn");
     List<String> cells = ParsedPage.cells(section);
     assertTrue(cells.contains("0.0 to 3.0"), "left out: " + cells);

@@ -242,10 +242,9 @@ class ReportTest {
     for (String said :
         List.of(
             "1 variant at 2 offered rates",
-            "Each rate was offered once",
+            "Each rate was tested only once",
             "group at 30,000/s, block 1",
-            "group holds 10,000 commits/s with a 99th percentile of 3.20 ms, and misses its rate"
-                + " at 30,000/s")) {
+            "group sustains 10,000 commits/s with a 99th percentile of 3.20 ms, and cannot sustain 30,000/s")) {
       assertTrue(page.words().contains(said), said);
     }
   }
@@ -254,7 +253,7 @@ class ReportTest {
   void shouldDrawBothLevelsThatWereFound() {
     ParsedPage page = everything;
     Element section = page.byId("throughput").orElseThrow();
-    assertTrue(section.getTextContent().contains("has two levels: 1,900 commits/s, and 1,700"));
+    assertTrue(section.getTextContent().contains("has two throughput plateaus: 1,900 commits/s, then 1,700"));
     assertTrue(
         ParsedPage.within(section, "path")
             .anyMatch(path -> path.getAttribute("class").equals("level")));
@@ -301,7 +300,7 @@ class ReportTest {
             "probe.json: no such file",
             "doctor.json, line 1",
             "h0.hlog: no such file",
-            "The last line of observations.jsonl was cut off")) {
+            "The last line of observations.jsonl is truncated")) {
       assertTrue(page.words().contains(said), said);
     }
     assertTrue(page.byId("pareto").isPresent());

@@ -88,9 +88,9 @@ class TuneReportTest {
     Element section = page(result()).byId("tune").orElseThrow();
     List<String> tooltips = ParsedPage.tooltips(section);
     assertEquals(2 * 4, tooltips.size(), tooltips.toString()); // broad and narrow
-    assertTrue(tooltips.contains("group-direct: p99 870 µs in 8 loads"), tooltips.toString());
+    assertTrue(tooltips.contains("group-direct: p99 870 µs in 8 load tests"), tooltips.toString());
     String text = section.getTextContent();
-    assertTrue(text.contains("asked: p99<2ms"), text);
+    assertTrue(text.contains("required: p99<2ms"), text);
     assertTrue(text.contains("group-direct · recommended"), text);
     assertTrue(text.contains("group · missed its rate"), "faster, and yet not the best: " + text);
     assertTrue(text.contains("may lose 20 ms and 4 MiB"), text);
