@@ -24,7 +24,7 @@ import org.ackmark.wal.store.LogOpener;
 import org.ackmark.wal.store.LogStore;
 import org.ackmark.wal.store.StoreOptions;
 
-/** Uses a log, a store, and a store on three replicas. Fails if one of them has lost anything. */
+/** Demonstrates a write-ahead log, a key-value store and a store with three replicas. Fails if any of them loses data. */
 public final class Example {
   private static final Bytes KEY = Bytes.utf8("cost");
 

@@ -11,7 +11,7 @@ import java.util.Set;
 import org.ackmark.powerloss.PowerLossFileSystem;
 import org.junit.jupiter.api.Test;
 
-/** Cuts the power at each step of code that replaces a file. Without one of the syncs it fails. */
+/** Simulates power loss at each step of a file replacement. Fails if any sync is removed. */
 class ReplaceFileTest {
 
   @Test

@@ -3,12 +3,11 @@ package org.ackmark.quorum;
 import org.ackmark.wal.Level;
 
 /**
- * How many replicas there are, and how many of them must answer. Every replicated result depends on
- * this and on the variant of the replicas' logs. Immutable.
+ * A quorum configuration: the number of replicas, the read and write quorum sizes, and the acknowledgement level. Replication results depend on this configuration and on the replicas' log variant. Immutable.
  *
  * @param n number of replicas
- * @param r how many must answer a read
- * @param w how many must acknowledge a write
+ * @param r number of replicas that must answer a read
+ * @param w number of replicas that must acknowledge a write
  * @param level the level that each of those W copies must have reached
  */
 public record Quorum(int n, int r, int w, Level level) {
@@ -16,7 +15,7 @@ public record Quorum(int n, int r, int w, Level level) {
   public static final int MOST_REPLICAS = 7;
 
   /**
-   * Checks the numbers.
+   * Validates the arguments.
    *
    * @throws IllegalArgumentException unless 1 &lt;= n &lt;= 7, 1 &lt;= r &lt;= n, 1 &lt;= w &lt;= n
    */

@@ -1,5 +1,4 @@
 /**
- * The key-value store over N replicas: how many replicas must answer, at which level, and what that
- * guarantees.
+ * Quorum configuration for a replicated key-value store: quorum sizes, acknowledgement level, and the resulting guarantees.
  */
 package org.ackmark.quorum;

@@ -4,7 +4,7 @@ import java.util.Optional;
 import org.ackmark.quorum.Quorum;
 
 /**
- * The prediction and the result for one combination. Immutable.
+ * The predicted and observed loss of an acknowledged write for one quorum configuration, after k replicas crash and lose their unsynced data. Immutable.
  *
  * @param quorum N, R, W and the level of the acknowledgements
  * @param forgetful number of replicas that restarted at once: k
@@ -23,7 +23,7 @@ public record AmnesiaCell(
    */
   public record Loss(int restarted, int answering) {}
 
-  /** Whether the rule says that no read can miss the write. */
+  /** Whether {@link Quorum#meetsAfterAmnesia} predicts that no read can miss the write. */
   public boolean predictedSafe() {
     return quorum.meetsAfterAmnesia(forgetful);
   }

@@ -15,11 +15,11 @@ public final class AmnesiaText {
         Locale.ROOT,
         """
 
-        A write is acknowledged at %s by W of N replicas. k of them restart at once without what
-        they had not synced. The lowest R with which every read returns the write (-: none):
+        A write is acknowledged at %s by W of N replicas. Then k of them crash and lose their unsynced
+        data. The tables show the smallest R for which every read returns the write (-: none):
         %s
-        The rule R + W - k > N was right for %,d of %,d combinations of N, R, W and k;
-        %,d of them can lose a write. Ways to restart that were tried: %,d
+        The rule R + W - k > N held for %,d of %,d combinations of N, R, W and k;
+        %,d of them can lose a write. Restart scenarios tested: %,d
         """,
         level,
         MinReads.render("k", cells.stream().map(AmnesiaText::result).toList()),

@@ -1,7 +1,7 @@
 package org.ackmark.quorum.amnesia;
 
 /**
- * The prediction and the result for one combination after all replicas lost power at once.
+ * The predicted and observed loss of an acknowledged write for one quorum configuration, after all replicas lose power simultaneously.
  * Immutable.
  *
  * @param n number of replicas

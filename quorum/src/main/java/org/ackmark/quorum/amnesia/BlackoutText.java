@@ -16,10 +16,11 @@ public final class BlackoutText {
         Locale.ROOT,
         """
 
-        A write is acknowledged by W of N replicas, D of which have synced it. All lose power at
-        once. The lowest R with which every read returns the write (-: none):
+        A write is acknowledged by W of N replicas, D of which have synced it. Then all replicas
+        lose power. The tables show the smallest R for which every read returns the write (-: none):
         %s
-        The rules D >= 1 and D + R > N were right for %,d of %,d cells; %,d of them can lose
+        The rules D >= 1 and D + R > N held for %,d of %,d combinations of N, R, W and D;
+        %,d of them can lose a write.
         """,
         MinReads.render("D", cells.stream().map(BlackoutText::result).toList()),
         cells.stream().filter(BlackoutCell::asPredicted).count(),

@@ -1,9 +1,8 @@
 /**
- * Tests what is left of an acknowledged write when replicas restart and have lost what they had not
- * synced.
+ * Tests whether an acknowledged write survives when replicas crash and lose their unsynced data (amnesia).
  *
- * <p>A rule predicts it (R + W − k &gt; N, {@link org.ackmark.quorum.Quorum#meetsAfterAmnesia}),
- * and an experiment with real logs on simulated disks checks it: write once, cut the power of some
+ * <p>A rule predicts the outcome (R + W − k &gt; N, {@link org.ackmark.quorum.Quorum#meetsAfterAmnesia}),
+ * and an experiment with real logs on simulated disks checks the prediction: write once, cut the power of some
  * of the replicas that acknowledged, start them again, and read with every possible set of R
  * replicas. A cell of the table is safe when no choice of replicas misses the write.
  *
@@ -13,6 +12,6 @@
  *        `---- OneWrite: one acknowledged write, and what is left of it
  * </pre>
  *
- * <p>Uses {@code register} to read and write, and {@code sim} for disks and losses of power.
+ * <p>Uses {@code register} to read and write, and {@code sim} for disks and power loss.
  */
 package org.ackmark.quorum.amnesia;

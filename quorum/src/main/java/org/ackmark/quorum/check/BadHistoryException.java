@@ -3,7 +3,7 @@ package org.ackmark.quorum.check;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** A file does not hold a history. */
+/** Thrown when a file does not contain a valid operation history. */
 public final class BadHistoryException extends IOException {
   private static final long serialVersionUID = 1L;
 
@@ -14,7 +14,7 @@ public final class BadHistoryException extends IOException {
     this.offset = offset;
   }
 
-  /** Bytes from the start of the file to the place where reading stopped. */
+  /** The byte offset at which parsing stopped. */
   public long offset() {
     return offset;
   }

@@ -3,7 +3,7 @@ package org.ackmark.quorum.check;
 import java.util.Arrays;
 
 /**
- * Operations as columns of primitives, with 34 bytes for each operation. Not thread-safe. {@link
+ * Columnar storage for an operation history, in primitive arrays with 34 bytes per operation. Not thread-safe. {@link
  * HistoryRecorder} publishes a row by its {@code state}; {@link History} never changes the columns.
  */
 final class Columns {

@@ -1,8 +1,7 @@
 package org.ackmark.quorum.check;
 
 /**
- * Checks by trying all orders whether every register of a short history is linearizable. Tests
- * compare {@link RegisterChecker} with it. Values need not be unique. Thread-safe.
+ * A brute-force linearizability checker for short register histories, which tries all operation orders. Tests use it as the reference for {@link RegisterChecker}. Values need not be unique. Thread-safe.
  */
 public final class ExhaustiveChecker {
   /**
@@ -14,8 +13,7 @@ public final class ExhaustiveChecker {
   private ExhaustiveChecker() {}
 
   /**
-   * Searches each key for a legal order in which no operation comes after one that began when it
-   * had already ended.
+   * Searches each key for a legal order that respects the real-time order of non-overlapping operations.
    *
    * @throws IllegalArgumentException when a key has more than {@link #MOST_OPERATIONS} operations
    */

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  *   {:process 1, :type :ok, :f :write, :value 7, :time 20}
  * </pre>
  *
- * <p>This class ensures what those tools require:
+ * <p>The output meets the requirements of those tools:
  *
  * <ul>
  *   <li>A process has at most one open operation, and starts none after an {@code :info}. A client

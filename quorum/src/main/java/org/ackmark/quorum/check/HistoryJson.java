@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Writes and reads a history as a list of operations for Porcupine. Go can decode each line into
+ * Writes and reads an operation history as JSON for the Porcupine linearizability checker. Go can decode each line into
  * Porcupine's {@code Operation}; only the types for input and output must be defined. Reading a
  * written file gives the same history.
  *
@@ -96,7 +96,7 @@ public final class HistoryJson {
       }
     }
     if (parser.nextToken() != null) {
-      throw bad(file, parser, "there is more text after the list", null);
+      throw bad(file, parser, "unexpected text after the list of operations", null);
     }
     return operations;
   }
@@ -187,7 +187,7 @@ public final class HistoryJson {
       }
       String shown = wanted.length() <= MAX_SHOWN ? wanted : wanted.substring(0, MAX_SHOWN) + "…";
       throw new IllegalArgumentException(
-          name + "=" + shown + " is none of " + Arrays.toString(known));
+          name + "=" + shown + " is not one of " + Arrays.toString(known));
     }
   }
 }

@@ -12,8 +12,8 @@ import java.util.function.LongSupplier;
 import java.util.function.LongUnaryOperator;
 
 /**
- * Records the operations of clients while they run. Each operation costs two clock readings and one
- * atomic increment, without locks or new objects. Thread-safe; one thread may invoke an operation
+ * Records client reads and writes as a {@link History} for consistency checking. Each operation costs two clock readings and one
+ * atomic increment, without locks or allocation. Thread-safe; one thread may invoke an operation
  * and another complete it. The chunks of memory double in size, so a short history is small, and a
  * long one (at most 2^30 operations) wastes at most half of its memory.
  *
@@ -125,7 +125,7 @@ public final class HistoryRecorder {
     Columns chunk = chunkOf(ticket);
     int row = rowOf(ticket);
     if ((byte) STATE.getAcquire(chunk.state, row) != Columns.OPEN) {
-      throw new IllegalStateException("ticket=" + ticket + " was completed before");
+      throw new IllegalStateException("ticket=" + ticket + " is already completed");
     }
     chunk.value[row] = value;
     chunk.completedNs[row] = completedNs;

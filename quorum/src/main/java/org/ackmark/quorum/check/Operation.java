@@ -3,7 +3,7 @@ package org.ackmark.quorum.check;
 import java.util.Locale;
 
 /**
- * One call by one client on one register. Immutable.
+ * One client read or write of a register, as recorded in a history. Immutable.
  *
  * @param client the client's number, from 0
  * @param key the register
@@ -31,7 +31,7 @@ public record Operation(
   /**
    * Checks that the values are consistent.
    *
-   * @throws IllegalArgumentException with the name of the field that is not
+   * @throws IllegalArgumentException with the name of the invalid field
    */
   public Operation {
     require(client >= 0, "client", client);

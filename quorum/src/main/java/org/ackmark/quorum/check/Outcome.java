@@ -1,7 +1,7 @@
 package org.ackmark.quorum.check;
 
 /**
- * What the client knows about the result of an operation. A write that timed out or returned an
+ * The outcome of a read or write, as observed by the client. A write that timed out or returned an
  * error is {@link #INFO}, never {@link #FAIL}: if it were recorded as failed, legal histories would
  * be rejected.
  */

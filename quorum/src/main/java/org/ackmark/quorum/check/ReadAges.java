@@ -7,7 +7,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
-/** Computes the age of the value of every read in a history, key by key. Not thread-safe. */
+/** Computes the staleness of every read in an operation history, key by key. Not thread-safe. */
 final class ReadAges {
   final SortedMap<Integer, Long> readsByVersionsBehind = new TreeMap<>();
   final LongStream.Builder freshSinceNs = LongStream.builder();

@@ -9,10 +9,9 @@ public enum Rule {
   /** A read ended before the write of its value began. */
   READ_BEFORE_WRITE,
   /**
-   * Two values must each be older than the other, because each was present for some time and these
-   * times overlap.
+   * The intervals during which the register must have held two different values overlap.
    */
   FORWARD_ZONES_OVERLAP,
-  /** A value was written and replaced while another value was present all the time. */
+  /** A value was written and replaced within an interval during which the register must have held another value. */
   BACKWARD_ZONE_INSIDE
 }

@@ -7,9 +7,8 @@ import java.util.TreeMap;
 import java.util.stream.LongStream;
 
 /**
- * Measures how old the values were that reads returned, for quorums with R + W ≤ N, which guarantee
- * nothing about this. It uses the two measures of "Probabilistically bounded staleness" (Bailis et
- * al., VLDB 2012), takes O(n log n), and counts only what is certain:
+ * Measures the staleness of the reads in an operation history. Quorums with R + W ≤ N guarantee no bound on staleness. It uses the two measures of "Probabilistically bounded staleness" (Bailis et
+ * al., VLDB 2012), takes O(n log n), and counts only provable staleness:
  *
  * <ul>
  *   <li>k: a read is k versions behind when k acknowledged writes certainly came after the value

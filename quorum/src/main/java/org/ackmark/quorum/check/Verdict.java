@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * The result of a check. Immutable.
+ * The result of a linearizability check. Immutable.
  *
  * @param operations number of operations that were checked
  * @param keys number of registers
@@ -16,7 +16,7 @@ public record Verdict(long operations, int keys, List<Violation> violations) {
     violations = List.copyOf(violations);
   }
 
-  /** Whether every register, and therefore the store of them all, is linearizable. */
+  /** Whether every register, and therefore the whole store, is linearizable. */
   public boolean linearizable() {
     return violations.isEmpty();
   }

@@ -3,10 +3,9 @@ package org.ackmark.quorum.check;
 import java.util.List;
 
 /**
- * The reason why the operations on one key have no legal order. Immutable.
+ * A linearizability violation on one key. Immutable.
  *
- * @param operations operations that have no legal order; without any one of the reads among them,
- *     the others have one
+ * @param operations operations that have no legal order; the set is minimal, so removing any read makes it linearizable
  * @param explanation a readable explanation with one line for each step of the contradiction
  */
 public record Violation(String key, Rule rule, List<Operation> operations, String explanation) {

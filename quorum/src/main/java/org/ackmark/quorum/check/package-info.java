@@ -1,5 +1,5 @@
 /**
- * Checks the history of a replicated store, and writes it in the formats of other checkers.
+ * Checks the operation history of a replicated store for consistency, and exports it for third-party checkers.
  *
  * <pre>
  *   clients --&gt; HistoryRecorder --&gt; History --+--&gt; RegisterChecker    linearizable per key? O(n log n), says why not

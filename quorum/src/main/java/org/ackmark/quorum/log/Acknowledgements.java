@@ -17,11 +17,10 @@ import org.ackmark.wal.commit.Waiters;
 import org.ackmark.wal.commit.Watermarks;
 
 /**
- * The threads and listeners that wait for records of a replicated log, each at most for the
- * timeout. The completion worker calls the listeners, in LSN order per level. Thread-safe.
+ * Tracks the threads and listeners that wait for a replicated log to acknowledge records, and enforces their timeout. The completion worker calls the listeners, in LSN order per level. Thread-safe.
  */
 final class Acknowledgements {
-  /** The log's watermarks, and what to do about records that are waited for. */
+  /** The log's watermarks, and callbacks for awaited records. */
   interface Source extends Watermarks {
     long appendedLsn();
 
@@ -31,7 +30,7 @@ final class Acknowledgements {
     /** Makes the log bring the record to the level; waiting callers learn of a failure. */
     void pursue(long lsn, Level level);
 
-    /** Fails the log for good, because listeners could otherwise be left waiting. */
+    /** Fails the log permanently, because listeners could otherwise be left waiting. */
     void failed(Throwable cause);
   }
 
@@ -58,7 +57,7 @@ final class Acknowledgements {
 
   private final AtomicBoolean watching = new AtomicBoolean(); // a deadline check is scheduled
 
-  private volatile Epoch epoch = new Epoch(); // written by the cutting thread
+  private volatile Epoch epoch = new Epoch(); // written by the truncating thread
 
   private volatile Thread listenerThread; // the thread that calls listeners now, or null
   private AwaitedLsns wantedByListeners =
@@ -81,10 +80,10 @@ final class Acknowledgements {
   private boolean isSettled(long lsn, Level level) {
     return lsn <= source.lsnAt(level)
         || source.ended() != null
-        || lsn > source.appendedLsn(); // it was cut off
+        || lsn > source.appendedLsn(); // it was truncated
   }
 
-  /** The present epoch; must be read before an LSN is compared with the appended one. */
+  /** The current epoch; must be read before an LSN is compared with the appended one. */
   Epoch epoch() {
     return epoch;
   }
@@ -152,7 +151,7 @@ final class Acknowledgements {
     ListenerQueue.tell(late, lsn, ended != null ? ended : source.tooLate(lsn, level));
   }
 
-  /** Returns false after the timeout, when the log has ended, and when the record was cut off. */
+  /** Returns false after the timeout, when the log has ended, and when the record was truncated. */
   boolean await(long lsn, Epoch since, Level level) throws InterruptedException {
     if (!workers.mayBlock()) {
       throw new IllegalStateException("lsn=" + lsn + ": a listener or a simulation must not block");
@@ -161,7 +160,7 @@ final class Acknowledgements {
     return lsn <= source.lsnAt(level) && !since.hasLost(lsn); // in this order: LSNs are reused
   }
 
-  /** Sleeps until {@code lsn} is at the level, is cut off, or the log ends; without a timeout. */
+  /** Sleeps until {@code lsn} is at the level, is truncated, or the log ends; without a timeout. */
   void awaitPassively(long lsn, Epoch since, Level level) throws InterruptedException {
     followers.get(level).await(lsn, since, reached.get(level), System.nanoTime() + FOREVER_NS);
   }
@@ -191,9 +190,7 @@ final class Acknowledgements {
   }
 
   /**
-   * Notes that a listener wants the record at that level. When 64 listeners commit again, the log
-   * so sends one message and syncs once, instead of sending the first record alone and the others
-   * after it.
+   * Defers a listener's commit request until all listeners have run. If 64 listeners commit again, the log then sends one message and syncs once, instead of sending the first record separately.
    *
    * @return false when the caller is not a listener
    */
@@ -246,10 +243,10 @@ final class Acknowledgements {
     }
   }
 
-  /** Fails the threads and listeners that wait for records that were cut off. */
+  /** Fails the threads and listeners that wait for records that were truncated. */
   void cutAfter(long lsn) {
     epoch.cutAfter(lsn); // first, so that a listener added too late to be failed here is refused
-    IOException cut = new IOException("the log was cut after lsn=" + lsn);
+    IOException cut = new IOException("the log was truncated after lsn=" + lsn);
     for (ListenerQueue queue : queues.values()) {
       queue.removeAbove(
           lsn, (listener, at) -> deliveries.add(() -> ListenerQueue.tell(listener, at, cut)));

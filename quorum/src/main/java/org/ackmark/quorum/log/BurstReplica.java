@@ -12,11 +12,7 @@ import org.ackmark.wal.Level;
 import org.ackmark.wal.io.Uninterrupted;
 
 /**
- * A replica that writes and syncs on the network's thread, once for all requests that arrived
- * together. No thread has to be woken between the network and the device, in either direction; on a
- * machine with few processors that saves a considerable part of a sync's time. During a sync this
- * thread reads no requests, so more records collect in the network: this is group commit with the
- * network as the queue. Not thread-safe.
+ * A replica wrapper that performs group commit on the network thread, with one write and sync for all requests that arrived together. This avoids thread handoffs, which cost a considerable fraction of a sync on machines with few CPUs. The thread reads no requests during a sync, so the next batch accumulates in the network buffers. Not thread-safe.
  */
 final class BurstReplica implements Service {
   private record Awaited(long lsn, Level level, AckListener.Brief reached) {}
@@ -31,7 +27,7 @@ final class BurstReplica implements Service {
   @Override
   public void handle(NodeId from, Message request, Replier replier) {
     if (!(request instanceof LogRequest.Append)) {
-      caughtUp(); // the request may cut records that others still wait for
+      caughtUp(); // the request may truncate records that others still wait for
     }
     replica.handle(
         request, replier, (lsn, level, reached) -> awaited.add(new Awaited(lsn, level, reached)));
@@ -73,7 +69,7 @@ final class BurstReplica implements Service {
       return null;
     } catch (IOException e) {
       return e;
-    } catch (IllegalArgumentException e) { // for example when a leader on this node has cut it off
+    } catch (IllegalArgumentException e) { // for example when a leader on this node has truncated it
       return new IOException(e.getMessage(), e);
     }
   }

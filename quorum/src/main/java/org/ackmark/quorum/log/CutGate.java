@@ -4,8 +4,7 @@ import java.io.IOException;
 import org.ackmark.wal.io.Uninterrupted;
 
 /**
- * Keeps replays and cleanings apart from cuts. A cut starts a new term, which must serve within the
- * timeout, so it begins only when no visitor can hold it up. Thread-safe.
+ * A shared/exclusive lock for the replicated log. Replays and the removal of old records share the lock, and tail truncation holds it exclusively. A truncation starts a new term, which must be ready within the timeout, so it begins only when no replay can delay it. Thread-safe.
  */
 final class CutGate {
   /** A thread that has run out of stack can't notify, so those that wait also poll. */
@@ -23,7 +22,7 @@ final class CutGate {
     this.workers = workers;
   }
 
-  /** Refuses a call that would wait for the calling thread: for its replay, or for its replies. */
+  /** Rejects a call that would deadlock on this thread's own replay or reply handling. */
   void requireMayWait(String call) {
     requireOutside(call);
     requireMayBlock(call);
@@ -32,18 +31,18 @@ final class CutGate {
   void requireOutside(String call) {
     if (inside.isBound()) {
       throw new IllegalStateException(
-          "call=" + call + ": it waits for all replays, so a visitor must not make it");
+          "call=" + call + ": not allowed in a record visitor, because the call waits for all replays");
     }
   }
 
   private void requireMayBlock(String call) {
     if (!workers.mayBlock()) {
       throw new IllegalStateException(
-          "call=" + call + ": it would wait for replies that this thread must handle");
+          "call=" + call + ": would deadlock, waiting for replies that this thread must handle");
     }
   }
 
-  /** Runs the work while no cut runs; others may do the same meanwhile. */
+  /** Runs the work with the lock shared, so that no truncation runs concurrently. */
   long betweenCuts(String call, ScopedValue.CallableOp<Long, IOException> work) throws IOException {
     if (inside.isBound()) {
       return work.call();
@@ -61,13 +60,13 @@ final class CutGate {
 
   private synchronized void share(String call) throws InterruptedException {
     while (cutting || cuts > 0 && workers.mayBlock()) {
-      requireMayBlock(call + " during a cut");
+      requireMayBlock(call + " during a truncation");
       wait(POLL_MS);
     }
     sharing++;
   }
 
-  /** Runs the cut when nothing else runs, and lets nothing begin until it has ended. */
+  /** Runs the truncation with the lock held exclusively. */
   long cut(String call, ScopedValue.CallableOp<Long, IOException> cut) throws IOException {
     requireMayWait(call);
     boolean begun = false;

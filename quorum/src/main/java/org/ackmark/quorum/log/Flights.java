@@ -5,12 +5,9 @@ import java.util.Deque;
 import java.util.Iterator;
 
 /**
- * The requests that are on their way to one follower, oldest first, and whether one more may go.
+ * Flow control for replication to one follower. Tracks the requests in flight, oldest first, and decides when another request may be sent.
  *
- * <p>A few may always go. A fixed number would not do for a long link: once it is used up, records
- * wait for a reply, up to a whole round trip. So more may go if they are spaced by a small share of
- * the time that the oldest one has been on its way. A record then waits for about that share of a
- * round trip, and for a silent follower the number grows only with the logarithm of the time.
+ * <p>The first few requests are sent immediately. On a high-latency link, a fixed request limit would delay records by up to a whole round trip. Further requests are therefore paced, at intervals of a small fraction of the oldest request's age. A record then waits for about that fraction of a round trip. For an unresponsive follower, the number of requests grows only logarithmically with time.
  *
  * <p>Not thread-safe.
  */
@@ -20,7 +17,7 @@ final class Flights {
 
   private static final int PER_ROUND_TRIP = 64;
 
-  /** Messages that follow each other more closely cost more processor time than they save. */
+  /** Messages that follow each other more closely cost more CPU time than they save. */
   private static final long MIN_GAP_NS = 100_000;
 
   /** One request. Two with the same content are still two flights. */
@@ -69,7 +66,7 @@ final class Flights {
     return bytes >= windowBytes;
   }
 
-  /** The time until the next request keeps its distance; not above 0 if it does. */
+  /** The time until pacing allows the next request; 0 or less if it is allowed now. */
   long gapLeftNs(long nowNs) {
     if (flights.size() < UNSPACED) {
       return 0;
@@ -92,7 +89,7 @@ final class Flights {
     return awaited;
   }
 
-  /** Removes the requests that this state answers, whose own replies may be lost. */
+  /** Removes the requests that the reported state acknowledges, since their replies may be lost. */
   void settle(ReplicaStatus reported) {
     for (Iterator<Flight> each = flights.iterator(); each.hasNext(); ) {
       Flight flight = each.next();

@@ -13,13 +13,9 @@ import org.ackmark.quorum.net.NodeId;
 import org.ackmark.wal.Level;
 
 /**
- * A leader's connection to one follower. It makes the follower adopt the term and then sends it
- * records, several messages ahead of the replies. A follower that keeps up gets records from
- * memory, one that is behind gets them from the leader's log, and one that needs records which that
- * log no longer has gets a snapshot. The amount of data in flight is limited. A follower that does
- * not reply is asked for its state from time to time, and sending continues from there.
+ * Replicates the leader's log to one follower. After the follower has adopted the leader's term, records are pipelined to it, with a limit on the bytes in flight. An up-to-date follower is served from memory, and a lagging follower from the leader's log. If that log no longer has the required records, a snapshot is sent. An unresponsive follower is polled periodically, and replication resumes from the position that it reports.
  *
- * <p>Thread-safe; never blocks for the device.
+ * <p>Thread-safe; never blocks on disk I/O.
  */
 final class FollowerLink {
   /** Under load callers and replies come sooner, so the timer's thread should wake seldom. */
@@ -38,7 +34,7 @@ final class FollowerLink {
   private boolean waking; // a call of wake is scheduled
   private boolean silent; // gets only requests for its state
   private long heardNs;
-  private String trouble = "it has not answered yet";
+  private String trouble = "no answer yet";
   private long sentLsn;
   private AwaitedLsns asked = new AwaitedLsns(); // levels requested for records that were sent
 
@@ -170,7 +166,7 @@ final class FollowerLink {
 
   private void readAndSend(long afterLsn, long toLsn, Level level) {
     Records records = Records.noneAfter(afterLsn);
-    String problem = "the leader can't read lsn=" + (afterLsn + 1) + " back";
+    String problem = "the leader can't read lsn=" + (afterLsn + 1) + " from its log";
     try {
       records = lead.read(afterLsn, toLsn);
     } catch (IOException | IllegalArgumentException e) { // the latter below the low-water mark
@@ -200,7 +196,7 @@ final class FollowerLink {
         case Stands stands -> heard(stands.standing(), flight, awaited);
         case Wants wants -> shipping.wanted(wants);
         case Failed failed -> fail(failed.reason());
-        case Refused refused -> fail("it follows term=" + refused.promised());
+        case Refused refused -> fail("the replica follows a newer leader with term=" + refused.promised());
         default -> throw new IllegalArgumentException("reply=" + reply + " to " + flight.request);
       }
     }

@@ -4,7 +4,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import org.ackmark.wal.io.Uninterrupted;
 
-/** Waits for futures without running the caller's code. */
+/** Waits for a future without letting the waiting thread run other {@code ForkJoinPool} tasks. */
 final class Futures {
   private Futures() {}
 

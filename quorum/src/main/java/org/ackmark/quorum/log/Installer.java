@@ -11,8 +11,7 @@ import org.ackmark.wal.store.CorruptSnapshotException;
 import org.ackmark.wal.store.SnapshotCopies;
 
 /**
- * Sends and installs the snapshots that replace records below a low-water mark. For a log without a
- * store there are no snapshots; then nothing is copied, and the records are skipped. Used by one
+ * Reads and installs the snapshots that bring a replica up to date when the required log records have been deleted. A log without a key-value store has no snapshots, so the replica just skips those records. Used by one
  * thread at a time, except for {@link #snapshotLsn}.
  */
 final class Installer {
@@ -94,7 +93,7 @@ final class Installer {
     return new Wants(lsn, lsn == takingLsn ? takenBytes : 0);
   }
 
-  /** Makes the copy durable, under a name that no store reads; returns what is wrong with it. */
+  /** Makes the copy durable, under a name that no store reads; returns an error text, or an empty string. */
   String seal(long lsn) throws IOException {
     takingLsn = 0;
     try {

@@ -13,8 +13,7 @@ import org.ackmark.wal.commit.Epoch;
 import org.ackmark.wal.io.Uninterrupted;
 
 /**
- * Leads in one term after another until it fails or is closed. It accepts records, limits how many
- * are not acknowledged, and notifies waiting threads and listeners. Thread-safe.
+ * The leader of a replicated log, across successive terms until it fails or is closed. It accepts records, limits the amount of unacknowledged data, and notifies waiting threads and listeners. Thread-safe.
  */
 final class Leader implements Acknowledgements.Source {
   /**
@@ -71,7 +70,7 @@ final class Leader implements Acknowledgements.Source {
     try {
       want(level, lsn);
     } catch (IOException e) {
-      acknowledgements.moved(); // ended, or the record was cut: waiting threads get the reason
+      acknowledgements.moved(); // ended, or the record was truncated: waiting threads get the reason
     }
   }
 
@@ -103,7 +102,7 @@ final class Leader implements Acknowledgements.Source {
         });
   }
 
-  /** Cuts the log and continues in a new term; if that is not possible, the log fails for good. */
+  /** Truncates the log and continues in a new term; if that is not possible, the log fails permanently. */
   CompletableFuture<Long> cutAfter(long lsn) throws IOException {
     Leadership present = requireWorking();
     try {
@@ -176,7 +175,7 @@ final class Leader implements Acknowledgements.Source {
     return leadership;
   }
 
-  /** The present term; null before the first one serves. */
+  /** The current term; null before the first one serves. */
   Leadership leadership() {
     return leadership;
   }
@@ -233,15 +232,15 @@ final class Leader implements Acknowledgements.Source {
         | Error e) { // after an error a link may wait for what it never sent
       throw fail(e);
     } catch (DeposedException e) {
-      if (present.isStopped()) { // by a cut in progress, or by the end of the log
+      if (present.isStopped()) { // by a truncation in progress, or by the end of the log
         requireWorking();
-        throw new IOException("lsn=" + lsn + " was cut off from the log", e);
+        throw new IOException("lsn=" + lsn + " was removed by a log truncation", e);
       }
       throw fail(e);
     }
   }
 
-  /** The present epoch; must be read before an LSN is compared with the appended one. */
+  /** The current epoch; must be read before an LSN is compared with the appended one. */
   Epoch epoch() {
     return acknowledgements.epoch();
   }
@@ -271,13 +270,13 @@ final class Leader implements Acknowledgements.Source {
       requireWorking();
       epoch.requireKept(lsn);
       if (lsn > appendedLsn()) {
-        throw new IOException("lsn=" + lsn + " was cut off from the log");
+        throw new IOException("lsn=" + lsn + " was removed by a log truncation");
       }
       throw tooLate(lsn, level);
     }
   }
 
-  /** Sleeps until W replicas have reached {@code lsn}, the log is cut below it, or it ends. */
+  /** Sleeps until W replicas have reached {@code lsn}, the log is truncated below it, or it ends. */
   void awaitPassively(long lsn, Epoch epoch, Level level) throws InterruptedException {
     acknowledgements.awaitPassively(lsn, epoch, level);
   }
@@ -291,7 +290,7 @@ final class Leader implements Acknowledgements.Source {
     Uninterrupted.run(() -> await(lsn, epoch(), level));
   }
 
-  /** Blocks until the own log can be read up to {@code lsn}, or the log has ended. */
+  /** Blocks until the local log can be read up to {@code lsn}, or the log has ended. */
   void awaitOwnWritten(long lsn) throws IOException {
     if (lsn > own.log().writtenLsn() && isWorking()) {
       leadership.awaitOwn(lsn, Level.WRITTEN);

@@ -14,10 +14,7 @@ import org.ackmark.quorum.net.Timer.Pending;
 import org.ackmark.wal.Level;
 
 /**
- * Starts a leader: collects promises, chooses the best history, brings the leader's own copy to it,
- * and waits until W replicas have adopted the term. An attempt that meets a higher term is repeated
- * with one above it. Each instance is used once. Thread-safe; runs on the threads that bring the
- * replies.
+ * Runs the start-up protocol of a new leader. It collects Paxos-style promises for a new term, selects the most up-to-date replica log, and updates the leader's log to match. It then waits until W replicas have adopted the term. If a replica reports a higher term, start-up is retried with a term above that. Single use. Thread-safe; runs on the threads that deliver the replies.
  */
 final class LeaderStart {
   /** The number of requests without a reply after which another replica's history is chosen. */
@@ -29,7 +26,7 @@ final class LeaderStart {
   private final Optional<Cut> cut;
   private final Leadership.Events events;
   private final Steps<Leadership> steps = new Steps<>();
-  private volatile Leadership leadership; // null until the own copy has adopted the term
+  private volatile Leadership leadership; // null until the local copy has adopted the term
 
   // used within steps, like all fields below
   private final Map<NodeId, Promise> promises = new TreeMap<>();
@@ -42,7 +39,7 @@ final class LeaderStart {
   private Pending nextTick = () -> {};
   private Pending deadline = () -> {};
 
-  /** {@code cut} says where the history is to end, if anywhere. */
+  /** {@code cut}, if present, gives the LSN after which the log is truncated. */
   LeaderStart(
       LogCluster cluster, Replica own, Rules rules, Optional<Cut> cut, Leadership.Events events) {
     this.cluster = cluster;
@@ -92,8 +89,8 @@ final class LeaderStart {
       return leadership.troubles();
     }
     return best == null
-        ? "only " + promises.keySet() + " promised"
-        : "the leader's own copy does not have the history of " + best + " yet";
+        ? "only " + promises.keySet() + " accepted the new term"
+        : "the leader's log has not caught up with " + best + " yet";
   }
 
   boolean abandon(IOException how) {
@@ -265,7 +262,7 @@ final class LeaderStart {
     }
   }
 
-  /** The own copy may know terms that the holder of the best history no longer has. */
+  /** The local copy may know terms that the holder of the best history no longer has. */
   private void lead() {
     History known = own.copy().history().upTo(history.lastLsn());
     if (own.promised().equals(term)) { // otherwise it may be another leader's history
@@ -278,7 +275,7 @@ final class LeaderStart {
     }
   }
 
-  /** The end of the term belongs to the start until the start is over. */
+  /** A failure during start-up fails the start-up; later failures go to the event listener. */
   private void over(Throwable how) {
     if (!abandon(how instanceof IOException e ? e : new IOException(how))) {
       events.over().accept(how);

@@ -14,9 +14,7 @@ import org.ackmark.wal.WalFailedException;
 import org.ackmark.wal.io.Uninterrupted;
 
 /**
- * One term of a leader whose own copy has adopted it. It accepts records, passes them to its own
- * log and to the followers at the same time, and counts which replicas have them. Thread-safe. Only
- * {@link #append} may block, when its own log does.
+ * The state of a replicated log's leader during one term, created once the leader's local replica has adopted that term. It passes records to the local log and to the followers in parallel, and tracks each replica's progress. Thread-safe. Only {@link #append} may block, when the local log blocks.
  */
 final class Leadership {
   /**
@@ -40,7 +38,7 @@ final class Leadership {
   final AwaitedLsns wanted = new AwaitedLsns();
   private final List<FollowerLink> links;
   private final Object appending = new Object();
-  private final AtomicBoolean sending = new AtomicBoolean(); // the network's thread is about to
+  private final AtomicBoolean sending = new AtomicBoolean(); // the network thread is about to
   private volatile long firstLsn; // of its own log, while it held the highest promise
   private volatile boolean serving;
   private volatile boolean stopped;
@@ -121,7 +119,7 @@ final class Leadership {
     synchronized (appending) {
       long lsn = own.append(term, record);
       if (lsn != tail.lastLsn() + 1) { // followers would get this record under another LSN
-        throw new WalFailedException("lsn=" + lsn + " follows an append that was not ended", null);
+        throw new WalFailedException("lsn=" + lsn + " follows an incomplete append", null);
       }
       tail.add(record, writtenByOwn(), marks.copiedLsn());
       return lsn;
@@ -133,7 +131,7 @@ final class Leadership {
     return own.log().level() == Level.RECEIVED ? Long.MAX_VALUE : own.log().writtenLsn();
   }
 
-  /** Brings the record to {@code level} in the own log and at the followers. */
+  /** Brings the record to {@code level} in the local log and at the followers. */
   void want(Level level, long lsn) throws IOException {
     if (lsn > tail.lastLsn()) {
       throw cutOff(lsn);
@@ -149,7 +147,7 @@ final class Leadership {
   }
 
   /**
-   * Leaves the sending to the network's thread, if it is known. That thread must be woken for any
+   * Leaves the sending to the network thread, if it is known. That thread must be woken for any
    * message, and then sends the records of all callers that have come meanwhile in one.
    */
   private void sendWanted() {
@@ -169,7 +167,7 @@ final class Leadership {
     }
   }
 
-  /** Failures other than {@link WalFailedException} come from cuts and closings by this leader. */
+  /** Failures other than {@link WalFailedException} come from truncation or closing by this leader. */
   private void ownReached(IOException failure) {
     if (failure instanceof WalFailedException) {
       over(failure);
@@ -195,7 +193,7 @@ final class Leadership {
     }
   }
 
-  /** The own log may be among the last replicas to reach {@code lsn}. */
+  /** The local log may be among the last replicas to reach {@code lsn}. */
   void awaitOwn(long lsn, Level level) throws IOException {
     try {
       Uninterrupted.run(() -> own.log().await(lsn, level));
@@ -204,14 +202,14 @@ final class Leadership {
     }
   }
 
-  /** For a record that existed. A later leader has cut it off, or this one to begin this term. */
+  /** Returns the error for a record truncated by a later leader, or at the start of this term. */
   private IOException cutOff(long lsn) {
     return own.promised().equals(term)
-        ? new IOException("lsn=" + lsn + " was cut off from the log")
+        ? new IOException("lsn=" + lsn + " was removed by a log truncation")
         : new DeposedException(term, own.promised());
   }
 
-  /** Data read from the own copy before this check is this leader's and no other's. */
+  /** Data read from the local copy before this check is this leader's and no other's. */
   private void requirePromise() throws DeposedException {
     if (!own.promised().equals(term)) {
       throw new DeposedException(term, own.promised());
@@ -227,7 +225,7 @@ final class Leadership {
     return firstLsn;
   }
 
-  /** Throws {@link DeposedException} when another leader may have cut the own log. */
+  /** Throws {@link DeposedException} when another leader may have truncated the local log. */
   Records read(long afterLsn, long toLsn) throws IOException {
     Records records = own.copy().read(afterLsn, toLsn, cluster.batchBytes());
     requirePromise();

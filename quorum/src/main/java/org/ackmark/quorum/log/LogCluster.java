@@ -7,13 +7,13 @@ import org.ackmark.quorum.net.NodeId;
 import org.ackmark.quorum.net.Timer;
 
 /**
- * The replicas of a log, seen from the node that leads, and what the leader needs to reach them.
+ * The configuration of a replicated log's leader: cluster members, quorum, network, timer, threads and options.
  *
  * @param self the leader's own node
  * @param members all replicas, including {@code self}. Each has its own number, which is part of
  *     its terms. Must be the same for every leader of this log
- * @param quorum the number of members N, the W of them that acknowledge, and their level
- * @param workers the log closes them
+ * @param quorum the number of members N, the write quorum W, and the acknowledgement level
+ * @param workers the worker threads, which are closed with the log
  */
 public record LogCluster(
     NodeId self,

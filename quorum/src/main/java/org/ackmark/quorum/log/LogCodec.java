@@ -11,8 +11,7 @@ import org.ackmark.quorum.net.WireOut;
 import org.ackmark.wal.Level;
 
 /**
- * Encodes the messages of the replicated log: a type, followed by the parts in the order of the
- * records' components.
+ * Encodes the messages of the replicated log: a type byte, followed by the message's fields.
  */
 public final class LogCodec implements Codec {
   private static final int PROTOCOL = 1;
@@ -231,7 +230,7 @@ public final class LogCodec implements Codec {
     return new History(runs, lastLsn);
   }
 
-  /** Refuses a history that a replica can't store, since trying would make it fail for good. */
+  /** Refuses a history that a replica can't store, since trying would make it fail permanently. */
   private static void requireHistory(List<TermRun> runs) throws BadMessageException {
     if (runs.size() > TermFile.MAX_RUNS) {
       throw new BadMessageException("runs=" + runs.size() + " exceed " + TermFile.MAX_RUNS);

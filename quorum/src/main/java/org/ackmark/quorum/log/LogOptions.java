@@ -6,13 +6,13 @@ import java.time.Duration;
  * The settings of a replicated log; immutable.
  *
  * @param timeout how long a caller waits for W replicas before it gets an error
- * @param retry how long a replica may be silent before it is asked again; should be longer than a
+ * @param retry the time without a reply after which a request to a replica is retried; should be longer than a
  *     sync takes
  * @param bufferBytes the maximum number of bytes of records that W replicas have not written yet;
  *     beyond it, appending blocks
  * @param tailBytes the maximum number of bytes of records kept in memory until every replica has
  *     written them; at least {@code bufferBytes}
- * @param windowBytes the maximum number of bytes of records on their way to one replica
+ * @param windowBytes the maximum number of bytes of records in flight to one replica
  * @param batchBytes the maximum number of bytes of records in one message and in one read from the
  *     log, unless a single record is larger
  */
@@ -28,7 +28,7 @@ public record LogOptions(
       new LogOptions(
           Duration.ofSeconds(5), Duration.ofMillis(200), 8 << 20, 16 << 20, 4 << 20, 1 << 20);
 
-  /** Checks the values. */
+  /** Validates the arguments. */
   public LogOptions {
     if (timeout.toNanos() <= 0 || retry.toNanos() <= 0) {
       throw new IllegalArgumentException("timeout=" + timeout + " retry=" + retry);
@@ -40,12 +40,12 @@ public record LogOptions(
     }
   }
 
-  /** Returns a copy with other times. */
+  /** Returns a copy with the given timeout and retry interval. */
   public LogOptions withTimes(Duration newTimeout, Duration newRetry) {
     return new LogOptions(newTimeout, newRetry, bufferBytes, tailBytes, windowBytes, batchBytes);
   }
 
-  /** Returns a copy with other limits of memory and messages, in bytes. */
+  /** Returns a copy with the given memory and message size limits, in bytes. */
   public LogOptions withBytes(long buffer, long tail, long window, int batch) {
     return new LogOptions(timeout, retry, buffer, tail, window, batch);
   }

@@ -4,11 +4,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 
-/** Calls listeners on the network's thread, and has one thread of its own for work that blocks. */
+/** A {@link Workers} implementation that calls acknowledgement listeners on the network thread, and runs blocking work on one background thread. */
 final class NetworkWorkers implements Workers {
   private final WorkerThread background;
   private final Executor network;
-  private volatile Thread completionThread; // the network's thread; null before it has run a task
+  private volatile Thread completionThread; // the network thread; null before it has run a task
   private volatile boolean closed;
 
   NetworkWorkers(String name, Executor network) {
@@ -32,7 +32,7 @@ final class NetworkWorkers implements Workers {
     });
   }
 
-  /** Runs the task on the network's thread, or drops it like a message if the network is closed. */
+  /** Runs the task on the network thread, or drops it like a message if the network is closed. */
   void executeUnlessClosed(Runnable task) {
     try {
       network.execute(task);

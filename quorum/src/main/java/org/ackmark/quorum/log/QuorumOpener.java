@@ -9,7 +9,7 @@ import org.ackmark.wal.Wal;
 import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.store.LogOpener;
 
-/** See {@link QuorumWal#opener}. */
+/** Opens the local replica and starts a replicated log with this node as leader. See {@link QuorumWal#opener}. */
 record QuorumOpener(
     LogCluster cluster, LogOpener copies, boolean snapshots, Consumer<Service> attach)
     implements LogOpener {
@@ -37,7 +37,7 @@ record QuorumOpener(
             disk.toString(),
             0,
             log.appendedLsn() + 1,
-            "the log ends here, and lsn=" + knownDurableLsn + " is known to have been durable");
+            "the log ends here, but lsn=" + knownDurableLsn + " is known to have been durable");
       }
     }
   }

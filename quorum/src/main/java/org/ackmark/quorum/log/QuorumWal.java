@@ -22,12 +22,11 @@ import org.ackmark.wal.commit.Epoch;
 import org.ackmark.wal.store.LogOpener;
 
 /**
- * A replicated log: N replicas, of which W acknowledge a record, and one fixed leader, which is
- * this object. LSNs and bytes are those of the leader's own log. Each watermark is the W-th largest
+ * A replicated write-ahead log with N replicas and write quorum W. This object is the fixed leader. LSNs and record contents match the leader's local log. Each watermark (the written or durable LSN) is the W-th largest
  * of the replicas' watermarks, including the leader's. So a record is acknowledged when the fastest
- * W replicas have it, and a slow or failed replica costs no time while W answer.
+ * W replicas have it, and a slow or failed replica adds no latency while W replicas answer.
  *
- * <p><b>What an acknowledged record survives.</b> {@link #guarantee} applies to a fault that hits
+ * <p><b>Durability.</b> {@link #guarantee} applies to a fault that hits
  * all replicas at once. In addition, with W copies at {@link Level#SYNCED}, the log serves while up
  * to N − W replicas are down, every restart is harmless, and an acknowledged record survives the
  * permanent loss of any W − 1 disks. Below {@link Level#SYNCED}, each replica that loses its memory
@@ -35,14 +34,12 @@ import org.ackmark.wal.store.LogOpener;
  *
  * <p><b>There is no election.</b> While the leader is down, nothing is written. An operator must
  * restart it or start another node as leader. Two leaders at once are harmless: the one that
- * started last deposes the other, which then fails for good with a {@link DeposedException} as the
- * cause. A deposed leader acknowledges nothing, but until it learns of the other one, reads from it
- * may return old data.
+ * started last deposes the other, which then fails permanently with a {@link DeposedException} as the
+ * cause. A deposed leader acknowledges nothing, but may serve stale reads until it detects the new leader.
  *
  * <p>When fewer than W replicas answer, waiting callers get a {@link TooFewReplicasException} after
- * the timeout, and the log stays usable. Appending also waits that long once too much is not
- * acknowledged. No call waits for replicas on the thread of {@link Workers#onNetwork}: {@code
- * append} fails at once if there is no space, {@code close} closes at once, and the others throw an
+ * the timeout, and the log stays usable. An append also blocks, up to the timeout, while the buffer of unacknowledged records is full. No call waits for replicas on the thread of {@link Workers#onNetwork}: {@code
+ * append} fails at once if there is no space, {@code close} closes at once, and other blocking calls throw an
  * {@link IllegalStateException}. Thread-safe.
  */
 public final class QuorumWal implements Wal {
@@ -105,8 +102,7 @@ public final class QuorumWal implements Wal {
 
   /**
    * Returns an opener for a store, which opens this node's replica and the replicated log. Replicas
-   * that need records below the store's low-water mark get the store's snapshot instead. Every
-   * replica gets it before it deletes its own records.
+   * that need records below the store's low-water mark get the store's snapshot instead. Every replica receives the snapshot before it deletes its own records.
    *
    * @param copies opens this node's own log
    * @param snapshots whether a store keeps snapshots in the same directory
@@ -128,14 +124,14 @@ public final class QuorumWal implements Wal {
     int maxBytes = cluster.network().mostPayloadBytes() - MAX_REQUEST_HEAD_BYTES;
     if (recordBytes > maxBytes) {
       throw new IllegalArgumentException(
-          "recordBytes=" + recordBytes + ": the network between the replicas carries " + maxBytes);
+          "recordBytes=" + recordBytes + ": exceeds the replication network's limit of " + maxBytes);
     }
   }
 
   private void requireReachable(Level level) {
     if (own.log().level() == Level.RECEIVED && level != Level.RECEIVED) {
       throw new IllegalArgumentException(
-          "level=" + level + ": a log in memory can't reach that level");
+          "level=" + level + ": an in-memory log can't reach that level");
     }
   }
 
@@ -200,8 +196,7 @@ public final class QuorumWal implements Wal {
   }
 
   /**
-   * {@inheritDoc} Applies to a fault that hits every replica at once: it is what one copy at this
-   * level survives. The description of this class says what else the log survives.
+   * {@inheritDoc} Applies to a fault that hits every replica at once, and equals the guarantee of a single copy at this level. The class comment describes the other faults that the log survives.
    */
   @Override
   public Guarantee guarantee() {
@@ -277,9 +272,8 @@ public final class QuorumWal implements Wal {
   }
 
   /**
-   * {@inheritDoc} The removed LSNs are given out again in a new term: the leader starts again on
-   * the same node, and W replicas must follow. If they do not within the timeout, the log fails for
-   * good, and only opening it again shows whether the cut took place.
+   * {@inheritDoc} The removed LSNs are reused in a new term: the leader starts again on
+   * the same node, and W replicas must follow. If they do not within the timeout, the log fails permanently, and only reopening it shows whether the truncation took effect.
    */
   @Override
   public void truncateAfter(long lsn) throws IOException {
@@ -291,7 +285,7 @@ public final class QuorumWal implements Wal {
     requireOpen();
     try {
       return outcome(cutAfter(lsn));
-    } catch (Error e) { // the cut may go on, and callers would append meanwhile
+    } catch (Error e) { // the truncation may go on, and callers would append meanwhile
       leader.failed(e);
       throw e;
     }
@@ -322,8 +316,7 @@ public final class QuorumWal implements Wal {
    * {@inheritDoc} Waits until W replicas have synced every appended record, and closes this node's
    * replica.
    *
-   * @throws TooFewReplicasException when they have not within the timeout; everything is closed
-   *     even then
+   * @throws TooFewReplicasException when the sync times out; all resources are still closed
    */
   @Override
   public void close() throws IOException {
@@ -338,7 +331,7 @@ public final class QuorumWal implements Wal {
         Closeable _ = this::end) {
       settle();
     } catch (Error e) {
-      closed.set(false); // the own log may still hold the directory
+      closed.set(false); // the local log may still hold the directory
       throw e;
     }
   }

@@ -23,13 +23,9 @@ import org.ackmark.wal.io.FailStopDisk;
 import org.ackmark.wal.store.LogOpener;
 
 /**
- * One copy of a replicated log: a log of any variant, and the terms that it has promised and
- * adopted. It serves the leader with the highest term that it knows of and refuses all others. The
- * leader's own copy is a replica too.
+ * One replica of a replicated log, consisting of a local log of any variant and persistent leader-term state. It accepts requests only from the leader with the highest known term. The leader's local copy is also a replica.
  *
- * <p>Thread-safe; requests are handled one after another. A promise, a cut and an adoption block
- * for the device. Records do not: the replica replies when its log has them at the requested level.
- * The first failure of the device ends the replica for good, as it ends its log. An invalid request
+ * <p>Thread-safe; requests are handled one after another. Term changes and truncations block on disk I/O. Appends do not block; the replica replies when the records reach the requested level. The first I/O error permanently fails the replica and its log. An invalid request
  * gets a failure as its reply and has no other effect.
  */
 public final class Replica implements Service, Closeable {
@@ -51,8 +47,7 @@ public final class Replica implements Service, Closeable {
   private volatile String failure = ""; // written under this
 
   /**
-   * Keeps the leader's appends apart from a promise, and so from all that a later leader does here.
-   * Not this object's monitor: a cut holds that while it waits for a visitor, which may append.
+   * Serialises the leader's appends with promises, and thus with all changes by a later leader. It is separate from this object's monitor, which a truncation holds while waiting for a visitor that may append.
    */
   private final Object appending = new Object();
 
@@ -65,8 +60,8 @@ public final class Replica implements Service, Closeable {
 
   /**
    * Opens the replica in {@code disk}, or creates a new one. Completes the installation of a
-   * snapshot if a crash interrupted it. Blocks for the device. A directory without a log gives a
-   * new, empty replica. <b>A replica that has lost its disk must not return in its old place</b>:
+   * snapshot if a crash interrupted it. Blocks on disk I/O. A directory without a log gives a
+   * new, empty replica. <b>A replica that has lost its disk must not rejoin under its old identity</b>:
    * it would report to leaders that it holds nothing, although it has acknowledged records.
    *
    * @param opener opens the log in the same directory
@@ -158,8 +153,8 @@ public final class Replica implements Service, Closeable {
   }
 
   /**
-   * Returns this replica for a network that calls {@link Service#caughtUp}, as all networks except
-   * the simulated one do. The network's thread then writes and syncs once for all requests that
+   * Returns a group-commit view of this replica, for a network that calls {@link Service#caughtUp}, as all networks except
+   * the simulated one do. The network thread then writes and syncs once for all requests that
    * arrived together, and replies. On a network that does not call it, requests that wait for the
    * log get no reply.
    */
@@ -167,7 +162,7 @@ public final class Replica implements Service, Closeable {
     return new BurstReplica(this);
   }
 
-  /** {@inheritDoc} Records are in the log, and parts of a snapshot in their file, by then. */
+  /** {@inheritDoc} Records and snapshot parts are copied before {@code handle} returns. */
   @Override
   public boolean borrows(Codec codec) {
     return codec instanceof LogCodec;
@@ -198,7 +193,7 @@ public final class Replica implements Service, Closeable {
     }
     if (request.term().count() - promised().count() > MAX_STARTS_MISSED) {
       return new Failed(
-          "term=%s is impossibly high: this replica has promised %s"
+          "term=%s is impossibly high: the highest term that this replica has accepted is %s"
               .formatted(request.term(), promised()));
     }
     try {
@@ -240,7 +235,7 @@ public final class Replica implements Service, Closeable {
     boolean holds =
         request.afterLsn() >= log().firstLsn() - 1 && request.afterLsn() <= copy.lastLsn();
     if (!promised().equals(request.term()) || !holds) {
-      return new Failed("it has no records after lsn=" + request.afterLsn());
+      return new Failed("the replica has no records after lsn=" + request.afterLsn());
     }
     return new Fetched(copy.read(request.afterLsn(), copy.lastLsn(), bounded(request.maxBytes())));
   }
@@ -258,7 +253,7 @@ public final class Replica implements Service, Closeable {
     }
     if (kept.getAsLong() < log().firstLsn() - 1) {
       return new Failed(
-          "it differs from the leader after lsn=%s, below its low-water mark=%s"
+          "the replica's log diverges from the leader's after lsn=%s, below its low-water mark=%s"
               .formatted(kept.getAsLong(), log().firstLsn()));
     }
     copy.takeOver(kept.getAsLong(), leaders);
@@ -318,7 +313,7 @@ public final class Replica implements Service, Closeable {
   /** Checks the term again: after another promise, other records may have these LSNs. */
   private LogReply acknowledgement(Term term, IOException notReached) {
     if (notReached instanceof WalFailedException) {
-      return fail(notReached); // for good: otherwise the next reply would report no failure
+      return fail(notReached); // permanently: otherwise the next reply would report no failure
     }
     if (notReached != null) {
       return new Failed(notReached.toString());

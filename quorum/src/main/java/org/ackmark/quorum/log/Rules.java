@@ -8,8 +8,7 @@ import org.ackmark.wal.Level;
 import org.ackmark.wal.Wal;
 
 /**
- * The decisions on which the safety of the log depends; the package's description proves them.
- * Tests replace one at a time and check that records are then lost. Has no state.
+ * The safety rules of the log replication protocol, which the package comment proves correct. Mutation tests override one rule at a time and check that records are then lost. Stateless.
  */
 class Rules {
   static final Rules CORRECT = new Rules();

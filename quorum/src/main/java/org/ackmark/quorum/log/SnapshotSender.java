@@ -3,7 +3,7 @@ package org.ackmark.quorum.log;
 import java.io.IOException;
 import org.ackmark.quorum.log.LogReply.Wants;
 
-/** Sends a follower the newest snapshot, part by part. The link guards all but the reading. */
+/** Sends the newest snapshot to a follower in chunks. All state is guarded by the {@link FollowerLink}'s monitor; the snapshot file is read without that lock. */
 final class SnapshotSender {
   private final Leadership lead;
   private final FollowerLink link;

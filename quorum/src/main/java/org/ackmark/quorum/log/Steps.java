@@ -5,8 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Runs the steps of a process that has one outcome, one step at a time and on any thread; none
- * after the outcome. The outcome is published without holding a lock, because its receiver may
+ * Serialises the steps of an asynchronous operation that produces one result. Steps run one at a time on the calling threads, and are ignored once the result is set. The result is published without holding a lock, because its consumer may
  * block until another thread has run its step. Thread-safe.
  */
 final class Steps<T> {

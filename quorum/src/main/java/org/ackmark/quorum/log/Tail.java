@@ -6,13 +6,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The newest records of a leader, in memory, for replicas that keep up. It drops a record when
- * every replica has written it. If one is behind, it drops the oldest records above its size,
- * except those that the leader's own log has not written yet, because they can't be read from
- * there. Thread-safe.
+ * The leader's in-memory cache of recent log records, used to serve up-to-date followers. A record is evicted when every replica has written it. If a replica lags and the cache exceeds its size limit, the oldest records are evicted too, but only after the leader's log has written them and they can be read back. Thread-safe.
  *
- * <p>Records that no replica needs would make each garbage collection longer: they are too young
- * for the old generation, so the collector copies them while every thread of the leader waits.
+ * <p>Early eviction shortens garbage collection pauses, because cached records are in the young generation and are copied in each collection.
  */
 final class Tail {
   private static final int INITIAL_SLOTS = 256;

@@ -3,9 +3,8 @@ package org.ackmark.quorum.log;
 import org.ackmark.quorum.net.NodeId;
 
 /**
- * One start of a leader. Terms ascend. Two leaders never have the same term, and a leader never
- * uses a term twice, because it stores a term before it uses it. A term is not a log's epoch, which
- * each replica counts for itself.
+ * A leader term, which identifies one start of a replicated log's leader. Terms increase monotonically. Two leaders never have the same term, and a leader never
+ * uses a term twice, because it stores a term before it uses it. Terms are distinct from log epochs, which are local to each replica.
  *
  * @param count number of starts that the leader knew of, including this one
  * @param leader the number of the leader's node
@@ -14,7 +13,7 @@ public record Term(long count, int leader) implements Comparable<Term> {
   /** The term before the first start. */
   public static final Term NONE = new Term(0, 0);
 
-  /** Checks the numbers. */
+  /** Validates the arguments. */
   public Term {
     if (count < 0 || leader < 0) {
       throw new IllegalArgumentException("count=" + count + " leader=" + leader);

@@ -16,8 +16,7 @@ import org.ackmark.wal.io.LogFile;
 import org.ackmark.wal.io.WholeFile;
 
 /**
- * Stores a {@link TermState} in the log's directory. It is always synced, whatever the log's
- * variant, because a replica that lost a promise could give a second one. Each change replaces the
+ * Persists a replica's {@link TermState} in its log directory. The file is always synced, regardless of the log variant, because a replica that lost its promised term could accept an older leader again. Each change replaces the
  * file with a new {@link WholeFile}. Not thread-safe; the caller holds the log's lock.
  *
  * <pre>
@@ -55,7 +54,7 @@ record TermFile(Disk disk) {
       long maxBytes = FIXED_BYTES + (long) RUN_BYTES * MAX_RUNS + CRC_BYTES;
       check(bytes >= FIXED_BYTES + CRC_BYTES && bytes <= maxBytes, 0, "bytes=" + bytes);
       MemorySegment content = arena.allocate(bytes);
-      check(file.read(content, 0, bytes, 0) == bytes, 0, "it can't be read whole");
+      check(file.read(content, 0, bytes, 0) == bytes, 0, "could not read the whole file");
       return Optional.of(decode(littleEndian(content)));
     }
   }
@@ -84,7 +83,7 @@ record TermFile(Disk disk) {
   }
 
   /**
-   * Makes {@code state} durable. Blocks for the device.
+   * Makes {@code state} durable. Blocks on disk I/O.
    *
    * @throws IOException when that failed, and a crash may leave either state; or when the state has
    *     too many runs to be loaded again

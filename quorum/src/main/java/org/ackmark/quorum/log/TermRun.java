@@ -1,7 +1,7 @@
 package org.ackmark.quorum.log;
 
 /**
- * A part of a log that was written in one term. It ends where the next run begins.
+ * A range of log records written in one leader term. It ends where the next range begins.
  *
  * @param firstLsn LSN of its first record, which may not exist yet
  */

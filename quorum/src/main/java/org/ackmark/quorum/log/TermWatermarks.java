@@ -8,8 +8,7 @@ import org.ackmark.quorum.net.NodeId;
 import org.ackmark.wal.Level;
 
 /**
- * The watermarks of one term: for each level the W-th largest LSN among the replicas that have
- * adopted the term. They never go back. Thread-safe.
+ * Tracks the LSNs that a write quorum has received, written and synced during one leader term. Each watermark is the W-th largest LSN among the replicas that have adopted the term, and never decreases. Thread-safe.
  */
 final class TermWatermarks {
   private final Term term;
@@ -68,7 +67,7 @@ final class TermWatermarks {
     long ownWrittenLsn = rules.ownLsnAt(own.log(), Level.WRITTEN);
     long ownReceivedLsn = rules.ownLsnAt(own.log(), Level.RECEIVED);
     if (!own.promised().equals(term)) {
-      return false; // its log may have been cut, and hold another leader's records
+      return false; // its log may have been truncated, and hold another leader's records
     }
     long received = reached(Level.RECEIVED, ownReceivedLsn, lastLsn);
     long written = reached(Level.WRITTEN, ownWrittenLsn, lastLsn);

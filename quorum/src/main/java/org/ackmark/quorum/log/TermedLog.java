@@ -13,8 +13,7 @@ import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.io.Uninterrupted;
 
 /**
- * A replica's log and its stored terms. It changes both in an order that allows a crash at any
- * point. Changes are guarded by the replica's monitor; any thread may read.
+ * A replica's log together with its persistent leader terms. Updates to the two are ordered so that a crash at any point is recoverable. Changes are guarded by the replica's monitor; any thread may read.
  */
 final class TermedLog {
   private final Wal log;
@@ -178,7 +177,7 @@ final class TermedLog {
       return bytes >= maxBytes && !payloads.isEmpty();
     }
 
-    /** How many records to read next, judged by the size of those so far. */
+    /** How many records to read next, estimated from the record sizes so far. */
     int expectedToFit() {
       long fitting = bytes == 0 ? 1 : (maxBytes - bytes) * payloads.size() / bytes;
       return Math.clamp(fitting, 1, MAX_STEP_RECORDS);

@@ -3,7 +3,7 @@ package org.ackmark.quorum.log;
 import java.io.IOException;
 
 /**
- * Fewer than W replicas have answered in time. The outcome of the write is <em>indeterminate</em>:
+ * Thrown when fewer replicas than the write quorum W answer within the timeout. The outcome of the write is <em>indeterminate</em>:
  * the record may be lost, be acknowledged to another caller later, or be found by the next leader.
  * The log stays usable, and acknowledges again when W replicas answer.
  */
@@ -18,6 +18,6 @@ public final class TooFewReplicasException extends IOException {
                 cluster.options().timeout(),
                 cluster.quorum().w(),
                 cluster.quorum().n(),
-                troubles.isEmpty() ? "they answer, but too slowly" : troubles));
+                troubles.isEmpty() ? "the replicas answer too slowly" : troubles));
   }
 }

@@ -4,7 +4,7 @@ import java.util.concurrent.Executor;
 import org.ackmark.quorum.net.Timer;
 
 /**
- * The threads for work that must not run on the threads of the network and of the logs. The
+ * The executors on which a replicated log runs listeners and background work, to keep that work off the network and log threads. The
  * protocol itself starts no thread, so it runs on real threads as well as on the single thread of a
  * simulation.
  */
@@ -12,12 +12,11 @@ public interface Workers extends AutoCloseable {
   /** Calls listeners, one after another, on one thread. */
   Executor completions();
 
-  /** Reads and cleans logs, one task after another. These tasks may block for the device. */
+  /** Reads logs and deletes old records, one task after another. These tasks may block on disk I/O. */
   Executor background();
 
   /**
-   * Whether the calling thread may block. It may not if it is the thread that would have to wake
-   * it.
+   * Whether the calling thread may block. False if this thread must itself process the event that would end the wait.
    */
   boolean mayBlock();
 
@@ -41,10 +40,10 @@ public interface Workers extends AutoCloseable {
   }
 
   /**
-   * Returns workers that call listeners on the network's thread. That thread also receives the
+   * Returns workers that call listeners on the network thread. That thread also receives the
    * replies that listeners wait for and sends the records that they append, so no other thread has
    * to be woken. Nothing may block there: an append fails with a {@link TooFewReplicasException}
-   * when there is no space. If other threads fill the buffer, it may use as much again.
+   * when there is no space. If other threads fill the buffer, appends on the network thread may use up to twice the buffer size.
    *
    * @param network runs tasks one after another on one thread; must be closed after the log
    */

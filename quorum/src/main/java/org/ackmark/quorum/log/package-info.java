@@ -1,5 +1,5 @@
 /**
- * A replicated log with a fixed leader, made of the logs of its replicas.
+ * A replicated log with a fixed leader, built on one local write-ahead log per replica.
  *
  * <pre>
  *  append, await        LeaderStart: promises, the best history, W adoptions
@@ -19,7 +19,7 @@
  * replica that has <em>adopted</em> a term has the whole history of that term's leader, as it was
  * when the term began, in its log, synced; all records that the log received since then came from
  * that leader, in order. Records contain no term, so their bytes are the same as in a single log.
- * Each replica stores beside its log in which terms the records were written, as <em>runs</em>.
+ * Each replica separately stores the LSN range of each term, called a <em>run</em>.
  *
  * <ol>
  *   <li>A leader stores its own promise of a new term and then asks the other replicas for theirs.
@@ -27,8 +27,7 @@
  *       (adopted term, last LSN). It waits for W promises if that is more: it can't serve without W
  *       replicas, and if one of them has promised a higher term, the leader learns of it before it
  *       decides anything.
- *   <li>The leader brings its own log to that history: it cuts what differs, fetches what is
- *       missing, syncs everything and adopts the term.
+ *   <li>The leader brings its own log to that history: it truncates divergent records, fetches missing records, syncs everything and adopts the term.
  *   <li>Every follower does the same. The leader serves when W replicas, including itself, have
  *       adopted the term.
  *   <li>A record is acknowledged at a level when W replicas that have adopted the term have it at
@@ -37,11 +36,11 @@
  *
  * <h2>Why no acknowledged record is lost</h2>
  *
- * <b>One record for each LSN in a term.</b> A leader gives out each LSN once in its term, because
- * it can cut its log only by starting another term. So if two logs both name term t at LSN l, they
+ * <b>One record for each LSN in a term.</b> A leader assigns each LSN once in its term, because
+ * it can truncate its log only by starting another term. So if two logs both name term t at LSN l, they
  * hold the same records up to l: two logs agree up to the highest LSN at which both name the same
  * term. This requires the runs to be right at every moment of a change. When a log is brought to
- * another history, its new runs are stored after the cut and before the first new record. Runs that
+ * another history, its new runs are stored after the truncation and before the first new record. Runs that
  * extend beyond the log's end have no meaning yet. They are kept, because the log may have lost
  * records that it will receive again.
  *
@@ -59,16 +58,15 @@
  * no acknowledged ones. What it has received is a prefix of the new history, which holds every
  * record acknowledged in a or before. So when two promises with the same adopted term a are
  * compared, the longer log holds every acknowledged record of the shorter one, even if one of the
- * logs is being changed. This is why a replica adopts a term at the end, and not when it cuts its
+ * logs is being changed. This is why a replica adopts a term at the end, and not when it truncates its
  * log.
  *
- * <p><b>A replica's reports are valid for its present opening.</b> Promises, adoptions and runs are
+ * <p><b>A replica's reports are valid only until it restarts.</b> Promises, adoptions and runs are
  * synced before the replica replies, whatever the log's variant. For its records it reports three
- * watermarks, together with the number of its opening. A replica that restarts without the records
- * that it had not synced reports lower watermarks under a new number, and late replies from an
- * earlier opening do not count.
+ * watermarks, together with its restart count. A replica that restarts without the records
+ * that it had not synced reports lower watermarks under a new number, and late replies from before the restart do not count.
  *
- * <h2>What a crash leaves at each step</h2>
+ * <h2>State after a crash at each step</h2>
  *
  * "Stored" means: written to the file {@code terms} and synced. Each entry describes a crash of one
  * replica before, during or after the step, in which it loses everything that it had not synced.
@@ -82,7 +80,7 @@
  *       replica has them, none was acknowledged, and the leader starts again.
  *   <li><b>The leader's own promise</b>, stored before it asks other replicas. Its next start uses
  *       a higher term, so no term is used twice.
- *   <li><b>Adopt</b> t. First the log is cut at m; a crash leaves it whole or cut. The removed
+ *   <li><b>Adopt</b> t. First the log is truncated at m; a crash leaves it whole or truncated. The removed
  *       records are not in H, so they were not acknowledged, and the next leader compares again.
  *   <li>Then the runs of H are stored. The log ends at m and has the old runs or those of H, which
  *       are the same up to m.
@@ -102,10 +100,10 @@
  *       replica replies to anything: skip the log to the end of the snapshot, give the snapshot its
  *       name, delete older ones, store that all of this is done. Each of these steps can be
  *       repeated.
- *   <li><b>Cut by the caller</b> ({@code truncateAfter}). The leader starts again on the same node,
- *       and H is its own log up to the cut. With W adoptions the log is cut. With fewer, the next
- *       start finds the log either whole or cut, and continues in a new term, so LSNs that are
- *       given out again never meet old ones of the same term.
+ *   <li><b>Truncation by the caller</b> ({@code truncateAfter}). The leader starts again on the same node,
+ *       and H is its own log up to the truncation. With W adoptions the log is truncated. With fewer, the next
+ *       start finds the log either whole or truncated, and continues in a new term, so LSNs that are
+ *       reused never collide with old LSNs of the same term.
  * </ul>
  *
  * <p>{@code LogScheduleIT} crashes replicas at random moments and detects every rule that {@code
@@ -113,22 +111,22 @@
  * disk. {@code TermFileTest}, {@code PromiseTest}, {@code RestartTest}, {@code CatchUpTest} and
  * {@code IncompleteWriteTest} test single steps.
  *
- * <h2>Why the rules are no simpler</h2>
+ * <h2>Why simpler rules would be unsafe</h2>
  *
  * <ul>
  *   <li>A replica keeps its own runs below those of the leader, which begin at the leader's
  *       low-water mark. Otherwise it would no longer know in which term it wrote those records. A
- *       third replica could then not be compared with it and would cut acknowledged records. If no
- *       common term is known, nothing is cut, and the replica gets a snapshot.
+ *       third replica could then not be compared with it and would truncate acknowledged records. If no
+ *       common term is known, nothing is truncated, and the replica gets a snapshot.
  *   <li>Runs are never shortened to the end of the log. Otherwise a replica that lost unsynced
  *       records at its end would receive them again and assign them to an older term.
  *   <li>The leader reads its own watermarks, and records to be sent, before it checks that its own
- *       promise is still valid. Another leader may have cut the leader's log and filled it again,
+ *       promise is still valid. Another leader may have truncated the leader's log and filled it again,
  *       and then an LSN and a term would identify two records.
  *   <li>A follower gets the leader's snapshot before it deletes records. Otherwise these records
  *       would be on only one disk, however large W is.
- *   <li>A pending cut names its term, and is given up if the leader's own copy has another term:
- *       another leader may have acknowledged the records that it would cut.
+ *   <li>A pending truncation names its term, and is given up if the leader's own copy has another term:
+ *       another leader may have acknowledged the records that it would remove.
  *   <li>Followers are compared with everything that the leader's own copy knows, not with the
  *       history that the leader chose, because the holder of that history may know fewer terms.
  * </ul>

@@ -2,7 +2,7 @@ package org.ackmark.quorum.net;
 
 import java.io.IOException;
 
-/** Bytes that came over a network are not a valid message. */
+/** Thrown when bytes received from the network are not a valid message. */
 public final class BadMessageException extends IOException {
   private static final long serialVersionUID = 1L;
 

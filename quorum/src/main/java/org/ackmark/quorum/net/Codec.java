@@ -1,8 +1,7 @@
 package org.ackmark.quorum.net;
 
 /**
- * Converts the messages of one protocol to bytes and back. Has no state; any number of threads may
- * use it.
+ * Converts the messages of one protocol to bytes and back. Stateless and thread-safe.
  */
 public interface Codec {
 

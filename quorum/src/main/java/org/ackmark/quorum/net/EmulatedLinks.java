@@ -4,9 +4,8 @@ import java.time.Duration;
 import java.util.SplittableRandom;
 
 /**
- * A network whose messages are delayed or lost on purpose, on top of another network. Each request
- * and each reply is delayed by a random time, or dropped. Results measured over it must be called
- * emulated, because the delays come from this machine's timers and not from a cable. The same seed
+ * A network wrapper that injects message delay and loss. Each request
+ * and each reply is delayed by a random time, or dropped. Results measured over it must be labelled as emulated, because the delays come from this machine's timers and not from a real network. The same seed
  * gives the same delays in the order in which messages are sent; with many threads that order can
  * differ. Thread-safe.
  */
@@ -24,7 +23,7 @@ public final class EmulatedLinks implements Network {
    * @param lossPercent percentage of messages that are lost, 0 to 100
    */
   public record Quality(Duration least, Duration most, double lossPercent) {
-    /** Checks the values. */
+    /** Validates the arguments. */
     public Quality {
       if (least.isNegative() || most.compareTo(least) < 0) {
         throw new IllegalArgumentException("least=" + least + " most=" + most);

@@ -45,7 +45,7 @@ public final class LocalNetwork implements Network, AutoCloseable {
     Inbox inbox = new Inbox(service, thread(node));
     if (inboxes.putIfAbsent(node, inbox) != null) {
       inbox.thread.shutdown();
-      throw new IllegalArgumentException("node=" + node + " number=" + node.number() + " is there");
+      throw new IllegalArgumentException("node=" + node + " number=" + node.number() + " has already joined");
     }
     known.add(node);
   }

@@ -8,7 +8,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * This machine's clocks, and one thread that runs delayed tasks. If a task throws, the exception
+ * A {@link Timer} backed by the system clocks, with one thread that runs delayed tasks. If a task throws, the exception
  * goes to that thread's uncaught-exception handler. Thread-safe.
  */
 public final class LocalTimer implements Timer, AutoCloseable {

@@ -1,6 +1,6 @@
 package org.ackmark.quorum.net;
 
-/** A node's clocks, and delayed tasks. Thread-safe. */
+/** Provides a node's monotonic and wall clocks, and schedules delayed tasks. Thread-safe. */
 public interface Timer {
 
   /** Monotonic time in nanoseconds from any origin, for timeouts and intervals. */
@@ -17,7 +17,7 @@ public interface Timer {
    * thread.
    *
    * @param delayNs delay in nanoseconds, not negative
-   * @return cancels the task
+   * @return a handle that cancels the task
    */
   Pending schedule(long delayNs, Runnable task);
 

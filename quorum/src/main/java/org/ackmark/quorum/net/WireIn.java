@@ -5,8 +5,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Reads what {@link WireOut} wrote. The bytes come from another node, so memory is allocated only
- * for lengths that the remaining bytes can fill. Not thread-safe.
+ * Decodes the message fields written by {@link WireOut}. The input comes from another node, so each length is validated against the remaining bytes before memory is allocated. Not thread-safe.
  */
 public final class WireIn {
   private final ByteBuffer buffer;
@@ -67,15 +66,14 @@ public final class WireIn {
     try {
       return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(sized())).toString();
     } catch (CharacterCodingException e) {
-      throw new BadMessageException("a text is not UTF-8");
+      throw new BadMessageException("a string in the message is not valid UTF-8");
     }
   }
 
   /**
    * Checks that no bytes are left.
    *
-   * @throws BadMessageException when there are
-   */
+   * @throws BadMessageException when unread bytes remain */
   public void end() throws BadMessageException {
     if (buffer.hasRemaining()) {
       throw new BadMessageException("remaining=" + buffer.remaining() + " after the message");

@@ -4,8 +4,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Writes the parts of a message one after another, big-endian, or only counts their bytes. The same
- * code can so compute a message's length and write it. Not thread-safe.
+ * Encodes the fields of a network message in big-endian order. In counting mode it only adds up their sizes, so the same code can compute a message's length and write the message. Not thread-safe.
  */
 public final class WireOut {
   private final ByteBuffer buffer; // null to count

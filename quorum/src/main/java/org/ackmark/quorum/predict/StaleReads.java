@@ -46,7 +46,7 @@ public record StaleReads(Quorum quorum, List<Link> links) {
    */
   public record Way(long writeNs, long acknowledgeNs, long requestNs, long responseNs) {}
 
-  /** Checks the numbers. */
+  /** Validates the arguments. */
   public StaleReads {
     links = List.copyOf(links);
     if (links.size() != quorum.n()) {

@@ -5,8 +5,7 @@ import org.ackmark.quorum.Quorum;
 import org.ackmark.quorum.predict.StaleReads.Way;
 
 /**
- * The model of {@link StaleReads}, but the replicas' times are kept together for each write and the
- * read that followed it. {@link StaleReads} assumes that these times are independent, and so
+ * Predicts the fraction of stale reads from correlated latency samples. Each sample holds the latencies of all replicas for one write and the following read. {@link StaleReads} assumes that these times are independent, and so
  * predicts too many missed writes, for two reasons. Replicas that share a disk or processors are
  * slow at the same time. And a replica that is still busy with the write also answers the read
  * late, so that another one answers first. Immutable.
@@ -16,7 +15,7 @@ import org.ackmark.quorum.predict.StaleReads.Way;
  */
 public record StaleRounds(Quorum quorum, List<List<Way>> rounds) {
 
-  /** Checks the numbers. */
+  /** Validates the arguments. */
   public StaleRounds {
     rounds = rounds.stream().map(List::copyOf).toList();
     if (rounds.isEmpty() || rounds.stream().anyMatch(round -> round.size() != quorum.n())) {

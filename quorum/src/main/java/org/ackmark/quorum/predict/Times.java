@@ -3,7 +3,7 @@ package org.ackmark.quorum.predict;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 
-/** Measured durations of one operation in nanoseconds. Immutable. */
+/** A sorted sample of an operation's measured latencies, in nanoseconds. Immutable. */
 public final class Times {
   private final long[] ascendingNs;
 
@@ -28,7 +28,7 @@ public final class Times {
     return ascendingNs.length;
   }
 
-  /** Returns the duration with {@code rank} others before it in ascending order, from 0. */
+  /** Returns the duration at the zero-based {@code rank} in ascending order. */
   public long at(int rank) {
     return ascendingNs[rank];
   }
@@ -54,8 +54,7 @@ public final class Times {
   }
 
   /**
-   * Returns durations of two independent operations, one after the other: {@code draws} sums of
-   * random durations of each.
+   * Returns the latency distribution of two independent operations run in sequence, as {@code draws} sums of one random sample from each.
    */
   public Times plus(Times next, int draws, long seed) {
     SplittableRandom random = new SplittableRandom(seed);

@@ -1,6 +1,4 @@
 /**
- * Predicts the cost of N, R and W from measurements of single nodes, so that it is known before the
- * nodes exist, and can be compared with measurements afterwards. Calculates only; sends no requests
- * to nodes.
+ * Predicts the latency and stale reads of a quorum configuration from single-node measurements. Predictions can be made before the cluster exists, and compared with measurements later. This package sends no requests to nodes.
  */
 package org.ackmark.quorum.predict;

@@ -27,9 +27,7 @@ import org.apache.ratis.util.JavaUtils;
 import org.apache.ratis.util.TimeDuration;
 
 /**
- * The connection to a group: one of Ratis' clients, which is replaced when it has failed. Ratis
- * sends a client's requests in order through a window. Once a request was given up, the window
- * refuses every later one ({@code SlidingWindow.Client.fail}), even if the group works again.
+ * A connection to an Apache Ratis group that replaces its Ratis client after a failure. Ratis orders a client's requests with a sliding window. After one request has failed, the window rejects all later requests ({@code SlidingWindow.Client.fail}), even if the group has recovered.
  */
 final class Clients implements Route {
   /** One call of a Ratis client, which sends a message. */

@@ -8,7 +8,7 @@ import org.apache.ratis.retry.RetryPolicies;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 
-/** Makes one replica the leader, by asking whichever was elected to hand over. */
+/** Transfers the leadership of an Apache Ratis group from the elected leader to a given replica. */
 final class LeadershipTransfer {
   private static final Duration PAUSE = Duration.ofMillis(20);
   private static final Duration ATTEMPT = Duration.ofSeconds(3);
@@ -24,7 +24,7 @@ final class LeadershipTransfer {
     while (!info.isLeaderReady()) {
       if (System.nanoTime() - deadlineNs >= 0) {
         throw new IOException(
-            "replica " + RatisGroup.index(replica.getId()) + " did not lead within " + timeout,
+            "replica " + RatisGroup.index(replica.getId()) + " did not become leader within " + timeout,
             refusal);
       }
       RaftPeerId leader = info.getLeaderId();

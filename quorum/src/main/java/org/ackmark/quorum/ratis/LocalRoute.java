@@ -22,8 +22,7 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.JavaUtils;
 
 /**
- * Hands requests to the server in this process while it leads, and to another route while it does
- * not. Apache IoTDB calls Ratis in this way. Thread-safe.
+ * Submits requests directly to the in-process Ratis server while that server is the leader, and otherwise sends them over the network. Apache IoTDB calls Ratis in this way. Thread-safe.
  */
 final class LocalRoute implements Route {
   /**
@@ -45,7 +44,7 @@ final class LocalRoute implements Route {
   /** The leader keeps the reply to a write for a minute, unless a later request says it arrived. */
   private final Queue<Long> replied = new ConcurrentLinkedQueue<>();
 
-  /** While there are any, a local write would overtake them. */
+  /** The number of remote writes in flight, which a local write must not overtake. */
   private final AtomicInteger remoteWrites = new AtomicInteger();
 
   LocalRoute(RaftServer.Division replica, Route remote, Duration timeout) {

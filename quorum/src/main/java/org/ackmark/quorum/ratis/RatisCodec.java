@@ -17,9 +17,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 
 /**
- * Encodes requests and replies. A write is a record in the store's own format. The result of a read
- * also is such a record, with the changes that would produce the result; it is empty when nothing
- * was found. Everything else is big-endian.
+ * Encodes the requests and replies of the key-value store on Apache Ratis. A write uses the store's log record format. A read result uses the same format, with one change per key found, and is empty if no key was found. Everything else is big-endian.
  *
  * <pre>
  *   read   | 1 | key |                                     reply  | record, or nothing |

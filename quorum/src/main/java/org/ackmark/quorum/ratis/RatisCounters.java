@@ -6,7 +6,7 @@ import org.apache.ratis.server.metrics.SegmentedRaftLogMetrics;
 import org.apache.ratis.server.raftlog.RaftLog;
 
 /**
- * What a replica's log has done since it was opened.
+ * The append and sync counts of a Ratis replica's log since it was opened.
  *
  * @param appended number of entries written, including Ratis' own
  * @param flushes number of requested syncs. Under {@link RatisSync#ASYNC_FLUSH} and {@link

@@ -18,7 +18,7 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 
 /**
- * The N replicas of a store. All replicas and clients must use the same values. Immutable.
+ * The name and replica addresses of an Apache Ratis group. All replicas and clients must use the same values. Immutable.
  *
  * @param name the group's name. Ratis' identifier is derived from it, so groups with different
  *     names never mix
@@ -26,7 +26,7 @@ import org.apache.ratis.protocol.RaftPeerId;
  *     list
  */
 public record RatisGroup(String name, List<InetSocketAddress> addresses) {
-  /** Checks the values and copies the list. */
+  /** Validates the arguments and copies the list. */
   public RatisGroup {
     addresses = List.copyOf(addresses);
     if (name.isBlank() || addresses.isEmpty()) {
@@ -38,7 +38,7 @@ public record RatisGroup(String name, List<InetSocketAddress> addresses) {
     for (InetSocketAddress address : addresses) {
       if (address.isUnresolved() || address.getPort() == 0) {
         throw new IllegalArgumentException(
-            "address=" + address + " is not an address to connect to");
+            "address=" + address + " is unresolved or has port 0");
       }
     }
   }
@@ -133,12 +133,12 @@ public record RatisGroup(String name, List<InetSocketAddress> addresses) {
 
     private LoopbackAddresses() {}
 
-    /** Returns that many addresses that were free a moment ago, each only once until all were. */
+    /** Returns that many addresses that were free a moment ago, cycling through the port range. */
     static List<InetSocketAddress> free(int count) throws IOException {
       List<InetSocketAddress> free = new ArrayList<>();
       for (int tries = 0; free.size() < count; tries++) {
         if (tries == PORTS) {
-          throw new BindException(HOST + " has no " + count + " free ports from " + FIRST_PORT);
+          throw new BindException(HOST + " has fewer than " + count + " free ports from " + FIRST_PORT);
         }
         InetSocketAddress next = new InetSocketAddress(HOST, nextPort());
         if (isFree(next)) {

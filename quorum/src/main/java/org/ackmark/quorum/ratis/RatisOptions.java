@@ -3,7 +3,7 @@ package org.ackmark.quorum.ratis;
 import java.time.Duration;
 
 /**
- * The settings of one replica; immutable.
+ * The settings of one Apache Ratis replica; immutable.
  *
  * @param sync when the replica's log syncs; the replicas of a group may differ
  * @param segmentBytes size of a log segment, at least {@link RatisStore#MAX_RECORD_BYTES}
@@ -32,7 +32,7 @@ public record RatisOptions(
   public static final RatisOptions DEFAULTS =
       new RatisOptions(RatisSync.FORCED, 32 << 20, 200_000, true, Duration.ofMillis(500), false);
 
-  /** Checks the values. */
+  /** Validates the arguments. */
   public RatisOptions {
     if (segmentBytes < RatisStore.MAX_RECORD_BYTES || snapshotEvery < 1) {
       throw new IllegalArgumentException(
@@ -43,7 +43,7 @@ public record RatisOptions(
     }
   }
 
-  /** Returns a copy with another way to sync. */
+  /** Returns a copy with the given sync mode. */
   public RatisOptions withSync(RatisSync value) {
     return new RatisOptions(
         value, segmentBytes, snapshotEvery, notesCommits, election, trustedNetwork);
@@ -60,7 +60,7 @@ public record RatisOptions(
     return new RatisOptions(sync, segmentBytes, snapshotEvery, false, election, trustedNetwork);
   }
 
-  /** Returns a copy with another time before elections. */
+  /** Returns a copy with the given election timeout. */
   public RatisOptions withElection(Duration value) {
     return new RatisOptions(sync, segmentBytes, snapshotEvery, notesCommits, value, trustedNetwork);
   }

@@ -1,6 +1,6 @@
 package org.ackmark.quorum.ratis;
 
-/** How a {@link RatisStore} reads. */
+/** The read consistency modes of a {@link RatisStore}. */
 public enum RatisReads {
   /**
    * The leader first asks a majority whether it still leads, and applies everything that was

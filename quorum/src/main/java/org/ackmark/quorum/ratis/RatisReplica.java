@@ -17,12 +17,11 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.storage.RaftStorage;
 
 /**
- * One replica of a store over Apache Ratis: a server in this process, with its log and its
- * snapshots in one directory. It takes part in the group while it is open, and continues from its
- * directory when it is opened again. Its clients are {@link RatisStore}s in this or any other
+ * One replica of a key-value store on Apache Ratis: a server in this process, with its log and its
+ * snapshots in one directory. It takes part in the group while it is open, and recovers from its directory when reopened. Its clients are {@link RatisStore}s in this or any other
  * process.
  *
- * <p>Listens only on its own address of the group. Thread-safe.
+ * <p>Listens only on its own configured address. Thread-safe.
  */
 public final class RatisReplica implements AutoCloseable {
   private final RatisGroup group;
@@ -93,14 +92,13 @@ public final class RatisReplica implements AutoCloseable {
     }
     if (options.sync() == RatisSync.IN_MEMORY && group.n() == 1) {
       throw new IllegalArgumentException(
-          "sync=IN_MEMORY n=1: Ratis never acknowledges a write there");
+          "sync=IN_MEMORY n=1: a single in-memory Ratis replica never acknowledges a write");
     }
     if (!group.onLoopback() && !options.trustedNetwork()) {
       throw new IllegalArgumentException(
           "addresses="
               + group.addresses()
-              + ": other than loopback addresses have no authentication and no encryption;"
-              + " say that the network is trusted, or use loopback addresses");
+              + ": Ratis connections have no authentication and no encryption; call RatisOptions.onTrustedNetwork() if the network is trusted, or use loopback addresses");
     }
   }
 
@@ -118,7 +116,7 @@ public final class RatisReplica implements AutoCloseable {
     String own = group.id().getUuid().toString();
     if (!others.isEmpty() && !others.equals(List.of(own))) {
       throw new IOException(
-          directory + " holds a replica of another group than " + group.name() + ": " + others);
+          directory + " holds a replica of a group other than " + group.name() + ": " + others);
     }
   }
 
@@ -135,14 +133,13 @@ public final class RatisReplica implements AutoCloseable {
     return group;
   }
 
-  /** What an acknowledged write survives if all replicas have these options. */
+  /** The durability guarantee for an acknowledged write, if all replicas have these options. */
   public Guarantee guarantee() {
     return options.sync().guarantee();
   }
 
   /**
-   * The position in the group of the present leader, which may be this replica; empty while it
-   * knows of none.
+   * The index of the current leader, which may be this replica; empty if no leader is known.
    */
   public OptionalInt leader() {
     RaftPeerId leader = division().getInfo().getLeaderId();
@@ -181,7 +178,7 @@ public final class RatisReplica implements AutoCloseable {
   }
 
   /**
-   * Why the replica has failed and acknowledges nothing more: its log could not be written or
+   * Returns the failure that stopped this replica from acknowledging writes: its log could not be written or
    * synced, one of Ratis' threads ended with an exception, or Ratis closed the replica. Empty while
    * it works, and after {@link #close}.
    */

@@ -19,19 +19,17 @@ import org.apache.ratis.util.JavaUtils;
 import org.apache.ratis.util.function.CheckedFunction;
 
 /**
- * A client of {@link RatisReplica}s: a key-value store with an elected leader and a majority.
+ * A client for a key-value store that is replicated with Raft across {@link RatisReplica}s.
  * Supports all operations of {@link KeyValue}, including conditional writes, batches and scans,
- * because all writes have one order.
+ * because writes are totally ordered.
  *
  * <p>A write is acknowledged when a majority has it in its log, at the level of its {@link
  * RatisSync}, and the leader has applied it. Every operation ends within the timeout. If it does
- * not reach the leader of a majority by then, it fails with an {@link IOException}, and a write is
- * then indeterminate. Until the timeout, the operation is repeated with every replica under one
- * identity and takes effect once, because replicas remember the identities of the last minute. They
- * lose them when they restart from a snapshot or install one. A write that is repeated after that,
+ * not reach a leader with a majority by then, it fails with an {@link IOException}, and a write is
+ * then indeterminate. Until the timeout, the operation is retried on every replica with the same request ID. It takes effect once, because replicas cache request IDs for one minute. A replica loses this cache when it restarts from a snapshot or installs one. A write that is retried after that,
  * within its timeout, may take effect twice.
  *
- * <p>Thread-safe. Stages complete on a thread of Ratis or of the timeout, which must not be
+ * <p>Thread-safe. Stages complete on a Ratis thread or a timer thread, which must not be
  * blocked.
  */
 public final class RatisStore implements KeyValue {
@@ -66,7 +64,7 @@ public final class RatisStore implements KeyValue {
   /**
    * Creates a client in the process of a replica. While that replica {@linkplain RatisReplica#lead
    * leads}, requests are handed to it without the network; at other times they go to the leader
-   * like those of any client. A write that was handed over is not repeated: if the replica stops
+   * like those of any client. A locally submitted write is not retried: if the replica stops
    * leading before it is acknowledged, it fails and is indeterminate. Closing the client leaves the
    * replica open.
    *
@@ -139,7 +137,7 @@ public final class RatisStore implements KeyValue {
   public List<Entry> scan(Bytes from, Bytes to, int limit)
       throws IOException, InterruptedException {
     if (limit < 1) {
-      throw new IllegalArgumentException("limit=" + limit + " is not at least 1");
+      throw new IllegalArgumentException("limit=" + limit + " must be at least 1");
     }
     return await(query(RatisCodec.scan(from, to, limit), RatisCodec::entries));
   }
@@ -178,7 +176,7 @@ public final class RatisStore implements KeyValue {
   private IOException plain(Throwable failure) {
     return failure instanceof TimeoutException
         ? new IOException(
-            "group=" + group.name() + ": no leader of a majority answered within " + timeout)
+            "group=" + group.name() + ": no leader with a majority answered within " + timeout)
         : new IOException("group=" + group.name() + ": " + failure.getMessage(), failure);
   }
 

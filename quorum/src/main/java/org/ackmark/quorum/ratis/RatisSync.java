@@ -4,8 +4,7 @@ import org.ackmark.wal.Guarantee;
 import org.ackmark.wal.Level;
 
 /**
- * When Ratis' log syncs, and what an acknowledged write then survives. The level is the one that
- * each copy in the majority had certainly reached. The names are Ratis' own. The levels do not
+ * The sync modes of the Apache Ratis log, and their durability guarantees. A mode's level is the minimum that a majority of replicas has reached when a write is acknowledged. The names are Ratis' own. The levels do not
  * follow from the names; they were found by counting and delaying the syncs.
  *
  * <pre>
@@ -25,7 +24,7 @@ import org.ackmark.wal.Level;
 public enum RatisSync {
   /**
    * {@code fdatasync} on the log's own thread, for all written entries, at the latest after 128 of
-   * them. Nothing is acknowledged before the sync. The first failure fails the log for good. Ratis
+   * them. Nothing is acknowledged before the sync. The first failure fails the log permanently. Ratis
    * does not sync directories, so the name of a new segment is durable only if the file system
    * makes it durable with the segment's content, as ext4 and XFS do.
    */
@@ -59,12 +58,12 @@ public enum RatisSync {
     this.level = level;
   }
 
-  /** The level that each copy in the majority had certainly reached. */
+  /** The minimum level that a majority has reached when a write is acknowledged. */
   public Level level() {
     return level;
   }
 
-  /** What such a copy survives. */
+  /** The durability guarantee of one copy at that level. */
   public Guarantee guarantee() {
     return level.guarantee();
   }

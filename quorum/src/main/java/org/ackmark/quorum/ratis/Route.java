@@ -5,13 +5,13 @@ import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.protocol.Message;
 
 /**
- * The way by which the requests of a {@link RatisStore} reach the leader. Closing it ends all
+ * A transport that delivers the requests of a {@link RatisStore} to the leader. Closing it ends all
  * requests in progress with an error. Thread-safe.
  */
 interface Route extends Closeable {
   /** Sends a write. Writes that one thread sends take effect in that order. */
   CompletableFuture<Message> write(Message message);
 
-  /** Sends a request that changes nothing, and repeats it if it meets an election. */
+  /** Sends a read-only request, and retries if it fails because of an election. */
   CompletableFuture<Message> read(Message message, RatisReads reads);
 }

@@ -17,7 +17,7 @@ import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
 
 /**
- * Converts the options to Ratis' properties. Properties that are not set here keep Ratis' defaults.
+ * Converts {@link RatisOptions} to Apache Ratis configuration properties. Properties that are not set here keep Ratis' defaults.
  */
 final class Settings {
   /** The maximum number of requests that one client may have in flight. */
@@ -29,7 +29,7 @@ final class Settings {
   private static final long PREALLOCATED_BYTES = 4 << 20;
 
   /**
-   * The maximum number of messages with entries on their way to one follower. A follower syncs them
+   * The maximum number of messages with entries in flight to one follower. A follower syncs them
    * one after another and never two together (RATIS-2235), so messages sent ahead only cause more
    * syncs. With Ratis' default of eight, 64 concurrent writes are sent in groups of two or three.
    */

@@ -25,7 +25,7 @@ import org.apache.ratis.util.LifeCycle;
 import org.apache.ratis.util.MD5FileUtil;
 
 /**
- * The store that Ratis runs. Ratis' log is the write-ahead log. The store keeps its state in memory
+ * The Apache Ratis state machine for the key-value store. Ratis' log is the write-ahead log. The store keeps its state in memory
  * and saves snapshots in the format of {@link org.ackmark.wal.store.LogStore}, under the file names
  * that Ratis requires.
  *

@@ -1,5 +1,5 @@
 /**
- * The same key-value store over Apache Ratis, whose log elects its leader.
+ * Ackmark's key-value store replicated with Apache Ratis, a Raft implementation with leader election.
  *
  * <pre>
  *   {@link org.ackmark.quorum.ratis.RatisStore} ──── request ──▶ leader ── log ─┬─ majority has it ─ apply ─ reply

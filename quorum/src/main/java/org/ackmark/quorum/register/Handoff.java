@@ -6,18 +6,15 @@ import java.util.Objects;
 import org.ackmark.quorum.net.NodeId;
 
 /**
- * Whether a write that a replica does not acknowledge in time is left with another node as a hint.
- * That node sends it to the replica when the replica is back. A hint is a few bytes longer than its
- * write; no hint is left for a write that only just fits into a message of the network.
+ * The settings for hinted handoff. If a replica does not acknowledge a write in time, a fallback node stores the write as a hint and delivers it when the replica is back. A hint is a few bytes larger than its write, and is skipped if it would exceed the network's message size limit.
  *
- * @param mode whether hints are kept, and whether they count
- * @param fallbacks the nodes that keep hints: the first late replica's hint goes to the first of
- *     them, the second one's to the second, and so on in turn
+ * @param mode whether hints are kept, and whether they count towards the write quorum
+ * @param fallbacks the nodes that store hints, assigned to the late replicas in round-robin order
  * @param delay time after which a replica is late
  */
 public record Handoff(Mode mode, List<NodeId> fallbacks, Duration delay) {
 
-  /** Whether hints are kept, and whether they count. */
+  /** Whether hints are kept, and whether they count towards the write quorum. */
   public enum Mode {
     /** No hints are kept; reads must repair what a replica has missed. */
     NONE,
@@ -31,7 +28,7 @@ public record Handoff(Mode mode, List<NodeId> fallbacks, Duration delay) {
     SLOPPY
   }
 
-  /** Checks the values. */
+  /** Validates the arguments. */
   public Handoff {
     Objects.requireNonNull(mode, "mode");
     fallbacks = List.copyOf(fallbacks);
@@ -48,12 +45,12 @@ public record Handoff(Mode mode, List<NodeId> fallbacks, Duration delay) {
     return new Handoff(Mode.NONE, List.of(), Duration.ZERO);
   }
 
-  /** Returns the setting with hints that do not count. */
+  /** Returns the setting with hints that do not count towards the write quorum. */
   public static Handoff strict(Duration delay, NodeId... fallbacks) {
     return new Handoff(Mode.STRICT, List.of(fallbacks), delay);
   }
 
-  /** Returns the setting with hints that count. */
+  /** Returns the setting with hints that count towards the write quorum. */
   public static Handoff sloppy(Duration delay, NodeId... fallbacks) {
     return new Handoff(Mode.SLOPPY, List.of(fallbacks), delay);
   }

@@ -3,8 +3,7 @@ package org.ackmark.quorum.register;
 import java.util.Arrays;
 
 /**
- * The time after which the replicas are asked that were not asked at first: fixed, or a percentile
- * of the latest response times, computed again after every few of them. Thread-safe.
+ * Computes the delay before a hedged request is sent to the remaining replicas. The delay is either fixed, or a periodically updated percentile of recent response times. Thread-safe.
  */
 final class HedgeDelay {
   /** Large enough that several response times lie above the 99th percentile. */
@@ -17,7 +16,7 @@ final class HedgeDelay {
   private long observed; // guarded by this
   private volatile long delayNs; // written under this
 
-  /** Creates a delay that follows the percentile, or always is the first one if that is 0. */
+  /** Creates a delay that follows the percentile, or stays at {@code atFirstNs} if the percentile is 0. */
   HedgeDelay(int percent, long atFirstNs) {
     this.percent = percent;
     this.delayNs = atFirstNs;

@@ -5,8 +5,8 @@ import java.util.Optional;
 import org.ackmark.wal.store.Bytes;
 
 /**
- * The layout of a hint in its store. Big-endian, so that the hints of one replica are adjacent and
- * in the order of their tags.
+ * The storage format of a hint, which is a write saved for an unavailable replica. Big-endian, so that the hints of one replica are adjacent and
+ * sorted by version tag.
  *
  * <pre>
  *   key    | replica's number 4 | tag 8 | register's key     |

@@ -21,7 +21,7 @@ import org.ackmark.wal.store.Entry;
 import org.ackmark.wal.store.KeyValue;
 
 /**
- * Keeps writes for replicas that did not answer, in a store of its own, and sends them when the
+ * Implements hinted handoff on a fallback node. It saves writes (hints) for unavailable replicas in a dedicated store, and delivers them when the
  * replicas are back. A hint is deleted when its replica has stored it. Hints survive a crash of
  * this node if its store does. A hint may be sent twice, or after newer writes; this is harmless,
  * because the higher tag wins.

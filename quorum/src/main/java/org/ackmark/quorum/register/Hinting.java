@@ -6,8 +6,7 @@ import org.ackmark.quorum.net.Network;
 import org.ackmark.quorum.net.NodeId;
 
 /**
- * Leaves a write with fallback nodes for the replicas that have not acknowledged it in time, even
- * if the write has already ended.
+ * The coordinator's side of hinted handoff. For each replica that has not acknowledged a write in time, it sends the write to a fallback node, even if the write operation has already completed.
  */
 record Hinting(CoordinatorContext means) {
   private static final RegisterMessage.Stored AS_GOOD_AS_STORED = new RegisterMessage.Stored();

@@ -6,8 +6,8 @@ import org.ackmark.wal.store.Bytes;
 import org.ackmark.wal.store.LogStore;
 
 /**
- * Counts the starts of a coordinator, durably. A coordinator that crashed may have left a write on
- * a few replicas. Without a new incarnation it could use the same tag again for another value, and
+ * A durable restart counter for a register coordinator. A coordinator that crashed may have left a write on
+ * a few replicas. Without a new incarnation number, it could reuse that write's version tag for another value, and
  * replicas would disagree permanently.
  */
 public final class Incarnation {
@@ -17,7 +17,7 @@ public final class Incarnation {
 
   /**
    * Returns the next number, which no earlier start received. It is synced when this method
-   * returns. Blocks for the device.
+   * returns. Blocks on disk I/O.
    *
    * @param store the coordinator's own store; its log must be able to sync
    * @return a number from 1

@@ -3,7 +3,7 @@ package org.ackmark.quorum.register;
 import java.io.IOException;
 
 /**
- * Too few replicas answered within the timeout, or so many refused that a quorum is impossible. The
+ * Thrown when too few replicas answer within the timeout, or so many refuse the request that a quorum is impossible. The
  * write that failed is <em>not</em> undone if {@link #mayHaveTakenEffect} is true.
  */
 public class QuorumNotReachedException extends IOException {
@@ -18,8 +18,8 @@ public class QuorumNotReachedException extends IOException {
   /**
    * Creates an exception with the numbers of replicas.
    *
-   * @param answered replicas that did what was requested
-   * @param refused replicas that reported that they can't
+   * @param answered replicas that completed the request
+   * @param refused replicas that refused the request
    * @param replicas all replicas, N
    * @param why the reason, such as the timeout or a replica's message
    */
@@ -40,17 +40,17 @@ public class QuorumNotReachedException extends IOException {
     return phase;
   }
 
-  /** The number of replicas that had to do what was requested. */
+  /** The number of replicas that had to complete the request. */
   public int needed() {
     return needed;
   }
 
-  /** The number of replicas that did. */
+  /** The number of replicas that completed the request. */
   public int answered() {
     return answered;
   }
 
-  /** The number of replicas that reported that they can't. */
+  /** The number of replicas that refused the request. */
   public int refused() {
     return refused;
   }

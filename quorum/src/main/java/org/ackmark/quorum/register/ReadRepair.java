@@ -1,11 +1,11 @@
 package org.ackmark.quorum.register;
 
-/** What a read does for stale replicas before it returns. */
+/** The read repair modes, which determine how a quorum read updates stale replicas. */
 public enum ReadRepair {
-  /** Nothing. A later read may return an older value. */
+  /** No repair. A later read may return an older value. */
   NONE,
   /**
-   * Sends them the newer value without waiting. A later read may still return an older value, but
+   * Sends the newer value to stale replicas without waiting. A later read may still return an older value, but
    * for a shorter time.
    */
   ASYNC,
@@ -17,7 +17,7 @@ public enum ReadRepair {
   BLOCKING,
   /**
    * Sends the value to every replica not known to hold it, and waits until W replicas hold it.
-   * Costs nothing if W are already known to. {@link Protocol#ABD} requires this.
+   * Costs nothing if W replicas are already known to hold it. {@link Protocol#ABD} requires this.
    */
   WRITE_BACK
 }

@@ -9,7 +9,7 @@ import org.ackmark.wal.store.Bytes;
 import org.ackmark.wal.store.Versioned;
 
 /**
- * The replicas' answers to one query.
+ * The replicas' answers to one quorum read of a key.
  *
  * @param answers from R replicas or more, in the order in which they arrived
  */

@@ -6,8 +6,7 @@ import org.ackmark.quorum.net.NodeId;
 import org.ackmark.wal.store.Bytes;
 
 /**
- * The messages between coordinators and replicas. Each request may arrive twice and in any order:
- * queries change nothing, and the highest tag wins among stores, whatever their order.
+ * The messages between the coordinators and replicas of replicated registers. Requests may safely be duplicated or reordered, because queries are read-only and the write with the highest version tag always wins.
  */
 public sealed interface RegisterMessage extends Message {
 

@@ -7,14 +7,14 @@ import org.ackmark.quorum.Quorum;
 import org.ackmark.quorum.net.NodeId;
 
 /**
- * How a coordinator reads and writes. All coordinators of a key must use the same protocol and the
+ * The settings of a coordinator that reads and writes replicated registers. All coordinators of a key must use the same protocol and the
  * same replicas, and compatible quorums. Immutable.
  *
- * @param replicas the N nodes that hold every key; those to be asked first come first
+ * @param replicas the N nodes that hold every key, in order of preference
  * @param quorum how many replicas must answer
  * @param protocol how writes are ordered
- * @param repair what reads do for stale replicas; must be {@link ReadRepair#WRITE_BACK} for ABD
- * @param handoff what happens to a write that a replica has missed
+ * @param repair the read repair mode; must be {@link ReadRepair#WRITE_BACK} for ABD
+ * @param handoff the hinted handoff settings, for writes that a replica has missed
  * @param hedging whether all replicas are asked at once
  * @param timeout the time after which an operation fails if it has not ended
  * @param retry time without an answer after which a replica is asked again. Zero for never; then a
@@ -39,7 +39,7 @@ public record RegisterOptions(
     require(replicas.size() == quorum.n(), "replicas=" + replicas + " n=" + quorum.n());
     require(
         replicas.stream().map(NodeId::number).distinct().count() == quorum.n(),
-        "replicas=" + replicas + ": two have the same number");
+        "replicas=" + replicas + ": two replicas have the same number");
     require(!timeout.isNegative() && !timeout.isZero(), "timeout=" + timeout);
     require(!retry.isNegative(), "retry=" + retry);
     require(
@@ -48,7 +48,7 @@ public record RegisterOptions(
     require(
         handoff.mode() != Handoff.Mode.SLOPPY
             || handoff.fallbacks().stream().noneMatch(replicas::contains),
-        "fallbacks=" + handoff.fallbacks() + ": a hint on a replica would not be another copy");
+        "fallbacks=" + handoff.fallbacks() + ": a sloppy quorum's fallback must not be a replica, because its hint would not be an extra copy");
   }
 
   private static void require(boolean valid, String message) {
@@ -86,12 +86,12 @@ public record RegisterOptions(
         Duration.ZERO);
   }
 
-  /** Returns a copy with other hints. */
+  /** Returns a copy with the given hinted handoff settings. */
   public RegisterOptions withHandoff(Handoff value) {
     return new RegisterOptions(replicas, quorum, protocol, repair, value, hedging, timeout, retry);
   }
 
-  /** Returns a copy with another way to ask replicas. */
+  /** Returns a copy with the given hedging policy. */
   public RegisterOptions withHedging(Hedging value) {
     return new RegisterOptions(replicas, quorum, protocol, repair, handoff, value, timeout, retry);
   }
@@ -110,7 +110,7 @@ public record RegisterOptions(
   /**
    * Whether reads and writes of a key are linearizable: there is an order in which each read
    * returns the latest write and which keeps the order of operations that did not overlap. This
-   * also requires replicas that lose nothing that they have acknowledged; see {@link
+   * also requires replicas that never lose acknowledged writes; see {@link
    * Quorum#meetsAfterAmnesia}.
    */
   public boolean isLinearizable() {

@@ -10,10 +10,8 @@ import org.ackmark.wal.store.KeyValue;
 import org.ackmark.wal.store.Versioned;
 
 /**
- * One copy of the registers. For each key it holds the value with the highest tag that it has
- * received, in a store whose versions are the tags. It replies after its store has acknowledged a
- * write, so {@link org.ackmark.wal.store.StoreOptions#withLevel} of that store decides the level of
- * the quorum. Values that are read have also reached that level.
+ * One replica of a set of quorum-replicated registers. For each key, a local key-value store holds the value with the highest version tag received. It replies after its store has acknowledged a
+ * write, so {@link org.ackmark.wal.store.StoreOptions#withLevel} of that store determines the quorum's acknowledgement level. Values that are read have also reached that level.
  *
  * <p>Thread-safe. Never blocks, unless reading its store does.
  */

@@ -19,7 +19,7 @@ import org.ackmark.wal.store.KeyValue;
 import org.ackmark.wal.store.Versioned;
 
 /**
- * A coordinator, which reads and writes registers on N replicas with one of two protocols.
+ * A leaderless key-value store that coordinates quorum reads and writes on N replicas. Each key is a register, replicated by the ABD protocol or by last writer wins (LWW).
  *
  * <pre>
  *   write  ABD: ask R for their tags, use a higher one ─┐
@@ -173,7 +173,7 @@ public final class RegisterStore implements KeyValue {
   private static Change only(Batch batch) {
     if (batch.changes().size() != 1) {
       throw new UnsupportedOperationException(
-          "changes=" + batch.changes().size() + ": registers are written one by one");
+          "changes=" + batch.changes().size() + ": registers support only one change per batch");
     }
     Change change = batch.changes().getFirst();
     if (change.version() != Change.UNVERSIONED) {

@@ -6,7 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.ackmark.quorum.net.NodeId;
 
-/** What a read does for stale replicas. */
+/** Performs read repair: sends the newest value found by a quorum read to the stale replicas. */
 final class Repair {
   private static final RegisterMessage.Stored HOLDS = new RegisterMessage.Stored();
 
@@ -28,8 +28,7 @@ final class Repair {
   }
 
   /**
-   * Called when enough replicas have answered. Often enough of them hold the value; stale replicas
-   * then get it without any waiting.
+   * Called when enough replicas have answered. If enough of them already hold the newest value, stale replicas are repaired asynchronously.
    *
    * @return completes when the read may return; fails when the read must fail
    */

@@ -15,7 +15,7 @@ import org.ackmark.quorum.net.NodeId;
 import org.ackmark.quorum.net.Timer;
 
 /**
- * Sends one request to several replicas and waits until enough of them have answered. Each replica
+ * Sends one request to several replicas and completes when a quorum has answered. Each replica
  * counts once, however often it answers. Never blocks; answers may arrive on any thread.
  *
  * @param <A> the type of answer that counts
@@ -70,7 +70,7 @@ final class Round<A extends RegisterMessage> {
     hedge = delay;
     replicas = answers.size() + targets.size();
     long nowNs = means.timer().nowNs();
-    Runnable expire = () -> fail("not within " + means.options().timeout());
+    Runnable expire = () -> fail("timed out after " + means.options().timeout());
     cancelAtTheEnd(means.timer().schedule(Math.max(0, deadlineNs - nowNs), expire));
     retryLater(targets);
     int atFirst = firstAsked(targets.size(), delay.delayNs());

@@ -1,7 +1,7 @@
 package org.ackmark.quorum.register;
 
 /**
- * Orders the writes of a key: the write with the higher tag wins on every replica. A tag is packed
+ * A version tag that orders the writes to a replicated key. The write with the higher tag wins on every replica. A tag is packed
  * into the 63 bits of a version, in one of two layouts; a cluster uses only one of them.
  *
  * <pre>
@@ -10,8 +10,7 @@ package org.ackmark.quorum.register;
  * </pre>
  *
  * <p>Two writers never create the same tag, because their numbers differ. No writer creates the
- * same tag twice: a counter ensures that between restarts, and its {@link Incarnation} across them.
- * Under LWW the clock has to ensure it, which fails if the clock is set back during a restart.
+ * same tag twice. A counter ensures uniqueness while the writer runs, and its {@link Incarnation} ensures it across restarts. Last writer wins (LWW) relies on the clock instead, which fails if the clock is set back during a restart.
  *
  * @param version the packed form; 0 for {@link #NONE}
  */

@@ -1,9 +1,7 @@
 package org.ackmark.quorum.register;
 
 /**
- * Creates the tags of one coordinator between two restarts. Each tag is higher than all earlier
- * ones, whatever the key, because concurrent writes see the same highest tag and must not get the
- * same next one. Thread-safe.
+ * Generates strictly increasing version tags for one coordinator until it restarts. Tags increase across all keys, so concurrent writes that observe the same highest tag still get different new tags. Thread-safe.
  */
 final class TagGuard {
   private final int writer;

@@ -1,5 +1,5 @@
 /**
- * Registers on N replicas. Each key is read and written independently, by quorums of R and W.
+ * Leaderless read/write registers on N replicas. Each key is read and written independently, by quorums of R and W.
  *
  * <pre>
  *   RegisterStore (coordinator)            RegisterReplica (one of N)
@@ -10,10 +10,10 @@
  * </pre>
  *
  * <table>
- *   <caption>What reads can rely on if replicas keep what they have acknowledged</caption>
+ *   <caption>Read guarantees, provided that replicas lose no acknowledged writes</caption>
  *   <tr><th></th><th>ABD</th><th>LWW, write-back</th><th>LWW, no repair</th></tr>
  *   <tr><td>R + W &gt; N</td><td>linearizable per key</td><td>the same, if clocks differ by less than the time between writes</td><td>acknowledged writes are seen, if clocks agree; a write that failed may be seen once and then disappear</td></tr>
- *   <tr><td>R + W &lt;= N, or a sloppy quorum</td><td colspan="3">nothing about recency</td></tr>
+ *   <tr><td>R + W &lt;= N, or a sloppy quorum</td><td colspan="3">no recency guarantee</td></tr>
  * </table>
  *
  * <p>Compare-and-set, increments and operations on several keys are not supported, because they

@@ -5,8 +5,7 @@ import java.io.IOException;
 import org.ackmark.quorum.net.Service;
 
 /**
- * Starts a node's software: opens the data on its disks and serves requests. Called at each start.
- * Only the disks keep what an earlier start has left.
+ * The start-up code of a simulated node, which opens the node's data and returns its request handler. Called at every start. Only data on the node's disks survives a restart.
  */
 @FunctionalInterface
 public interface Boot {

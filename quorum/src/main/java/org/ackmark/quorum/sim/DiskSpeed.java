@@ -4,7 +4,7 @@ import java.time.Duration;
 import org.ackmark.wal.Level;
 
 /**
- * How long a node's disk takes until a record has reached a level. Syncs of one log run one after
+ * The write and sync latency of a simulated node's disk. Syncs of one log run one after
  * another; syncs requested at the same time end at the same time.
  *
  * @param writeNs time to {@link Level#WRITTEN}; {@link Level#RECEIVED} takes no time
@@ -14,7 +14,7 @@ public record DiskSpeed(long writeNs, long syncNs) {
   /** A write takes 5 µs, a sync 500 µs. */
   public static final DiskSpeed USUAL = of(Duration.ofNanos(5_000), Duration.ofNanos(500_000));
 
-  /** Checks the values. */
+  /** Validates the arguments. */
   public DiskSpeed {
     if (writeNs < 0 || syncNs < writeNs) {
       throw new IllegalArgumentException("writeNs=" + writeNs + " syncNs=" + syncNs);

@@ -4,7 +4,7 @@ import org.ackmark.quorum.net.Message;
 import org.ackmark.quorum.net.NodeId;
 
 /**
- * A message with its sender and its receiver.
+ * A message in the simulated network, with its sender and its receiver.
  *
  * @param reply whether the message is a reply to a request
  */

@@ -7,8 +7,7 @@ import java.util.function.BooleanSupplier;
 import org.ackmark.quorum.net.Timer;
 
 /**
- * Virtual time. Runs tasks one after another in the order of their times, and in the order of their
- * scheduling if the times are equal. Time passes only between tasks. An exception from a task goes
+ * The event loop of the cluster simulation, which runs tasks sequentially in virtual time. Tasks that are due at the same time run in the order in which they were scheduled. Time passes only between tasks. An exception from a task goes
  * to the caller of the loop. Not thread-safe.
  */
 public final class EventLoop {
@@ -97,7 +96,7 @@ public final class EventLoop {
     return true;
   }
 
-  /** Runs all tasks of this span of time. */
+  /** Advances virtual time by this duration, running all tasks that become due. */
   public void runFor(Duration span) {
     long endNs = nowNs + span.toNanos();
     runUntil(() -> false, span);

@@ -3,7 +3,7 @@ package org.ackmark.quorum.sim;
 import java.util.EnumMap;
 import java.util.Map;
 
-/** Counts how often each kind of fault had an effect. */
+/** Counts how often each kind of injected fault took effect in a simulated cluster. */
 public final class FaultCounts {
   private final Map<FaultKind, Long> counts = new EnumMap<>(FaultKind.class);
 

@@ -3,15 +3,15 @@ package org.ackmark.quorum.sim;
 import java.time.Duration;
 
 /**
- * How often a {@link FaultPlan} causes a fault, and how long faults last.
+ * The frequency, duration and size of the faults that a {@link FaultPlan} injects.
  *
  * @param everyNs mean time between two faults
- * @param lastingNs the longest duration of a fault; durations are evenly distributed up to this one
+ * @param lastingNs the longest duration of a fault; durations are uniformly distributed up to this one
  * @param slownessNs additional delay of a slow link
  * @param skewMicros the largest error of a clock, in either direction
  */
 public record FaultPace(long everyNs, long lastingNs, long slownessNs, long skewMicros) {
-  /** Checks the values. */
+  /** Validates the arguments. */
   public FaultPace {
     if (everyNs < 1 || lastingNs < 1 || slownessNs < 1 || skewMicros < 1) {
       throw new IllegalArgumentException(

@@ -9,9 +9,7 @@ import org.ackmark.quorum.net.NodeId;
 import org.ackmark.wal.sim.CrashClass;
 
 /**
- * Causes faults in a cluster and ends them again, as a seed determines. Faults can overlap, but
- * ending one fault of the links ends all of them. Crashed nodes start again, so a quorum is never
- * lost permanently, though it may be for some time. All nodes may be down at once.
+ * Injects and clears random faults in a simulated cluster, deterministically for a given seed. Faults can overlap, but healing one partition, one-way cut or slow link heals all of them. Crashed nodes start again, so any loss of quorum is temporary. All nodes may be down at once.
  */
 public final class FaultPlan {
   private static final int BAD_PERCENT = 15;

@@ -3,7 +3,7 @@ package org.ackmark.quorum.sim;
 import java.time.Duration;
 
 /**
- * How links behave. The delay of each message is evenly distributed between the limits, so messages
+ * The delay, loss rate and duplication rate of simulated network links. The delay of each message is uniformly distributed between the limits, so messages
  * can overtake each other if the limits differ.
  *
  * @param minDelayNs the shortest delay
@@ -14,7 +14,7 @@ import java.time.Duration;
 public record LinkQuality(
     long minDelayNs, long maxDelayNs, int lossPercent, int duplicationPercent) {
 
-  /** Checks the values. */
+  /** Validates the arguments. */
   public LinkQuality {
     if (minDelayNs < 0 || maxDelayNs < minDelayNs) {
       throw new IllegalArgumentException("minDelayNs=" + minDelayNs + " maxDelayNs=" + maxDelayNs);

@@ -1,9 +1,9 @@
 package org.ackmark.quorum.sim;
 
-/** Decides what happens to single messages, for test scenarios. */
+/** A test hook that delivers, drops or holds each message in the simulated network. */
 @FunctionalInterface
 public interface MessageHook {
-  /** What happens to a message. */
+  /** The action to take for a message. */
   enum Fate {
     /** The message is sent, and the links' faults apply. */
     TRAVELS,

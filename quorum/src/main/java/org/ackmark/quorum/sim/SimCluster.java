@@ -7,8 +7,7 @@ import java.util.concurrent.CompletionStage;
 import org.ackmark.quorum.net.NodeId;
 
 /**
- * Machines on a network, all on the caller's thread. They run only while the caller lets time pass
- * with {@link #runFor} or {@link #await}.
+ * A deterministic simulation of a cluster that runs entirely on the caller's thread. Nodes run only while the caller advances virtual time with {@link #runFor} or {@link #await}.
  *
  * <pre>{@code
  * try (SimCluster cluster = new SimCluster(seed, LinkQuality.steady(Duration.ofMillis(1)))) {
@@ -74,13 +73,13 @@ public final class SimCluster implements AutoCloseable {
     return network.node(id);
   }
 
-  /** Lets this span of virtual time pass. */
+  /** Advances virtual time by this duration. */
   public void runFor(Duration span) {
     loop.runFor(span);
   }
 
   /**
-   * Lets time pass until the stage is complete, and returns its result.
+   * Advances virtual time until the stage is complete, and returns its result.
    *
    * @throws java.util.concurrent.CompletionException when the stage fails
    * @throws IllegalStateException when nothing is left to do, or {@link #PATIENCE} has passed,
@@ -89,7 +88,7 @@ public final class SimCluster implements AutoCloseable {
   public <T> T await(CompletionStage<T> stage) {
     var outcome = stage.toCompletableFuture();
     if (!loop.runUntil(outcome::isDone, PATIENCE)) {
-      throw new IllegalStateException("atNs=" + loop.nowNs() + ": it does not complete");
+      throw new IllegalStateException("atNs=" + loop.nowNs() + ": the awaited operation did not complete");
     }
     return outcome.join();
   }

@@ -8,7 +8,7 @@ import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.store.LogOpener;
 
-/** What a node can use when it starts: its identity, its clock, the network and its directories. */
+/** The environment passed to a simulated node at start-up: its identity, its clock, the network and its directories. */
 public final class SimHost {
   private static final long SEGMENT_BYTES = 32 << 10;
   private static final int BUFFER_BYTES = 1 << 14;
@@ -38,7 +38,7 @@ public final class SimHost {
   }
 
   /**
-   * Returns one of the node's directories with what earlier starts have left in it; empty at first.
+   * Returns one of the node's directories with any data from before the restart; initially empty.
    */
   public Disk disk(String name) {
     return node.disk(name);

@@ -15,7 +15,7 @@ import org.ackmark.quorum.net.Network;
 import org.ackmark.quorum.net.NodeId;
 
 /**
- * Carries messages between the nodes of a {@link SimCluster}, as a seed determines. A message is
+ * The simulated network of a {@link SimCluster}, deterministic for a given seed. A message is
  * lost if its link is cut when it leaves or arrives, or if its receiver is down. A reply is also
  * lost if the node that sent the request has crashed since. Messages from a node to itself always
  * arrive, almost at once.
@@ -57,7 +57,7 @@ public final class SimNetwork implements Network {
     quality = value;
   }
 
-  /** The present behaviour of links. */
+  /** The current behaviour of links. */
   public LinkQuality quality() {
     return quality;
   }

@@ -12,7 +12,7 @@ import org.ackmark.wal.sim.CrashClass;
 import org.ackmark.wal.sim.SimDisk;
 
 /**
- * A machine with disks and a clock; its {@link Boot} starts the software on it. It starts when it
+ * A simulated machine with disks and a clock; its {@link Boot} starts the software on it. It starts when it
  * is added to the cluster.
  */
 public final class SimNode {
@@ -77,15 +77,14 @@ public final class SimNode {
     try {
       running = boot.start(new SimHost(this, incarnation));
     } catch (IOException e) {
-      throw new UncheckedIOException("node=" + id + " does not start", e);
+      throw new UncheckedIOException("node=" + id + " failed to start", e);
     } catch (InterruptedException e) {
       throw new IllegalStateException("a simulation is never interrupted", e);
     }
   }
 
   /**
-   * Crashes the machine. It stays down until {@link #start}. Everything that such a crash may lose
-   * is lost, so only what was guaranteed is left.
+   * Crashes the machine. It stays down until {@link #start}. The crash is the worst case: only data that is guaranteed to survive it remains.
    */
   public void crash(CrashClass crashClass) {
     if (!isUp()) {

@@ -3,8 +3,7 @@ package org.ackmark.quorum.sim;
 import org.ackmark.quorum.net.Timer;
 
 /**
- * The clock and timer of a node between a start and the next crash. Tasks that are due later do not
- * run, and replies that arrive later are lost.
+ * The clock and timer of a simulated node, valid until the node next crashes. After the crash, pending tasks and replies are dropped.
  */
 final class SimTimer implements Timer {
   private final EventLoop loop;

@@ -17,9 +17,7 @@ import org.ackmark.wal.WalClosedException;
 import org.ackmark.wal.WalCounters;
 
 /**
- * A log whose listeners run on the simulation's thread, after the virtual time that the disk takes.
- * The actual write and sync happen at the end of that time, so a crash before it leaves nothing of
- * them. Listeners of one level are called in the order in which they were added. Blocking calls go
+ * A log wrapper that simulates disk latency in virtual time and calls listeners on the simulation thread. The actual write and sync happen at the end of the delay, so an earlier crash prevents both. Listeners of one level are called in the order in which they were added. Blocking calls go
  * directly to the log and take no virtual time.
  */
 final class SimWal implements Wal {
@@ -66,7 +64,7 @@ final class SimWal implements Wal {
   }
 
   private void notifyWaiter(Waiter waiter) {
-    if (waiters.remove(waiter)) { // otherwise a close or a cut has called the listener
+    if (waiters.remove(waiter)) { // otherwise a close or a truncation has called the listener
       waiter.listener.completed(waiter.lsn, outcome(waiter));
     }
   }
@@ -107,12 +105,12 @@ final class SimWal implements Wal {
     }
   }
 
-  /** Cuts the log. Listeners of removed records are called as the next event. */
+  /** Truncates the log. Listeners of removed records are called as the next event. */
   @Override
   public void truncateAfter(long lsn) throws IOException {
     log.truncateAfter(lsn);
     List<Waiter> cut = waiters.stream().filter(waiter -> waiter.lsn > lsn).toList();
-    notifyDropped(cut, new IOException("cut off after lsn=" + lsn));
+    notifyDropped(cut, new IOException("the log was truncated after lsn=" + lsn));
   }
 
   private void notifyDropped(List<Waiter> dropped, IOException failure) {
@@ -187,7 +185,7 @@ final class SimWal implements Wal {
   public void skipTo(long lsn) throws IOException {
     log.skipTo(lsn);
     notifyDropped(
-        List.copyOf(waiters), new IOException("dropped, the log continues at lsn=" + lsn));
+        List.copyOf(waiters), new IOException("the record was discarded; the log continues at lsn=" + lsn));
   }
 
   @Override

@@ -1,5 +1,5 @@
 /**
- * A cluster on one thread and in virtual time. A seed determines every event.
+ * Simulates a cluster on one thread in virtual time. A seed determines every event.
  *
  * <pre>
  *                      EventLoop: what happens next, and when
@@ -15,9 +15,9 @@
  * </pre>
  *
  * <table>
- *   <caption>What a crash of a node leaves</caption>
+ *   <caption>State after a node crash</caption>
  *   <tr><th></th><th>PROCESS</th><th>OS, POWER</th></tr>
- *   <tr><td>variables, timers, replies on their way to the node</td><td>gone</td><td>gone</td></tr>
+ *   <tr><td>variables, timers, replies in flight to the node</td><td>gone</td><td>gone</td></tr>
  *   <tr><td>messages that the node has sent</td><td>arrive</td><td>arrive</td></tr>
  *   <tr><td>records received, not written</td><td>gone</td><td>gone</td></tr>
  *   <tr><td>records written, not synced</td><td>kept</td><td>gone: <em>amnesia</em></td></tr>

@@ -5,7 +5,7 @@ import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPromise;
 
-/** The handler next to the socket, which counts the bytes in both directions. */
+/** A Netty handler that counts the bytes sent and received on a socket. */
 final class ByteCounter extends ChannelDuplexHandler {
   private final TcpCounters counters;
 

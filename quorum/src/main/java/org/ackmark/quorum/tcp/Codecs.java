@@ -10,7 +10,7 @@ import org.ackmark.quorum.net.MessageTooLargeException;
 import org.ackmark.quorum.net.WireIn;
 import org.ackmark.quorum.net.WireOut;
 
-/** The protocols that a network carries. Immutable. */
+/** The message codecs of a TCP network, one per protocol. Immutable. */
 record Codecs(List<Codec> all) {
   Codecs {
     all = List.copyOf(all);

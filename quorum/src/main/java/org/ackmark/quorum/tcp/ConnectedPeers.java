@@ -8,10 +8,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
- * The connections that other nodes made to this one. Connections that have not finished the
- * handshake take no place from those that have. When there are too many of them, the oldest is
- * closed, so that idle connections do not keep out nodes that complete the handshake. Used on the
- * network's thread, except for the counts.
+ * Tracks and limits a node's incoming connections. Authenticated and unauthenticated connections have separate limits. When there are too many unauthenticated connections, the oldest is closed, so that idle connections can't lock out legitimate nodes. Used on the
+ * network thread, except for the counts.
  */
 final class ConnectedPeers {
   /** The maximum number of connections in the handshake at a time. */
@@ -47,8 +45,7 @@ final class ConnectedPeers {
   }
 
   /**
-   * Moves a connection to those that have finished the handshake. When there are too many, the
-   * connection of a silent caller ends in its place.
+   * Marks a connection as authenticated. At the connection limit, an unresponsive connection is closed to make room.
    *
    * @throws IllegalArgumentException when there are too many
    */
@@ -62,7 +59,7 @@ final class ConnectedPeers {
 
   private boolean endOneThatIsSilent() {
     Optional<Heartbeats> silent = known.values().stream().filter(Heartbeats::silent).findAny();
-    silent.ifPresent(each -> each.end("silent, and others want its place"));
+    silent.ifPresent(each -> each.end("the peer is unresponsive, and its connection slot is needed"));
     return silent.isPresent();
   }
 }

@@ -13,8 +13,7 @@ import javax.net.ssl.SSLException;
 import org.ackmark.quorum.net.BadMessageException;
 
 /**
- * The last handler of every pipeline: an error on a connection ends that connection and no other.
- * Reports one incident per connection, after it has ended: each frame that waited fails separately.
+ * The last handler in every Netty pipeline. On an error, it closes only the affected connection. Each queued frame fails separately, so the errors are combined into one report after the connection has closed.
  */
 final class ConnectionErrors extends ChannelInboundHandlerAdapter {
   /** How Netty's native transport begins a message: with the call and the error's number. */
@@ -66,7 +65,7 @@ final class ConnectionErrors extends ChannelInboundHandlerAdapter {
       return Tls.reason(e);
     }
     if (cause instanceof IOException) {
-      return "broken: " + inWords(cause);
+      return "connection lost: " + inWords(cause);
     }
     Thread thread = Thread.currentThread();
     thread.getUncaughtExceptionHandler().uncaughtException(thread, cause);
@@ -79,15 +78,15 @@ final class ConnectionErrors extends ChannelInboundHandlerAdapter {
       return "the connection was closed";
     }
     if (cause instanceof ConnectTimeoutException) {
-      return "its host does not answer";
+      return "the host does not answer";
     }
-    String message = Objects.requireNonNullElse(cause.getMessage(), "no reason is known");
+    String message = Objects.requireNonNullElse(cause.getMessage(), "unknown error");
     String reason = ADDRESS.matcher(CALL.matcher(message).replaceFirst("")).replaceFirst("");
     return switch (reason) {
       case "Connection refused" -> "nothing listens on that port";
       case "Connection reset", "Connection reset by peer", "Broken pipe" ->
           "the other side has dropped the connection";
-      case "Connection timed out" -> "its host does not answer";
+      case "Connection timed out" -> "the host does not answer";
       default -> reason;
     };
   }

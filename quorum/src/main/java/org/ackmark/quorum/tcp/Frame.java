@@ -9,9 +9,9 @@ import java.util.zip.CRC32C;
 import org.ackmark.quorum.net.WireOut;
 
 /**
- * A complete frame.
+ * One frame of the TCP protocol between cluster nodes: header fields and payload.
  *
- * @param payload {@link ReceivedFrame} says how long it is valid
+ * @param payload the message bytes; see {@link ReceivedFrame} for the buffer's lifetime
  */
 record Frame(FrameKind kind, int protocol, long id, ByteBuffer payload) {
   static final int HEADER_BYTES = 24;

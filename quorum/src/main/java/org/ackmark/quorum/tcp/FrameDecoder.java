@@ -86,11 +86,11 @@ final class FrameDecoder extends ByteToMessageDecoder {
 
   private static String whatElse(int at, int found) {
     if (at == 0 && (found == TLS_ALERT || found == TLS_HANDSHAKE)) {
-      return "it uses TLS, but this node has no keys";
+      return "the peer uses TLS, but this node has no TLS keys";
     }
     return at < Integer.BYTES - 1
-        ? "it does not use the protocol of a cluster"
-        : "frames of version=" + found + ", but this node uses " + (Frame.MAGIC & 0xff);
+        ? "the peer does not use the Ackmark cluster protocol"
+        : "the peer uses frame version=" + found + ", but this node uses " + (Frame.MAGIC & 0xff);
   }
 
   private static Frame frame(ByteBuffer whole) throws BadMessageException {

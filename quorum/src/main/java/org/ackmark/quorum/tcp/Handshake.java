@@ -15,8 +15,7 @@ import org.ackmark.quorum.net.WireIn;
 import org.ackmark.quorum.net.WireOut;
 
 /**
- * One side of the handshake on one connection. When both sides have proved that they know the
- * secret, this handler removes itself and passes the connection on. Until then no other frame is
+ * A Netty handler for the mutual challenge-response authentication between two nodes. When both sides have proved that they hold the shared secret, this handler removes itself and passes the connection on. Until then no other frame is
  * accepted.
  *
  * <pre>
@@ -97,7 +96,7 @@ final class Handshake extends SimpleChannelInboundHandler<ReceivedFrame> {
       throws BadMessageException {
     Frame frame = received.owned();
     if (frame.kind() != awaited || frame.protocol() != Frame.HANDSHAKE) {
-      throw new BadMessageException("kind=" + frame.kind() + ", awaited=" + awaited);
+      throw new BadMessageException("kind=" + frame.kind() + ", expected=" + awaited);
     }
     othersSilenceMs = frame.id();
     WireIn in = new WireIn(frame.payload());
@@ -164,7 +163,7 @@ final class Handshake extends SimpleChannelInboundHandler<ReceivedFrame> {
       NodeId meant = node(in);
       if (!cluster.equals(options.cluster()) || !meant.equals(self)) {
         throw new BadMessageException(
-            "%s of cluster '%s' wants to reach %s, but this is %s of cluster '%s'"
+            "%s of cluster '%s' tried to connect to %s, but this node is %s of cluster '%s'"
                 .formatted(other, cluster, meant, self, options.cluster()));
       }
     } catch (IllegalArgumentException e) {
@@ -182,7 +181,7 @@ final class Handshake extends SimpleChannelInboundHandler<ReceivedFrame> {
     if (others.length != RANDOM_BYTES
         || proof.length != PROOF_BYTES
         || !MessageDigest.isEqual(proof, proof(purpose))) {
-      throw new BadMessageException(other + " does not know the secret of this cluster");
+      throw new BadMessageException(other + " failed authentication: wrong cluster secret");
     }
   }
 

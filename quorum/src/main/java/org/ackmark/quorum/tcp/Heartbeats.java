@@ -8,16 +8,13 @@ import java.util.concurrent.TimeUnit;
 import org.ackmark.quorum.tcp.TcpOptions.Times;
 
 /**
- * Heartbeats on a connection. Without them a host that is switched off, or a broken link, is never
- * noticed. In the handshake each side announces how long it waits for a heartbeat, and the other
- * side sends several within that time. The first released nodes announce nothing, and get none.
+ * Sends and monitors heartbeats on a connection, to detect a powered-off host or a broken link. In the handshake, each side announces its heartbeat timeout, and the other side sends several heartbeats within that time. Nodes of the first release announce no timeout and receive no heartbeats.
  *
  * <p>A silent peer may only be slow, for example when its disk blocks its only thread. So a silent
- * connection is replaced when the peer answers on a new one, and ends by itself only when no reply
- * is expected any more.
+ * connection is replaced when the peer answers on a new one, and is otherwise closed only after the request timeout.
  */
 final class Heartbeats {
-  /** Heartbeats within the shorter of the two times. */
+  /** The number of heartbeats per timeout, using the shorter of the two sides' timeouts. */
   private static final int BEATS = 8;
 
   private static final long MIN_BEAT_NS = TimeUnit.MILLISECONDS.toNanos(5);
@@ -30,7 +27,7 @@ final class Heartbeats {
 
   /**
    * Starts the heartbeats, on the connection's thread and after the handshake. The other side's
-   * silence is 0 if it knows none.
+   * timeout is 0 if it does not support heartbeats.
    */
   Heartbeats(Channel channel, Times times, long othersSilenceMs) {
     this.channel = channel;
@@ -54,7 +51,7 @@ final class Heartbeats {
     silentNs = frames.heard ? 0 : silentNs + beatNs;
     frames.heard = false;
     if (silentNs >= times.forget().toNanos()) {
-      end("nothing was heard for " + TimeUnit.NANOSECONDS.toSeconds(silentNs) + " s");
+      end("no data received for " + TimeUnit.NANOSECONDS.toSeconds(silentNs) + " s");
     } else if (channel.isWritable()) {
       Frame.send(
           channel,

@@ -3,7 +3,7 @@ package org.ackmark.quorum.tcp;
 import java.net.SocketAddress;
 
 /**
- * Receives errors of a network's connections. Called on the network's thread, which it must not
+ * A listener for the connection errors of a {@link TcpNetwork}. Called on the network thread, which it must not
  * block.
  */
 @FunctionalInterface

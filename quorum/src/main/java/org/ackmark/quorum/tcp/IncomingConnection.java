@@ -9,9 +9,8 @@ import org.ackmark.quorum.net.NodeId;
 import org.ackmark.quorum.net.Service;
 
 /**
- * An incoming connection after its handshake. If the other node does not read its replies, this
- * node stops reading its requests. At most {@link #MAX_QUEUED_BYTES}, one more reply and the
- * requests of one read wait for such a connection.
+ * Serves requests on an authenticated incoming connection, with backpressure. If the other node does not read its replies, this
+ * node stops reading its requests. Buffered data is limited to {@link #MAX_QUEUED_BYTES}, plus one reply and the requests from one socket read.
  */
 final class IncomingConnection extends SimpleChannelInboundHandler<ReceivedFrame> {
   /** Enough to keep a fast connection busy, and little enough for a slow one. */
@@ -35,7 +34,7 @@ final class IncomingConnection extends SimpleChannelInboundHandler<ReceivedFrame
       throws BadMessageException {
     Frame frame = received.borrowed();
     if (frame.kind() != FrameKind.REQUEST) {
-      throw new BadMessageException("kind=" + frame.kind() + " from the node that asks");
+      throw new BadMessageException("kind=" + frame.kind() + ", but a request frame was expected");
     }
     Channel channel = context.channel();
     boolean borrows = service.borrows(codecs.codecOf(frame));

@@ -11,7 +11,7 @@ import org.ackmark.quorum.net.Message;
 import org.ackmark.quorum.net.Network.ReplyListener;
 import org.ackmark.quorum.net.NodeId;
 
-/** An outgoing connection after its handshake, and the listeners that wait for replies on it. */
+/** Sends requests on an authenticated outgoing connection, and passes each reply to the listener of its request. */
 final class OutgoingConnection extends SimpleChannelInboundHandler<ReceivedFrame> {
   /** Limits the listeners that are kept for replies that never arrive. */
   private static final int MAX_WAITING = 1 << 16;
@@ -61,7 +61,7 @@ final class OutgoingConnection extends SimpleChannelInboundHandler<ReceivedFrame
       throws BadMessageException {
     Frame frame = received.owned();
     if (frame.kind() != FrameKind.REPLY) {
-      throw new BadMessageException("kind=" + frame.kind() + " from the node that was asked");
+      throw new BadMessageException("kind=" + frame.kind() + ", but a reply frame was expected");
     }
     Message reply = codecs.decode(frame);
     Waiting one = waiting.remove(frame.id());

@@ -14,8 +14,8 @@ import org.ackmark.quorum.net.Network.ReplyListener;
 import org.ackmark.quorum.net.NodeId;
 
 /**
- * A node that this one sends requests to. Keeps a connection to it and reconnects when the
- * connection breaks. Any number of threads may send; everything else runs on the network's thread.
+ * Maintains the outgoing connection to one remote node, and reconnects when the
+ * connection breaks. Any number of threads may send; everything else runs on the network thread.
  */
 final class Peer {
   private static final String ABSENCE = "absence";
@@ -66,7 +66,7 @@ final class Peer {
 
   private void connect(InetSocketAddress address, Throwable unknown) {
     if (unknown != null) {
-      failed("no host is known by the name '" + place.given().getHostString() + "'");
+      failed("could not resolve host name '" + place.given().getHostString() + "'");
       return;
     }
     ChannelFuture connected = bootstrap.connect(address);
@@ -95,7 +95,7 @@ final class Peer {
     channel.pipeline().addBefore(ABSENCE, null, connection);
     asking = connection;
     if (silent != null) {
-      silent.pulse.end("silent, and replaced"); // its requests stay unanswered
+      silent.pulse.end("unresponsive, replaced by a new connection"); // its requests stay unanswered
     }
   }
 

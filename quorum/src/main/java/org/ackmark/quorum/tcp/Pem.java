@@ -24,7 +24,7 @@ import javax.naming.InvalidNameException;
 import javax.naming.ldap.LdapName;
 import javax.naming.ldap.Rdn;
 
-/** Reads keys and certificates from PEM files, and names from certificates. Has no state. */
+/** Reads keys and certificates from PEM files, and names from certificates. Stateless. */
 final class Pem {
   private static final long MAX_BYTES = 1 << 20;
   private static final int DNS_NAME = 2; // RFC 5280 §4.2.1.6, as X509Certificate numbers it
@@ -55,8 +55,7 @@ final class Pem {
       throw new IllegalArgumentException(
           "file="
               + file
-              + " holds no private key in PEM, unencrypted and as PKCS#8;"
-              + " 'openssl pkcs8 -topk8 -nocrypt' converts other keys");
+              + " contains no unencrypted PKCS#8 private key in PEM format; 'openssl pkcs8 -topk8 -nocrypt' converts other keys");
     }
     try {
       byte[] encoded = Base64.getMimeDecoder().decode(pem.group(1));
@@ -94,7 +93,7 @@ final class Pem {
   private static byte[] bytes(Path file) throws IOException {
     try {
       if (Files.size(file) > MAX_BYTES) {
-        throw new IllegalArgumentException("file=" + file + " is too long for keys");
+        throw new IllegalArgumentException("file=" + file + " is too large for a key or certificate file");
       }
       return Files.readAllBytes(file);
     } catch (NoSuchFileException e) {

@@ -4,7 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.DefaultByteBufHolder;
 import java.nio.ByteBuffer;
 
-/** A checked frame that still lies in the network's buffer. Its receiver must release it. */
+/** A validated protocol frame whose payload still references Netty's receive buffer. The consumer must release it. */
 final class ReceivedFrame extends DefaultByteBufHolder {
   private final Frame frame;
 
@@ -19,7 +19,7 @@ final class ReceivedFrame extends DefaultByteBufHolder {
     return frame;
   }
 
-  /** Returns the frame with a payload of its own. */
+  /** Returns the frame with a copy of the payload. */
   Frame owned() {
     ByteBuffer view = frame.payload();
     ByteBuffer own = ByteBuffer.allocate(view.remaining()).put(view.duplicate()).flip();

@@ -15,7 +15,7 @@ import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import java.time.Duration;
 
-/** The kind of sockets: epoll where the system has it, otherwise NIO. */
+/** Selects the Netty socket transport: epoll if available, otherwise NIO. */
 final class Sockets {
   private static final boolean EPOLL = Epoll.isAvailable();
   private static final int PROBES = 4;

@@ -2,7 +2,7 @@ package org.ackmark.quorum.tcp;
 
 import java.util.concurrent.atomic.LongAdder;
 
-/** Counters of a network. Thread-safe. */
+/** The request, error and byte counters of a {@link TcpNetwork}. Thread-safe. */
 public final class TcpCounters {
   final LongAdder sent = new LongAdder();
   final LongAdder dropped = new LongAdder();

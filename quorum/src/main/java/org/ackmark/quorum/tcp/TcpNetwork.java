@@ -109,7 +109,7 @@ public final class TcpNetwork implements Network, AutoCloseable {
   public InetSocketAddress listen(InetSocketAddress address, Admission newAdmission)
       throws IOException, InterruptedException {
     if (address.isUnresolved()) {
-      throw new IllegalArgumentException("address=" + address + " is not known");
+      throw new IllegalArgumentException("address=" + address + " could not be resolved");
     }
     if (!address.getAddress().isLoopbackAddress() && options.trust().secret().isEmpty()) {
       throw new IllegalArgumentException(
@@ -203,7 +203,7 @@ public final class TcpNetwork implements Network, AutoCloseable {
   }
 
   /**
-   * The network's thread. Tasks run on it one after another and must not block it. It accepts no
+   * The network thread. Tasks run on it one after another and must not block it. It accepts no
    * tasks after {@link #close}.
    */
   public Executor thread() {
@@ -228,7 +228,7 @@ public final class TcpNetwork implements Network, AutoCloseable {
   @Override
   public void send(NodeId from, NodeId to, Message request, ReplyListener listener) {
     if (!from.equals(self)) {
-      throw new IllegalArgumentException("from=" + from + ", and this is " + self);
+      throw new IllegalArgumentException("from=" + from + ", but this node is " + self);
     }
     codecs.requireWithin(mostPayloadBytes(), request); // also for requests to this node itself
     if (to.equals(self)) {
@@ -277,7 +277,7 @@ public final class TcpNetwork implements Network, AutoCloseable {
   }
 
   /**
-   * Ends every connection and the network's thread. Blocks until that is done, unless called on
+   * Ends every connection and the network thread. Blocks until that is done, unless called on
    * that thread.
    */
   @Override

@@ -8,12 +8,12 @@ import java.util.Optional;
  *
  * @param cluster the name of the cluster; nodes of another cluster are refused
  * @param session the session that this node asks others to join; only one at a time
- * @param trust what this node proves to others and requires of them
+ * @param trust the authentication settings
  */
 public record TcpOptions(String cluster, String session, Trust trust, Bounds bounds, Times times) {
 
   /**
-   * How nodes authenticate each other.
+   * The credentials with which nodes authenticate each other.
    *
    * @param secret the secret that all nodes share; empty only if no other machine can connect
    * @param tls the keys for TLS; empty to send unencrypted. A node with keys refuses nodes without
@@ -38,7 +38,7 @@ public record TcpOptions(String cluster, String session, Trust trust, Bounds bou
   }
 
   /**
-   * Time limits.
+   * Network timeouts.
    *
    * @param handshake limit for a handshake
    * @param connect limit for a connection attempt
@@ -62,29 +62,29 @@ public record TcpOptions(String cluster, String session, Trust trust, Bounds bou
             Duration.ofSeconds(1),
             Duration.ofSeconds(30));
 
-    /** Checks the silence. */
+    /** Validates the heartbeat timeout, {@code silence}. */
     public Times {
       if (silence.toMillis() < 1) {
         throw new IllegalArgumentException("silence=" + silence + ", must be at least 1 ms");
       }
     }
 
-    /** With a silence of four seconds. */
+    /** Creates the timeouts with a heartbeat timeout of four seconds. */
     public Times(Duration handshake, Duration connect, Duration longestRetry, Duration forget) {
       this(handshake, connect, longestRetry, forget, Duration.ofSeconds(4));
     }
 
-    /** Returns a copy with another limit for handshakes. */
+    /** Returns a copy with the given handshake timeout. */
     public Times withHandshake(Duration value) {
       return new Times(value, connect, longestRetry, forget, silence);
     }
 
-    /** Returns a copy with another time after which a request is given up. */
+    /** Returns a copy with the given request timeout. */
     public Times withForget(Duration value) {
       return new Times(handshake, connect, longestRetry, value, silence);
     }
 
-    /** The same with another time after which a silent peer counts as gone. */
+    /** Returns a copy with the given heartbeat timeout. */
     public Times withSilence(Duration value) {
       return new Times(handshake, connect, longestRetry, forget, value);
     }
@@ -120,7 +120,7 @@ public record TcpOptions(String cluster, String session, Trust trust, Bounds bou
     return new TcpOptions(cluster, session, trust, value, times);
   }
 
-  /** Returns a copy with other time limits. */
+  /** Returns a copy with the given timeouts. */
   public TcpOptions withTimes(Times value) {
     return new TcpOptions(cluster, session, trust, bounds, value);
   }

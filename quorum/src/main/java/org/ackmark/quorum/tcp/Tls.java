@@ -26,8 +26,8 @@ import org.ackmark.quorum.net.BadMessageException;
 import org.ackmark.quorum.net.NodeId;
 
 /**
- * The keys with which a node encrypts its connections and proves its identity. The protocol is TLS
- * 1.3 from the JDK, and both sides are verified: each certificate chain must end at the authority,
+ * A node's mutual TLS configuration, for encrypting and authenticating its connections. The protocol is TLS
+ * 1.3 from the JDK, and both sides are verified: each certificate chain must end at the cluster's certificate authority (CA),
  * and the certificate must contain the node's name as its common name or one of its DNS names. One
  * certificate may serve several nodes. Host names are not checked, because a node keeps its name on
  * whatever host it runs. The handshake with the secret still takes place inside the encrypted
@@ -52,10 +52,9 @@ public final class Tls {
   /**
    * Reads keys from PEM files. Blocks while it reads.
    *
-   * @param certificates the node's own certificate, followed by those between it and the
-   *     authority's
+   * @param certificates the node's own certificate, followed by any intermediate certificates
    * @param key the private key of the node's own certificate, in PKCS#8, not encrypted
-   * @param authority the certificate that signs the nodes of the cluster; it may be private to it
+   * @param authority the CA certificate for the cluster's nodes; a private CA is allowed
    * @throws IOException when a file can't be read
    * @throws IllegalArgumentException when a file holds something else, or the files don't match
    */
@@ -122,7 +121,7 @@ public final class Tls {
       return Optional.empty();
     } catch (CertificateException e) {
       return Optional.of(
-          "certificates=%s are not valid for a node that others connect to: %s"
+          "certificates=%s are not valid for a TLS server: %s"
               .formatted(certificates, rootOf(e).getMessage()));
     }
   }
@@ -165,10 +164,10 @@ public final class Tls {
   static String reason(SSLException thrown) {
     Throwable root = rootOf(thrown);
     if (thrown instanceof NotSslRecordException) {
-      return "it does not use TLS, which this node requires";
+      return "the peer does not use TLS, which this node requires";
     }
     return root instanceof GeneralSecurityException
-        ? "its certificate is not valid now, or not signed by this authority: " + root.getMessage()
+        ? "the peer's certificate is not valid now, or not signed by the trusted authority: " + root.getMessage()
         : "TLS: " + root.getMessage();
   }
 

@@ -1,5 +1,5 @@
 /**
- * The network between processes and hosts: TCP with Netty, and epoll if the system has it.
+ * The TCP transport between replica processes and hosts, built on Netty, with epoll if available.
  *
  * <pre>
  *   TcpNetwork ──┬── Peer ──── one connection to each node that gets requests; reconnects
@@ -18,21 +18,21 @@
  *   10  zero        2
  *   12  crc32c      4  of bytes 0 to 11, then of those from 16 on
  *   16  id          8  assigns a reply to its request; in the handshake: how many milliseconds the
- *                      sender waits for a heartbeat, or 0 when it knows none
+ *                      sender waits for a heartbeat, or 0 without heartbeat support
  *   24  payload
  * </pre>
  *
  * <p>First the connecting node proves that it knows the cluster's secret, then the listening node
  * does. Each sends an HMAC-SHA256 over both sides' random numbers and names. So the secret is never
- * sent, and no proof can be reused or sent back. An invalid frame ends its connection and has no
+ * sent, and no proof can be replayed or reflected. An invalid frame ends its connection and has no
  * other effect. After the handshake, frames are protected against damage but not against an
  * attacker who can write into the connection. That requires TLS: nodes with keys use and require
  * it. Everything above then takes place inside the encrypted connection, and each certificate must
  * contain the name of its node.
  *
- * <p>Both sides of a connection send heartbeats, if both know them. A peer that was silent for four
+ * <p>Both sides of a connection send heartbeats, if both support them. A peer that was silent for four
  * seconds is unreachable, and the node connects to it again. If the peer was only slow, the old
- * connection stays in use. After a cut of any length the first answer takes about a second, because
+ * connection stays in use. After a network outage of any length the first answer takes about a second, because
  * TCP waits that long before it repeats an attempt to connect.
  *
  * <p>A message that can't be sent now is dropped: when the peer is not connected, or is slow and

@@ -135,7 +135,7 @@ class QuorumCallersTest {
       appended.acquire();
       wal.truncateAfter(1);
       cut.release();
-      assertTrue(next.get().getMessage().contains("cut after lsn=1"), next.get()::toString);
+      assertTrue(next.get().getMessage().contains("truncated after lsn=1"), next.get()::toString);
 
       CompletableFuture<IOException> later = new CompletableFuture<>(); // after that round ended
       wal.await(1, wal.level(), (_, e) -> later.complete(e));

@@ -265,7 +265,7 @@ class QuorumWalTest {
       CompletableFuture<Long> late = new CompletableFuture<>();
       IOException e =
           assertThrows(IOException.class, () -> SimLogs.await(log, lsn, Level.SYNCED, late));
-      assertTrue(e.getMessage().contains("was cut off"), e.toString());
+      assertTrue(e.getMessage().contains("was removed by a log truncation"), e.toString());
       logs.cluster.await(cut);
       logs.putAll(log, "d");
       assertEquals("a b d", SimLogs.text(log));

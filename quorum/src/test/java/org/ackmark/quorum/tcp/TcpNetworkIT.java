@@ -266,7 +266,7 @@ class TcpNetworkIT {
     TcpOptions guessing = TcpOptions.of("hellas").withSecret(Secret.of("0123456789abcdef"));
     TcpNetwork stranger = network(BYZANTIUM, guessing);
     stranger.reach(ATHENS, address);
-    awaitIncident("does not know the secret");
+    awaitIncident("wrong cluster secret");
     stranger.send(BYZANTIUM, ATHENS, new Text("steal"), (_, _) -> {});
     assertFalse(stranger.reachable(ATHENS));
     assertEquals(0, served.get());
@@ -279,7 +279,7 @@ class TcpNetworkIT {
     InetSocketAddress address = network(ATHENS, OPTIONS).listen(ANY_PORT, (_, _) -> ECHO);
     TcpNetwork lost = network(BYZANTIUM, OPTIONS);
     lost.reach(CYRENE, address);
-    awaitIncident("wants to reach cyrene, but this is athens");
+    awaitIncident("tried to connect to cyrene, but this node is athens");
     TcpNetwork elsewhere = network(BYZANTIUM, TcpOptions.of("magna graecia").withSecret(SECRET));
     elsewhere.reach(ATHENS, address);
     awaitIncident("of cluster 'magna graecia'");
@@ -311,9 +311,9 @@ class TcpNetworkIT {
   void shouldSayThatSomebodySpeaksSomethingElse() throws Exception {
     InetSocketAddress address = network(ATHENS, OPTIONS).listen(ANY_PORT, (_, _) -> ECHO);
     send(address, "GET / HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
-    awaitIncident("it does not use the protocol of a cluster");
+    awaitIncident("the peer does not use the Ackmark cluster protocol");
     send(address, ByteBuffer.allocate(24).putInt(Frame.MAGIC + 1).array());
-    awaitIncident("frames of version=2, but this node uses 1");
+    awaitIncident("the peer uses frame version=2, but this node uses 1");
     byte[] huge = ByteBuffer.allocate(24).putInt(Frame.MAGIC).putInt(1 << 30).array();
     send(address, huge);
     awaitIncident("exceeds 1024");

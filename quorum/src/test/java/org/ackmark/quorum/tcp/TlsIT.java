@@ -117,7 +117,7 @@ class TlsIT {
   void shouldNotAskWhoHasNoKeys() throws Exception {
     InetSocketAddress address = athens(IN_CLEAR);
     TcpNetwork client = network(BYZANTIUM, IN_CLEAR.withTls(ours.of("coordinator")));
-    assertRefused(client, address, "it uses TLS, but this node has no keys");
+    assertRefused(client, address, "the peer uses TLS, but this node has no TLS keys");
   }
 
   @Test
@@ -125,7 +125,7 @@ class TlsIT {
     InetSocketAddress address = athens(IN_CLEAR.withTls(ours.of("athens")));
     TcpNetwork client = network(BYZANTIUM, IN_CLEAR.withTls(theirs.of("byzantium")));
     assertRefused(
-        client, address, "its certificate is not valid now, or not signed by this authority");
+        client, address, "the peer's certificate is not valid now, or not signed by the trusted authority");
   }
 
   /** It believes in our authority, but its own certificate is of another one. */
@@ -140,7 +140,7 @@ class TlsIT {
     InetSocketAddress address = athens(IN_CLEAR.withTls(ours.of("athens")));
     TcpNetwork client = network(BYZANTIUM, IN_CLEAR.withTls(trustsBoth));
     assertRefused(
-        client, address, "its certificate is not valid now, or not signed by this authority");
+        client, address, "the peer's certificate is not valid now, or not signed by the trusted authority");
   }
 
   @Test
@@ -169,7 +169,7 @@ class TlsIT {
     InetSocketAddress address = athens(IN_CLEAR.withTls(ours.of("athens")));
     TcpOptions guessing = IN_CLEAR.withSecret(Secret.of("0123456789abcdef"));
     TcpNetwork client = network(BYZANTIUM, guessing.withTls(ours.of("coordinator")));
-    assertRefused(client, address, "does not know the secret");
+    assertRefused(client, address, "wrong cluster secret");
   }
 
   /** Such as an authority gives to whom it takes for a client. */
@@ -187,14 +187,14 @@ class TlsIT {
         assertThrows(
             IllegalArgumentException.class,
             () -> client.listen(ANY_PORT, (_, _) -> (_, _, _) -> {}));
-    assertTrue(refusal.getMessage().contains("not valid for a node that others connect to"));
+    assertTrue(refusal.getMessage().contains("not valid for a TLS server"));
   }
 
   @ParameterizedTest
   @CsvSource({
     "absent.pem,    athens.key,    authority.pem, is missing",
     "athens.key,    athens.key,    authority.pem, holds no certificate in PEM",
-    "athens.pem,    athens.pem,    authority.pem, holds no private key in PEM",
+    "athens.pem,    athens.pem,    authority.pem, contains no unencrypted PKCS#8 private key",
     "athens.pem,    coordinator.key, authority.pem, is not the key of the certificate",
     "athens.pem,    athens.key,    keys.p12,      holds no certificate in PEM",
     "athens.pem,    athens.key,    ../theirs/authority.pem, are not valid now",

@@ -209,7 +209,7 @@ class VanishedPeerIT {
         });
     await(true, client);
     assertEquals(3, questions.get());
-    assertEquals("no host is known by the name 'athens.invalid'", reported.take());
+    assertEquals("could not resolve host name 'athens.invalid'", reported.take());
   }
 
   @Test
@@ -232,7 +232,7 @@ class VanishedPeerIT {
     CompletableFuture.runAsync(() -> {}, client.thread()).join(); // all that was sent waits there
     cable.reset();
     String first = reported.take();
-    assertTrue(first.matches("broken: .*; frames not sent: [1-9][0-9]+"), first);
+    assertTrue(first.matches("connection lost: .*; frames not sent: [1-9][0-9]+"), first);
     await(false, client);
     assertEquals(List.of(), List.copyOf(reported));
   }
