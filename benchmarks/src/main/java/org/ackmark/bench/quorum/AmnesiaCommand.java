@@ -23,9 +23,8 @@ import picocli.CommandLine.Option;
 @Command(
     name = "amnesia",
     description = {
-      "Predict which quorums lose an acknowledged write when replicas restart without unsynced"
-          + " data.",
-      "Each prediction is tested on simulated disks, for every choice of replicas."
+      "Predict which quorums lose an acknowledged write when replicas crash and lose their unsynced data.",
+      "Each prediction is tested on simulated disks, for every combination of replicas."
     },
     exitCodeList = {
       "0:every outcome was as predicted",
@@ -48,8 +47,7 @@ final class AmnesiaCommand extends ResultCommand {
       names = "--level",
       paramLabel = "LEVEL",
       description =
-          "Test only writes acknowledged at this level: received, written or synced (default:"
-              + " written and synced).")
+          "Test only writes acknowledged at this level: received, written or synced (default: written and synced).")
   private Level level;
 
   @Override

@@ -39,14 +39,12 @@ import picocli.CommandLine.Parameters;
     name = "check",
     description = {
       "Test whether replicated registers are linearizable.",
-      "Clients read and write registers on this disk. Every answer is recorded, and each key must"
-          + " behave like a single register. A replicated log loses its leader several times"
-          + " meanwhile."
+      "Concurrent clients read and write keys on replicas on this disk. In the recorded history, each key must behave like a single atomic register. A replicated log fails over to a new leader several times during the test."
     },
     exitCodeList = {
-      "0:linearizable, or the protocol does not promise it",
+      "0:linearizable, or the protocol does not guarantee linearizability",
       "1:the history in the file HISTORY is not linearizable",
-      "6:not linearizable, although the protocol promises it"
+      "6:not linearizable, although the protocol guarantees linearizability"
     },
     footer = {
       "",
@@ -69,21 +67,19 @@ final class CheckCommand extends AckmarkCommand {
   @Parameters(
       arity = "0..1",
       paramLabel = "HISTORY",
-      description = "Check this history, a JSON file, instead of running clients.")
+      description = "Check the operation history in this JSON file instead of running clients.")
   private Path file;
 
   @Option(
       names = "--replication",
       description =
-          "Protocol (abd, lww, log, ratis, etcd), N, R, W and level, joined by '-' (default:"
-              + " abd-3-2-2-synced; with --processes, --namespaces or --hosts a majority of those"
-              + " replicas; with --engine that engine's protocol).")
+          "Protocol (abd, lww, log, ratis, etcd), N, R, W and acknowledgement level, joined by '-' (default: abd-3-2-2-synced). With --processes, --namespaces or --hosts, the default quorum is a majority of those replicas. With --engine, the default protocol is that engine.")
   private String replication;
 
   @Option(
       names = "--variant",
       defaultValue = "group",
-      description = "Variant of each replica's log (default: ${DEFAULT-VALUE}).")
+      description = "Log variant that each replica uses (default: ${DEFAULT-VALUE}).")
   private Variant variant;
 
   @Option(
@@ -95,7 +91,7 @@ final class CheckCommand extends AckmarkCommand {
   @Option(
       names = "--clients",
       defaultValue = "16",
-      description = "Number of clients that work at the same time (default: ${DEFAULT-VALUE}).")
+      description = "Number of concurrent clients (default: ${DEFAULT-VALUE}).")
   private int clients;
 
   @Option(
@@ -107,8 +103,7 @@ final class CheckCommand extends AckmarkCommand {
   @Option(
       names = "--leader-changes",
       description =
-          "How many times a replicated log in this process loses its leader and another replica"
-              + " takes over (default: 10); 0 for never.")
+          "Number of leader failovers during the test, for a replicated log in this process (default: 10); 0 for none.")
   private Integer leaderChanges;
 
   @Option(names = "--seed", description = "Seed for the clients' random choices.")
@@ -116,7 +111,7 @@ final class CheckCommand extends AckmarkCommand {
 
   @Option(
       names = "--out",
-      description = "Write the history to this file, as JSON that Porcupine can read too.")
+      description = "Write the operation history to this file, as JSON that the Porcupine checker can also read.")
   private Path out;
 
   @Override
@@ -155,7 +150,7 @@ final class CheckCommand extends AckmarkCommand {
       if (asked.linearizable()) {
         return linearizable ? ExitCode.OK : ExitCode.DATA_LOST;
       }
-      terminal.out().println("(" + asked.label() + " does not promise it.)");
+      terminal.out().println("(" + asked.label() + " does not guarantee linearizability.)");
       return ExitCode.OK;
     }
   }
@@ -183,14 +178,14 @@ final class CheckCommand extends AckmarkCommand {
       throws IOException, InterruptedException {
     try {
       History history = history(asked, workload, store);
-      terminal.out().printf(Locale.ROOT, "%,d changes of the leader%n", store.changes());
+      terminal.out().printf(Locale.ROOT, "%,d leader changes%n", store.changes());
       return history;
     } catch (IOException e) {
       throw store.failure().orElse(e); // the client's own error does not name the cause
     }
   }
 
-  /** Returns 0 for all but a log in this process: no other leader can be replaced from here. */
+  /** Returns the number of failovers. Only an in-process replicated log supports them. */
   private int leaderChanges(Replication asked) {
     boolean possible =
         asked.protocol() == Protocol.LOG
@@ -202,9 +197,8 @@ final class CheckCommand extends AckmarkCommand {
     if (leaderChanges < 0 || (leaderChanges > 0 && !possible)) {
       String why =
           possible
-              ? "take 0 or more"
-              : "only a log on several replicas in this process can change its leader, such as"
-                  + " --replication log-3-2-2-synced";
+              ? "must be 0 or more"
+              : "leader changes require a replicated log with several replicas in this process, such as --replication log-3-2-2-synced";
       throw new UsageException("--leader-changes " + leaderChanges + ": " + why);
     }
     return leaderChanges;
@@ -220,7 +214,7 @@ final class CheckCommand extends AckmarkCommand {
     print(
         String.format(
             Locale.ROOT,
-            "%s: %,d operations in %.1f s, %,.0f a second (seed %d)%n",
+            "%s: %,d operations in %.1f s, %,.0f per second (seed %d)%n",
             log,
             size,
             seconds,
@@ -237,7 +231,7 @@ final class CheckCommand extends AckmarkCommand {
     print(
         String.format(
             Locale.ROOT,
-            "%s: %,d operations on %,d keys, judged in %.2f s%n",
+            "%s: %,d operations on %,d keys, checked in %.2f s%n",
             found,
             verdict.operations(),
             verdict.keys(),
@@ -253,7 +247,7 @@ final class CheckCommand extends AckmarkCommand {
     }
     return String.format(
         Locale.ROOT,
-        "%,d of %,d reads stale (%.1f %%), at most %,d writes behind; half of them by more than %s",
+        "%,d of %,d reads stale (%.1f %%), at most %,d writes behind; median staleness %s",
         staleness.stale(),
         staleness.reads(),
         100.0 * staleness.stale() / staleness.reads(),

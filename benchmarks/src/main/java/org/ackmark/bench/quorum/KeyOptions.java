@@ -15,8 +15,7 @@ import org.ackmark.quorum.tcp.Tls;
 import picocli.CommandLine.Option;
 
 /**
- * The options by which nodes prove who they are: a shared secret, and keys for mutual TLS. The
- * secret itself is no option, because all users can see command lines.
+ * Command-line options for authentication between replica nodes: a shared secret, and keys for mutual TLS. The secret comes from a file or the environment, because command lines are visible to all users.
  */
 final class KeyOptions {
   private static final String VARIABLE = NodeServer.SECRET_VARIABLE;
@@ -42,7 +41,7 @@ final class KeyOptions {
 
   @Option(
       names = "--authority",
-      description = "The certificate of the authority that signs the nodes' certificates, in PEM.")
+      description = "The certificate of the certificate authority (CA) that signs the nodes' certificates, in PEM.")
   private Path authority;
 
   /** Returns the options of the cluster's connections, with the secret and the keys if given. */
@@ -76,7 +75,7 @@ final class KeyOptions {
     }
     if (files.size() < 3) {
       throw new UsageException(
-          "--certificate, --key and --authority need each other: give all three");
+          "--certificate, --key and --authority must be specified together");
     }
     try {
       return Optional.of(Tls.of(certificate, key, authority));

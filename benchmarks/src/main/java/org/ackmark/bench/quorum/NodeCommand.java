@@ -22,12 +22,10 @@ import picocli.CommandLine.Option;
 @Command(
     name = "node",
     description = {
-      "Serve as one replica until stopped.",
-      "Start it on each host that ackmark quorum run --hosts names. To listen beyond this machine's"
-          + " loopback, it needs the secret that all nodes share, from --secret-file or from the"
-          + " environment variable ACKMARK_SECRET."
+      "Run a server for one replica until stopped.",
+      "Start a node on each host listed in the file for ackmark quorum run --hosts. Listening on a non-loopback address requires the cluster's shared secret, from --secret-file or from the environment variable ACKMARK_SECRET."
     },
-    exitCodeList = {"0:the program that started this node has ended", "130:stopped by Ctrl-C"},
+    exitCodeList = {"0:the program that started this node has exited", "130:stopped by Ctrl-C"},
     footer = {
       "",
       "Example: ackmark quorum node --id 1",
@@ -41,7 +39,7 @@ final class NodeCommand extends AckmarkCommand {
   @Option(
       names = "--id",
       required = true,
-      description = "Number of this replica, from 1. Replica 0 runs beside the coordinator.")
+      description = "Number of this replica, from 1. Replica 0 runs in the measuring process.")
   private int id;
 
   @Option(
@@ -49,7 +47,7 @@ final class NodeCommand extends AckmarkCommand {
       paramLabel = "HOST:PORT",
       defaultValue = "127.0.0.1:7400",
       description =
-          "Listen on this address (default: ${DEFAULT-VALUE}); port 0 takes any free port.")
+          "Listen on this address (default: ${DEFAULT-VALUE}); port 0 selects a free port.")
   private String listen;
 
   @Option(
@@ -57,14 +55,13 @@ final class NodeCommand extends AckmarkCommand {
       paramLabel = "DIR",
       defaultValue = "ackmark-node",
       description =
-          "Keep the replica's files in this directory, on the disk to measure (default:"
-              + " ${DEFAULT-VALUE}).")
+          "Store the replica's files in this directory, on the disk to measure (default: ${DEFAULT-VALUE}).")
   private Path directory;
 
   @Option(
       names = "--end-with-input",
       hidden = true,
-      description = "End when standard input ends, for a parent process that starts this one.")
+      description = "Exit when standard input is closed, so that the node stops with its parent process.")
   private boolean endsWithInput;
 
   @Override
@@ -111,7 +108,7 @@ final class NodeCommand extends AckmarkCommand {
     }
     InetSocketAddress address = new InetSocketAddress(host, Integer.parseInt(port));
     if (address.isUnresolved()) {
-      throw new UsageException("--listen: no host is known by the name '" + host + "'");
+      throw new UsageException("--listen: could not resolve host name '" + host + "'");
     }
     return address;
   }
@@ -119,7 +116,7 @@ final class NodeCommand extends AckmarkCommand {
   private void requireValidId() {
     if (id < 1 || id >= Quorum.MOST_REPLICAS) {
       throw new UsageException(
-          "--id is %s, must be from 1 to %s: 0 is the replica beside the coordinator"
+          "--id is %s, must be from 1 to %s: replica 0 runs in the measuring process"
               .formatted(id, Quorum.MOST_REPLICAS - 1));
     }
   }

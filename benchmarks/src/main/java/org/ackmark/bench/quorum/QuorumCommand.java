@@ -5,7 +5,7 @@ import picocli.CommandLine.Command;
 
 @Command(
     name = "quorum",
-    description = "Measure and test logs and stores on several replicas.",
+    description = "Measure and test replicated logs and key-value stores.",
     subcommands = {
       QuorumRunCommand.class,
       NodeCommand.class,
@@ -14,8 +14,8 @@ import picocli.CommandLine.Command;
       StaleCommand.class
     },
     exitCodeList = {
-      "0:the help was asked for; each command has its own codes",
-      "2:no command, or an unknown one"
+      "0:help was shown; each subcommand has its own exit codes",
+      "2:missing or unknown subcommand"
     },
     footer = {
       "",

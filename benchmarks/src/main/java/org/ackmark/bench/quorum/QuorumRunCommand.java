@@ -6,14 +6,13 @@ import picocli.CommandLine.Command;
 @Command(
     name = RunCommand.NAME,
     description =
-        "Find out which N, W and level of acknowledgement to take: what each costs and loses. This"
-            + " is ackmark run with the default profile quorum.",
+        "Compare the cost and data loss of replica counts (N), write quorums (W) and acknowledgement levels. Same as ackmark run, but the default profile is quorum.",
     exitCodeList = {
       "0:measured",
-      "4:the doctor refused to measure",
+      "4:the environment checks (ackmark doctor) blocked the run",
       "5:a benchmark or the command failed",
-      "6:a variant lost more than it promises",
-      "130:interrupted; what was measured is kept"
+      "6:a log variant lost more data than its guarantee allows",
+      "130:interrupted; completed measurements are saved"
     },
     footer = {
       "",

@@ -33,9 +33,7 @@ import picocli.CommandLine.Option;
     name = "stale",
     description = {
       "Measure how often reads miss an acknowledged write.",
-      "A client writes to replicated registers and reads them a given time after the"
-          + " acknowledgement. The table shows how many reads miss the write, predicted and"
-          + " measured. If R + W > N, none may miss it."
+      "A client writes to replicated registers and reads them a given time after the acknowledgement. The table shows how many reads miss the write, predicted and measured. If R + W > N, no read may miss the write."
     },
     exitCodeList = {
       "0:measured",
@@ -49,11 +47,7 @@ import picocli.CommandLine.Option;
       "         ackmark quorum stale --lag 2ms --json",
       "         ackmark quorum stale --hosts hosts.yaml",
       "",
-      "The client is not a replica. Registers use last writer wins with a single writer, and reads"
-          + " repair nothing. \"Predicted\" comes from the state of the replicas when reads began a"
-          + " little earlier or later. \"Independent\" is probabilistically bounded staleness"
-          + " (PBS), which draws the delay to and from each replica independently. Both take the"
-          + " time at which a value could be read from the replica's own clock."
+      "The client is not a replica. Registers use last writer wins with a single writer, and no read repair. \"Predicted\" is computed from the replica timings measured at the next shorter and longer --after delays. \"Independent\" is the probabilistically bounded staleness (PBS) model, which assumes independent message delays. Both predictions use each replica's own clock to determine when a value became readable."
     })
 final class StaleCommand extends ResultCommand {
   private static final int DEFAULT_REPLICAS = 3;
@@ -67,8 +61,7 @@ final class StaleCommand extends ResultCommand {
       names = "--quorum",
       paramLabel = "N/R/W",
       description =
-          "Number of replicas, and how many answer a read and a write (default: N/1/1, with N from"
-              + " --processes, --namespaces or --hosts, else 3).")
+          "Number of replicas, read quorum and write quorum (default: N/1/1, with N from --processes, --namespaces or --hosts, else 3).")
   private String quorum;
 
   @Option(
@@ -76,14 +69,13 @@ final class StaleCommand extends ResultCommand {
       paramLabel = "LEVEL",
       defaultValue = "synced",
       description =
-          "How far a replica has come with a write when it acknowledges it and lets reads see it:"
-              + " received, written or synced (default: ${DEFAULT-VALUE}).")
+          "Level at which a replica acknowledges a write and makes it visible to reads: received, written or synced (default: ${DEFAULT-VALUE}).")
   private Level level;
 
   @Option(
       names = "--variant",
       defaultValue = "group",
-      description = "Variant of each replica's log (default: ${DEFAULT-VALUE}).")
+      description = "Log variant that each replica uses (default: ${DEFAULT-VALUE}).")
   private Variant variant;
 
   @Option(
@@ -98,15 +90,14 @@ final class StaleCommand extends ResultCommand {
       split = ",",
       defaultValue = "0us,100us,300us,1ms,3ms,10ms",
       description =
-          "Begin reads this long after the acknowledgement; repeatable (default:"
-              + " ${DEFAULT-VALUE}).")
+          "Begin reads this long after the acknowledgement; repeatable (default: ${DEFAULT-VALUE}).")
   @Within(min = "0ns", max = "1s")
   private List<Long> afters = new ArrayList<>();
 
   @Option(
       names = "--samples",
       defaultValue = "500",
-      description = "Number of reads for each time of --after (default: ${DEFAULT-VALUE}).")
+      description = "Number of reads for each --after delay (default: ${DEFAULT-VALUE}).")
   @Formerly("--reads")
   private int reads;
 

@@ -1,5 +1,4 @@
 /**
- * The commands below {@code ackmark quorum}. The replicas that they start are in the package {@code
- * replicas}, and the protocols in the module {@code quorum}.
+ * The subcommands of {@code ackmark quorum}. The package {@code replicas} starts the replicas, and the module {@code quorum} implements the replication protocols.
  */
 package org.ackmark.bench.quorum;

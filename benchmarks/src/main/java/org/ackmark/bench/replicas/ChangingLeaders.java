@@ -36,7 +36,7 @@ import org.ackmark.wal.store.StoreOptions;
 import org.ackmark.wal.store.Versioned;
 
 /**
- * A store on a replicated log in this process that repeatedly loses its leader: the leader is
+ * A key-value store on an in-process replicated log that forces repeated leader failovers. In each failover, the leader is
  * disconnected while writes are in flight, the next replica takes over, and the old leader returns
  * as a follower. Reads and new writes wait meanwhile, like a client that looks for the leader.
  * Thread-safe.
@@ -74,7 +74,7 @@ public final class ChangingLeaders implements KeyValue {
 
     private HistoryLostException(NodeId leader, long lastLsn, long acknowledgedLsn) {
       super(
-          "acknowledged writes are lost: %s leads with records up to lsn=%s, and lsn=%s was acknowledged"
+          "acknowledged writes are lost: new leader %s has records only up to lsn=%s, but lsn=%s was acknowledged"
               .formatted(leader, lastLsn, acknowledgedLsn));
     }
   }
@@ -82,7 +82,7 @@ public final class ChangingLeaders implements KeyValue {
   /**
    * Opens the replicas; the first one leads. Blocks while they open their files.
    *
-   * @param directory directory in which each replica has a folder
+   * @param directory directory in which each replica has a directory
    * @param operationsPerLeader number of reads and writes before the next replica takes over
    */
   public ChangingLeaders(
@@ -207,7 +207,7 @@ public final class ChangingLeaders implements KeyValue {
   /** Returns the leader's store. The caller must hold the gate. */
   private LogStore present() throws IOException {
     if (failure != null) {
-      throw new IOException("no replica could take over: " + failure.getMessage(), failure);
+      throw new IOException("no replica could take over as leader: " + failure.getMessage(), failure);
     }
     return lead.store;
   }

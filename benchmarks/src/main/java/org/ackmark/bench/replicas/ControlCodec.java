@@ -11,7 +11,7 @@ import org.ackmark.quorum.net.WireIn;
 import org.ackmark.quorum.net.WireOut;
 
 /**
- * Encodes control messages as JSON, because they are few, except for probes, whose size matters.
+ * Encodes the control messages between the measuring process and replica nodes. Most are rare and use JSON. Latency probes are binary, because their size affects the measurement.
  */
 final class ControlCodec implements Codec {
   private static final int PROTOCOL = 3;
@@ -64,7 +64,7 @@ final class ControlCodec implements Codec {
     try {
       return JSON.readValue(json, ControlMessage.class);
     } catch (IOException e) {
-      throw new BadMessageException("a control message of another version");
+      throw new BadMessageException("could not parse a control message; the peer may run another version");
     }
   }
 }

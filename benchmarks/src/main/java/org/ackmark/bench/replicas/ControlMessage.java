@@ -7,7 +7,7 @@ import org.ackmark.bench.machine.CompilerTime;
 import org.ackmark.quorum.net.Message;
 import org.ackmark.wal.WalCounters;
 
-/** The requests of a coordinator to a node outside of its protocol, and the answers. Immutable. */
+/** Management requests from the measuring process to a replica node (such as open, read counters and close), and their replies. They are separate from the replication protocol. Immutable. */
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "kind")
 @JsonSubTypes({
   @JsonSubTypes.Type(value = ControlMessage.Describe.class, name = "describe"),
@@ -50,7 +50,7 @@ sealed interface ControlMessage extends Message {
       String version, String identity, String device, long wallMicros, String environment)
       implements ControlMessage {}
 
-  /** Opens a part with the content of the session's folder. Answered by {@link Done}. */
+  /** Opens a replica from the files in the session's directory. Answered by {@link Done}. */
   record Open(ReplicaPart part) implements ControlMessage {}
 
   record Count() implements ControlMessage {}
@@ -87,10 +87,10 @@ sealed interface ControlMessage extends Message {
    */
   record Slow(long delayNs) implements ControlMessage {}
 
-  /** Closes the session's part, and keeps its files for the next. Answered by {@link Done}. */
+  /** Closes the session's replica, and keeps its files for reuse. Answered by {@link Done}. */
   record Release() implements ControlMessage {}
 
-  /** Closes the session's part and deletes its files. Answered by {@link Done}. */
+  /** Closes the session's replica and deletes its files. Answered by {@link Done}. */
   record End() implements ControlMessage {}
 
   record Done() implements ControlMessage {}

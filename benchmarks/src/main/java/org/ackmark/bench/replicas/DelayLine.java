@@ -7,10 +7,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.ackmark.bench.machine.TimerSlack;
 
 /**
- * One thread that runs tasks on time without spinning, which would take a processor from the
- * replicas. A sleeping thread wakes late, by the kernel's timer slack and by the time to leave an
- * idle state. So this one has the smallest slack, and sets its alarm early by the median of how
- * late it woke before. If a task throws, the thread's uncaught-exception handler gets it.
+ * A precise single-threaded scheduler for emulated network delays. It does not spin, because spinning would take a CPU from the replicas. A sleeping thread wakes late because of kernel timer slack and idle-state exit latency. To compensate, the thread minimises its timer slack and shortens each sleep by the median of its past wake-up delays. Task exceptions go to the thread's uncaught-exception handler.
  * Thread-safe.
  */
 final class DelayLine implements ZonedNetwork.Delays, AutoCloseable {

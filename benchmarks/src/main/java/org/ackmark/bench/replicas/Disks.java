@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.ackmark.wal.io.Disk;
 
-/** Creates the disk for a log's folder. */
+/** A factory for the {@link Disk} through which a log accesses its directory. */
 @FunctionalInterface
 public interface Disks {
 

@@ -1,8 +1,7 @@
 package org.ackmark.bench.replicas;
 
 /**
- * Estimates the difference between a replica's clock and the clock of this machine like NTP, from
- * the recent answer with the shortest round trip. For one thread.
+ * Estimates the offset between a replica's clock and the local clock. Like NTP, it uses the recent request with the shortest round trip. Not thread-safe.
  */
 final class DistantClock {
   /** Unsynchronized clocks drift by some tens of microseconds in this time. */

@@ -7,7 +7,7 @@ import org.ackmark.quorum.net.Message;
 import org.ackmark.quorum.net.WireIn;
 import org.ackmark.quorum.net.WireOut;
 
-/** Encodes echo messages: a type, and the components in the order of the records. */
+/** Encodes the echo messages that measure the network: a type byte, followed by the fields. */
 final class EchoCodec implements Codec {
   private static final int PROTOCOL = 4;
   private static final int ASK = 1;

@@ -3,7 +3,7 @@ package org.ackmark.bench.replicas;
 import java.nio.ByteBuffer;
 import org.ackmark.quorum.net.Message;
 
-/** Requests and answers of chosen sizes. Immutable. */
+/** Echo requests and replies of configurable size, used to measure network latency and bandwidth. Immutable. */
 sealed interface EchoMessage extends Message {
   int MAX_BYTES = 4 << 20;
 

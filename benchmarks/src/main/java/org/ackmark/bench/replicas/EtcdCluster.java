@@ -13,8 +13,8 @@ import org.ackmark.wal.Level;
 import org.ackmark.wal.WalCounters;
 
 /**
- * A new cluster of etcd on this machine, with a process for each member, and a client that is
- * connected to its leader. For one thread, but any thread may call {@link #acknowledged}.
+ * A temporary local etcd cluster for benchmarks, with one process per member and a client that is
+ * connected to its leader. Not thread-safe, but any thread may call {@link #acknowledged}.
  */
 final class EtcdCluster implements AutoCloseable {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
@@ -43,17 +43,17 @@ final class EtcdCluster implements AutoCloseable {
     }
     if (placement != Placement.PROCESSES) {
       throw new IllegalArgumentException(
-          "placement '%s', but protocol 'etcd' runs in processes on this machine: --processes %s"
+          "placement '%s', but protocol 'etcd' runs only as local processes: use --processes %s"
               .formatted(placement.label(), quorum.n()));
     }
     if (link.emulated() || fault != Fault.NONE) {
       throw new IllegalArgumentException(
-          "delay, loss or a fault, which do not reach the servers of protocol 'etcd'");
+          "delay, loss or a fault, which protocol 'etcd' does not support");
     }
   }
 
   /**
-   * Starts a member in each folder. Blocks until they have elected a leader.
+   * Starts a member in each directory. Blocks until they have elected a leader.
    *
    * @throws IOException if a member ends, or there is no leader in time; none is left running then
    */
@@ -88,7 +88,7 @@ final class EtcdCluster implements AutoCloseable {
     return ports.getLast().number();
   }
 
-  /** Waits for every member, because a majority alone would do less work than the others' N. */
+  /** Waits for all members, so that etcd runs as many replicas as the compared protocols. */
   private EtcdMember awaitLeader(Duration timeout) throws IOException, InterruptedException {
     long deadlineNs = System.nanoTime() + timeout.toNanos();
     while (true) {
@@ -113,7 +113,7 @@ final class EtcdCluster implements AutoCloseable {
       found = member.metrics().leads() ? member : found;
     }
     if (found == null) {
-      throw new IOException("no member leads");
+      throw new IOException("no member is the leader");
     }
     return found;
   }
@@ -131,7 +131,7 @@ final class EtcdCluster implements AutoCloseable {
    * Returns the entries and the syncs of all members together; etcd does not count its writes.
    *
    * @throws UncheckedIOException if a member does not answer, or the leader has changed, after
-   *     which each write takes a detour that would be held against etcd
+   *     which each write is forwarded, which would bias the results against etcd
    */
   WalCounters counters() {
     try {
@@ -139,7 +139,7 @@ final class EtcdCluster implements AutoCloseable {
       for (EtcdMember member : members) {
         EtcdMetrics metrics = member.metrics();
         if (member == leader && !metrics.leads()) {
-          throw new IOException("etcd has changed its leader");
+          throw new IOException("the etcd leader changed during the measurement");
         }
         sum = sum.plus(new WalCounters(metrics.committed(), 0, 0, metrics.syncs(), 0));
       }

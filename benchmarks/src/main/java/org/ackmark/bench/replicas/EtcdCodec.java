@@ -14,8 +14,7 @@ import org.apache.ratis.thirdparty.io.grpc.KnownLength;
 import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
 
 /**
- * The calls of etcd's service {@code KV} and their messages, as its {@code rpc.proto} and {@code
- * kv.proto} define them. Only four fields are needed, so no classes are generated. Pure.
+ * Encodes and decodes the gRPC messages of etcd's {@code KV} service, as defined in {@code rpc.proto} and {@code kv.proto}. Only four fields are needed, so no classes are generated. Stateless.
  */
 final class EtcdCodec {
   static final MethodDescriptor<byte[], byte[]> PUT = method("Put");

@@ -11,15 +11,13 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A server of etcd that this process has started. It listens on the loopback only, and ends when
- * this process ends for any reason. For one thread.
+ * An etcd server running as a child process. It listens only on loopback, and is killed when the parent process exits for any reason. Not thread-safe.
  */
 final class EtcdMember implements AutoCloseable {
   private static final String HOST = "127.0.0.1";
 
   /**
-   * Becomes the program, beside a shell that kills it when standard input ends, which etcd itself
-   * does not notice. That shell outlasts the signals that a terminal sends to both.
+   * A script that execs etcd, and leaves a background shell to kill etcd when standard input closes. The background shell ignores terminal signals.
    */
   private static final String END_WITH_INPUT =
       "exec 3<&0; (trap '' HUP INT TERM; read -r _ <&3; kill -9 $$ 2>/dev/null) & exec \"$@\" 3<&-";
@@ -42,7 +40,7 @@ final class EtcdMember implements AutoCloseable {
    * Starts a member of a new cluster, without waiting for it.
    *
    * @param all the seats of all members, including this one
-   * @param folder an empty folder for its data and its output
+   * @param folder an empty directory for its data and its output
    */
   EtcdMember(EtcdProgram program, Seat seat, List<Seat> all, Path folder) throws IOException {
     this.seat = seat;
@@ -91,12 +89,12 @@ final class EtcdMember implements AutoCloseable {
     }
   }
 
-  /** Fails with the last words of the member if it has ended. */
+  /** Throws with the member's last line of output if the member has exited. */
   void requireAlive() throws IOException {
     if (!process.isAlive()) {
       List<String> lines = Files.readAllLines(output, StandardCharsets.ISO_8859_1);
       throw new NodeException(
-          "etcd %s ended with exit code %s%s"
+          "etcd %s exited with code %s%s"
               .formatted(
                   seat.name, process.exitValue(), lines.isEmpty() ? "" : ": " + lines.getLast()));
     }

@@ -8,7 +8,7 @@ import java.net.URLConnection;
 import java.nio.charset.StandardCharsets;
 
 /**
- * What a member of etcd reports at {@code /metrics}. Immutable.
+ * The metrics that an etcd member reports at {@code /metrics}. Immutable.
  *
  * @param leads whether it is the leader
  * @param committed entries of the Raft log that it knows to be committed
@@ -45,6 +45,6 @@ record EtcdMetrics(boolean leads, long committed, long syncs) {
         .filter(line -> line.startsWith(name + " "))
         .map(line -> Math.round(Double.parseDouble(line.substring(name.length()))))
         .findFirst()
-        .orElseThrow(() -> new IOException("it reports no metric " + name));
+        .orElseThrow(() -> new IOException("etcd does not report the metric " + name));
   }
 }

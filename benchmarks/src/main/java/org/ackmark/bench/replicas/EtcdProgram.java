@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.Optional;
 import org.ackmark.bench.process.Tool;
 
-/** The server of etcd that is installed on this machine. Immutable. */
+/** The etcd server executable installed on this machine. Immutable. */
 public record EtcdProgram(Path path) {
-  /** Says why etcd can't be measured, and what to do about it. */
+  /** The error message for a missing etcd executable. */
   public static final String MISSING =
-      "etcd is not on the PATH; install it, such as by apt install etcd-server";
+      "etcd is not on the PATH; install it, for example with apt install etcd-server";
 
   /**
    * The only setting that is not etcd's default. Its manual suggests no more than this, and the
@@ -29,7 +29,7 @@ public record EtcdProgram(Path path) {
     return in(System.getenv().getOrDefault("PATH", ""));
   }
 
-  /** Returns the first program of that name in folders that are separated by colons. */
+  /** Returns the first program of that name in directories that are separated by colons. */
   static Optional<EtcdProgram> in(String folders) {
     return Arrays.stream(folders.split(":", -1))
         .filter(folder -> !folder.isEmpty())
@@ -46,6 +46,6 @@ public record EtcdProgram(Path path) {
         .filter(line -> line.startsWith(VERSION))
         .map(line -> line.substring(VERSION.length()).strip())
         .findFirst()
-        .orElseThrow(() -> new IOException(path + " names no version: " + said.strip()));
+        .orElseThrow(() -> new IOException(path + " did not report a version: " + said.strip()));
   }
 }

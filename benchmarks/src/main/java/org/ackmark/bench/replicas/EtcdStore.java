@@ -27,12 +27,10 @@ import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 
 /**
- * A client of one member of etcd, by the gRPC that Apache Ratis brings. It has what the benchmarks
- * need: plain puts and linearizable gets, each a request of its own. All share one connection, and
- * none is repeated. Thread-safe; stages complete on the connection's thread.
+ * A minimal benchmark client for one etcd member, using the gRPC library bundled with Apache Ratis. It supports unconditional puts and linearizable gets, one per request. All requests share one connection and are never retried. Thread-safe; stages complete on the connection's thread.
  */
 final class EtcdStore implements KeyValue {
-  /** Held because the JDK forgets the level of a logger that nobody holds. */
+  /** A strong reference, because a garbage-collected logger loses its level. */
   private static final Logger CHATTER = Logger.getLogger("org.apache.ratis.thirdparty");
 
   static {
@@ -68,7 +66,7 @@ final class EtcdStore implements KeyValue {
 
   @Override
   public List<Entry> scan(Bytes from, Bytes to, int limit) {
-    throw new UnsupportedOperationException("this client of etcd does not scan");
+    throw new UnsupportedOperationException("this etcd client does not support scans");
   }
 
   @Override
@@ -81,7 +79,7 @@ final class EtcdStore implements KeyValue {
     if (batch.changes().size() > 1
         || !(batch.changes().getFirst() instanceof Change.Put put)
         || put.version() != Change.UNVERSIONED) {
-      throw new UnsupportedOperationException("this client of etcd writes plain puts only");
+      throw new UnsupportedOperationException("this etcd client supports only single unconditional puts");
     }
     return call(EtcdCodec.PUT, EtcdCodec.put(put.key(), put.value()))
         .thenApply(_ -> {

@@ -2,16 +2,16 @@ package org.ackmark.bench.replicas;
 
 import org.ackmark.bench.input.Label;
 
-/** A fault of the last replica during a measurement. */
+/** The fault to inject into the highest-numbered replica during a measurement. */
 public enum Fault implements Label {
   NONE,
   /**
-   * Syncs take longer in the second third. For registers all answers do, because reads need no
+   * Syncs are delayed during the middle third of the measurement. For registers, all replies are delayed, because reads need no
    * sync.
    */
   SLOW,
-  /** The replica is killed after a third. */
+  /** The replica is killed one third into the measurement. */
   DOWN,
-  /** The replica is killed after a third, and restarted after two thirds. */
+  /** The replica is killed one third into the measurement, and restarted after two thirds. */
   BACK;
 }

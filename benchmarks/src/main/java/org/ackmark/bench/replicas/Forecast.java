@@ -1,7 +1,7 @@
 package org.ackmark.bench.replicas;
 
 /**
- * The predicted time of a commit, computed from the times of each single replica: it ends when W of
+ * The predicted latency of a replicated commit, computed from per-replica latencies. A commit completes when W of
  * N replicas have the record and have answered. Immutable.
  *
  * @param networkP50Ns median if syncs took no time

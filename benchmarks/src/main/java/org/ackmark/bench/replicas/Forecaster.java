@@ -18,8 +18,7 @@ import org.ackmark.quorum.predict.OrderStatistic;
 import org.ackmark.quorum.predict.Times;
 
 /**
- * Lets all replicas write and sync the same bytes at the same time, beside their logs, and records
- * how long each takes: the work of a commit without the log. For one thread.
+ * Predicts the latency of a replicated commit. All replicas concurrently write and sync a payload to a scratch file, bypassing their logs, and each replica's latency is recorded. Not thread-safe.
  */
 final class Forecaster {
   /** The first rounds are not measured, because their code is not compiled yet. */
@@ -31,7 +30,7 @@ final class Forecaster {
   private static final int MIN_ROUNDS = 10;
   private static final long TIME_NS = 1_000_000_000;
 
-  /** Kept JVMs have compiled this code already, and their observations are short. */
+  /** Reused JVMs have compiled this code already, and their observations are short. */
   private static final int KEPT_SHARE = 10;
 
   private static final long TIMEOUT_S = 10;

@@ -9,10 +9,10 @@ import org.ackmark.bench.input.Rule;
 import org.ackmark.quorum.register.Hedging;
 
 /**
- * A read asks as many replicas as must answer, and the others only after a delay. Immutable.
+ * The setting for hedged reads. A hedged read first queries only a read quorum, and queries the remaining replicas after a delay. Immutable.
  *
  * @param percent percentage of recent answers that arrive within the delay; 0 for a fixed delay
- * @param delayNs the fixed delay, or the first one, until there are enough answers
+ * @param delayNs the fixed delay, or the initial delay until there are enough latency samples
  */
 public record Hedge(int percent, long delayNs) {
   private static final Pattern PERCENTILE = Pattern.compile("p([1-9][0-9]?)");

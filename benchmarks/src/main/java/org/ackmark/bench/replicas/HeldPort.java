@@ -9,9 +9,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 
 /**
- * A port on this machine that stays free for a node while the node is down. A socket that is bound,
- * but never listens, keeps the system from giving the port to another program. On Linux a node can
- * listen on it nevertheless, because it reuses addresses; elsewhere the port is chosen, not held.
+ * Reserves a local TCP port for a replica node, even while the node is down. A bound socket that never listens prevents the operating system from assigning the port to another program. On Linux, the node can still listen on the port with {@code SO_REUSEADDR}. On other systems, the port is only chosen, not reserved.
  * Connections are refused while no node listens.
  */
 final class HeldPort implements Closeable {

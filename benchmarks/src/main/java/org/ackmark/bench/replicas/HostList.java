@@ -20,8 +20,7 @@ import org.ackmark.quorum.tcp.TcpOptions;
 import org.ackmark.quorum.tcp.Tls;
 
 /**
- * The nodes of a run. Starts those that have to be started, asks them for their description, and
- * ends those that it has started. For one thread.
+ * Manages the replica nodes listed in a hosts file. It starts nodes by ssh where configured, fetches each node's description, and stops the started nodes on close. Not thread-safe.
  */
 final class HostList implements AutoCloseable {
   /** Never asks for a password, and gives up on unreachable hosts. */
@@ -66,7 +65,7 @@ final class HostList implements AutoCloseable {
     if (host.ssh() != null) {
       if (secretFile == null) {
         throw new NodeException(
-            "host %s is to be started by ssh: that takes a 'secretFile' in the file of hosts"
+            "starting host %s by ssh requires 'secretFile' in the hosts file"
                 .formatted(host.id()));
       }
       if (errors == null) {
@@ -115,7 +114,7 @@ final class HostList implements AutoCloseable {
             Tls.of(here(keys.certificate()), here(keys.key()), here(keys.authority())));
   }
 
-  /** Returns a path of the file of hosts on this machine, where {@code ~} is the home as well. */
+  /** Converts a path from the hosts file to a local path, expanding {@code ~}. */
   static Path here(String path) {
     String home = System.getenv().getOrDefault("HOME", System.getProperty("user.home"));
     return path.startsWith("~/") ? Path.of(home, path.substring(2)) : Path.of(path);
@@ -130,7 +129,7 @@ final class HostList implements AutoCloseable {
       return text == null || text.isBlank() ? Optional.empty() : Optional.of(Secret.of(text));
     } catch (IllegalArgumentException e) {
       String from = secretFile == null ? NodeServer.SECRET_VARIABLE : secretFile;
-      throw new NodeException(from + " holds no secret: " + e.getMessage());
+      throw new NodeException(from + " does not contain a valid secret: " + e.getMessage());
     }
   }
 
@@ -143,7 +142,7 @@ final class HostList implements AutoCloseable {
     long roundTripNs = System.nanoTime() - startNs;
     Instant now = Instant.now();
     if (!(answer instanceof ControlMessage.Description description)) {
-      throw new NodeException("node " + node + " did not describe itself, but answered " + answer);
+      throw new NodeException("node " + node + " sent an unexpected reply instead of its description: " + answer);
     }
     long hereMicros = TimeUnit.SECONDS.toMicros(now.getEpochSecond()) + now.getNano() / 1_000;
     long aheadNs = (description.wallMicros() - hereMicros) * 1_000 + roundTripNs / 2;

@@ -8,8 +8,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Nodes that serve replicas on other hosts or on this one, as named in a file such as {@code
- * hosts.yaml}. Replica 0 is not among them, because it runs in the measuring process. Immutable.
+ * The contents of a hosts file such as {@code hosts.yaml}, which lists the remote or local nodes that serve replicas. Replica 0 is not listed, because it runs in the measuring process. Immutable.
  *
  * @param hosts the nodes in the order of their numbers
  * @param secretFile file with the secret that all nodes share, at the same path on each host; null
@@ -58,15 +57,15 @@ public record Hosts(List<Host> hosts, String secretFile, Keys tls, long patience
   }
 
   /**
-   * Reads a file of hosts.
+   * Reads a hosts file.
    *
-   * @throws org.ackmark.bench.input.UsageException with the place of the error, if it is invalid
+   * @throws org.ackmark.bench.input.UsageException with the position of the error, if it is invalid
    */
   public static Hosts read(Path file) {
     return HostsReader.read(file);
   }
 
-  /** Returns whether a node is reached at another address than that of loopback. */
+  /** Returns whether a node has a non-loopback address. */
   public boolean anyRemote() {
     return !hosts.stream().allMatch(node -> LOOPBACK.matcher(node.host()).matches());
   }

@@ -15,7 +15,7 @@ import org.ackmark.bench.input.YamlReader;
 import org.ackmark.bench.replicas.Hosts.Host;
 import org.ackmark.quorum.Quorum;
 
-/** Reads a file of hosts. Each error is a {@link UsageException} that names its place. */
+/** Parses and validates the YAML file that lists replica hosts. Errors are thrown as a {@link UsageException} with the position in the file. */
 final class HostsReader {
   private static final List<String> KEYS =
       List.of("secretFile", "tls", "patience", "zone", "hosts");
@@ -43,7 +43,7 @@ final class HostsReader {
 
   /** Reads a file. Blocks only while it reads. */
   static Hosts read(Path file) {
-    Fields fields = new Fields(YamlReader.read(file, "file of hosts"), KEYS);
+    Fields fields = new Fields(YamlReader.read(file, "hosts file"), KEYS);
     YamlNode list = fields.requiredNode("hosts");
     if (!(list instanceof Sequence)) {
       throw new UsageException(list.place(), "'hosts' must be a list, not " + list.kind());
@@ -69,7 +69,7 @@ final class HostsReader {
     if (own == null && host.zone() != null) {
       throw new UsageException(
           item.place(),
-          "host %s has a 'zone', so the measuring machine needs one too: add 'zone' beside 'hosts'"
+          "host %s has a 'zone', so the measuring machine needs one too: add a top-level 'zone'"
               .formatted(host.id()));
     }
     if (own != null && host.zone() == null) {
@@ -114,12 +114,12 @@ final class HostsReader {
   private static void requireOnce(YamlNode item, Host host, List<Host> before) {
     for (Host other : before) {
       if (other.id() == host.id()) {
-        throw new UsageException(item.place(), "id " + host.id() + " is given to two hosts");
+        throw new UsageException(item.place(), "id " + host.id() + " is used by two hosts");
       }
       if (other.host().equals(host.host()) && other.port() == host.port()) {
         throw new UsageException(
             item.place(),
-            "hosts %s and %s have one address, %s:%s"
+            "hosts %s and %s have the same address, %s:%s"
                 .formatted(other.id(), host.id(), host.host(), host.port()));
       }
     }
@@ -130,7 +130,7 @@ final class HostsReader {
       if (hosts.get(i).id() != i + 1) {
         throw new UsageException(
             list.place(),
-            "there is no host with id %s: hosts are counted from 1, and 0 is the replica in the measuring process"
+            "there is no host with id %s: host ids must be consecutive from 1; replica 0 runs in the measuring process"
                 .formatted(i + 1));
       }
     }

@@ -5,8 +5,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * The nodes that a JVM keeps from one measurement to the next, with their compiled code. They are
- * static because JMH passes no objects to a benchmark, and they end with the JVM. Thread-safe.
+ * Caches replica node processes between measurements, so that their JIT-compiled code is reused. The cache is static because JMH passes no objects to a benchmark. The nodes exit with this JVM. Thread-safe.
  */
 public final class KeptNodes {
   /** The system property that is true in a JVM that makes one measurement after another. */
@@ -29,10 +28,10 @@ public final class KeptNodes {
   }
 
   /**
-   * Returns the kept nodes; at first there are none among them.
+   * Returns the cached nodes; initially empty.
    *
    * @param link the link to their network namespaces; null if they have none
-   * @throws IOException if those of another directory or bandwidth can't be ended
+   * @throws IOException if nodes cached for another directory or bandwidth can't be stopped
    */
   static synchronized OwnNodes in(Path directory, Link link) throws IOException {
     var asked = new Place(directory, Optional.ofNullable(link).map(Link::bandwidthBytesPerSecond));

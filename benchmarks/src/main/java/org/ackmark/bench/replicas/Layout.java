@@ -10,15 +10,14 @@ import java.util.stream.IntStream;
 import org.ackmark.results.Zoning;
 
 /**
- * The replicas of one measurement in their zones: where the leader stands, and which zone is down.
- * Zones are numbers here, because a command line does not carry every name to another JVM intact.
+ * The placement of replicas in availability zones for one measurement, including the leader's zone and any failed zone. Zones are referenced by index, because some names are corrupted when passed to another JVM on the command line.
  * Immutable.
  *
  * @param zones the names of the zones
  * @param seats the replicas in the order of their numbers, the leader first
  * @param down the zone whose replicas get no messages once the log is open; null for none
- * @param emulated whether this program imitates the routes
- * @param alike the other zones from which a leader would see the same
+ * @param emulated whether the network between the zones is emulated
+ * @param alike the other zones that are equivalent locations for the leader
  */
 public record Layout(
     List<String> zones, List<Seat> seats, Integer down, boolean emulated, List<Integer> alike) {
@@ -27,7 +26,7 @@ public record Layout(
   /**
    * The place of a replica.
    *
-   * @param route the route from the leader; null for the leader, and for a real one not measured
+   * @param route the route from the leader; null for the leader, and for an unmeasured real route
    */
   public record Seat(int zone, Route route) {}
 

@@ -9,8 +9,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Chooses the layouts that are worth measuring for a log that W replicas acknowledge. A commit
- * waits for the W-th nearest replica, so that round trip orders them. Pure.
+ * Selects the leader locations and zone outages to measure for a replicated log with write quorum W. Layouts are ranked by the round trip to the W-th nearest replica, because a commit waits for that replica. Has no side effects.
  */
 public final class Layouts {
   private final Zones zones;
@@ -18,7 +17,7 @@ public final class Layouts {
   private final List<String> places;
 
   /**
-   * Creates the choice for a log on {@code n} replicas; of more real hosts, the first are used.
+   * Creates a selector for {@code n} replicas. If there are more real hosts, the first are used.
    *
    * @param leader the only zone to try for the leader; empty for each
    * @throws IllegalArgumentException if the zones or the leader do not fit; its message continues a
@@ -34,13 +33,13 @@ public final class Layouts {
     List<String> possible = zones.emulated() ? zones.names() : zones.names().subList(0, 1);
     if (leader.isPresent() && !possible.contains(leader.get())) {
       throw new IllegalArgumentException(
-          "its leader in the measuring process, in zone '%s'; for one in '%s', run this there"
+          "its leader in the measuring process, in zone '%s'; for a leader in zone '%s', run this command in that zone"
               .formatted(possible.getFirst(), leader.get()));
     }
     this.places = leader.map(List::of).orElse(possible);
   }
 
-  /** Returns a layout for each place of the leader, the nearest first; alike places only once. */
+  /** Returns a layout per leader zone, shortest round trip first. Equivalent zones are merged. */
   public List<Layout> leaders() {
     Map<String, Layout> byShape = new LinkedHashMap<>();
     for (String zone : places) {
@@ -53,9 +52,7 @@ public final class Layouts {
   }
 
   /**
-   * Returns the layouts that show the cost of the worst zone's failure, for the leader's nearest
-   * place; none if a failure can stop the log. That is the one with the longest round trip. If the
-   * bandwidths differ, the others come before it; if the round trips are not known, it is all.
+   * Returns the zone outages to measure for the best leader zone; empty if a zone failure can stop the log. Normally this is only the outage with the longest round trip. If bandwidths differ, the other outages precede it. If round trips are unknown, all outages are returned.
    */
   public List<Layout> outages() {
     if (!survivesEachZone()) {
@@ -96,8 +93,7 @@ public final class Layouts {
   }
 
   /**
-   * A new leader must hear N − W + 1 replicas, which it can't if W were in the lost zone. With real
-   * hosts no process measures where it would stand.
+   * A new leader needs replies from N − W + 1 replicas, which is impossible if W were in the failed zone. With real hosts, no measuring process runs in the new leader's zone.
    */
   private Stream<Layout> without(String down, String leader) {
     if (!down.equals(leader)) {
@@ -110,7 +106,7 @@ public final class Layouts {
         .stream();
   }
 
-  /** Of two with the same round trip, the one with the nearer spare replica suffers less. */
+  /** Orders by round trip; ties go to the layout with the nearer spare replica. */
   private Comparator<Layout> nearestFirst() {
     return Comparator.comparingLong((Layout layout) -> layout.roundTripNs(w).orElse(0))
         .thenComparingLong(layout -> layout.roundTripNs(w + 1).orElse(Long.MAX_VALUE));

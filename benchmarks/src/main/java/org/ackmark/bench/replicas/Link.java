@@ -5,7 +5,7 @@ import java.util.Map;
 import org.ackmark.bench.input.Quantity;
 
 /**
- * Changes to the links between replicas. Immutable.
+ * The network conditions imposed between replicas: bandwidth limit, delay, message loss and zones. Immutable.
  *
  * @param bandwidthBytesPerSecond limit for each direction, enforced by the kernel; 0 for none
  * @param delayNs how long this program holds each message before sending it (emulated); 0 for none
@@ -20,7 +20,7 @@ public record Link(long bandwidthBytesPerSecond, long delayNs, int lossPercent, 
     this(bandwidthBytesPerSecond, delayNs, lossPercent, null);
   }
 
-  /** Returns a copy whose replicas stand in zones; null for none. */
+  /** Returns a copy whose replicas are placed in zones; null for none. */
   public Link in(Layout zones) {
     return new Link(bandwidthBytesPerSecond, delayNs, lossPercent, zones);
   }

@@ -12,8 +12,7 @@ import org.ackmark.wal.WalCounters;
 import org.ackmark.wal.io.Disk;
 
 /**
- * Replicas in this process, each with its own log and folder, on one disk and connected by queues.
- * They show what additional replicas cost, but not what a network costs.
+ * In-process replicas that share one disk and communicate through queues. Each replica has its own log and directory. This setup measures the cost of additional replicas without network cost.
  */
 final class LocalNodes implements Nodes {
   private final List<NodeId> all;

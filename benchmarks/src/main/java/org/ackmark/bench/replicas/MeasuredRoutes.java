@@ -14,7 +14,7 @@ import org.ackmark.results.Quantities;
 import org.ackmark.results.files.RunDirectory;
 
 /**
- * The real network from the measuring machine to hosts in zones: the content of a run's {@code
+ * The measured round trip, jitter and bandwidth from the measuring machine to each replica host in an availability zone. Stored in the run's {@code
  * routes.json}. Immutable.
  *
  * @param routes one for each host, in the order of their numbers; none if the hosts have no zones
@@ -29,8 +29,7 @@ public record MeasuredRoutes(List<ToHost> routes) {
   /**
    * The route to one host.
    *
-   * @param route its jitter is how much longer the 99th percentile is, or with few samples the
-   *     maximum; its bandwidth is what one connection carried, so the link may carry more
+   * @param route the measured values. Jitter is the 99th percentile (with few samples, the maximum) minus the median. Bandwidth is the throughput of one connection, so the link may support more
    */
   public record ToHost(String node, String zone, Route route) {}
 
@@ -67,7 +66,7 @@ public record MeasuredRoutes(List<ToHost> routes) {
         medianNs, slowNs - medianNs, Math.round(stream.opsPerSecond() * NicProbe.STREAM_BYTES));
   }
 
-  /** Returns the routes that a run has stored; none if its replicas were no hosts in zones. */
+  /** Returns the routes that a run has stored; none if its replicas were not hosts in zones. */
   public static MeasuredRoutes read(RunDirectory run) {
     return run.exists(FILE) ? run.object(FILE, MeasuredRoutes.class) : NONE;
   }

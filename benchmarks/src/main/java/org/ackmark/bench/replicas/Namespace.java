@@ -11,8 +11,8 @@ import org.ackmark.quorum.Quorum;
 
 /**
  * A network namespace on this machine, connected to this process's namespace by a pair of virtual
- * interfaces. For the network it is a separate host. Needs root and iproute2 (ip-netns(8), veth(4),
- * tc-tbf(8)). For one thread.
+ * interfaces. A replica inside the namespace appears on the network as a separate host. Needs root and iproute2 (ip-netns(8), veth(4),
+ * tc-tbf(8)). Not thread-safe.
  */
 final class Namespace implements AutoCloseable {
   private static final String PREFIX = "ackmark-";
@@ -37,7 +37,7 @@ final class Namespace implements AutoCloseable {
   }
 
   /**
-   * Creates a namespace. First removes those of earlier processes.
+   * Creates a namespace. First removes the namespaces left by earlier processes.
    *
    * @param number number among the namespaces of this process, from 0
    * @param bandwidthBytesPerSecond limit in each direction; 0 for none
@@ -81,7 +81,7 @@ final class Namespace implements AutoCloseable {
     return network + (base + 2);
   }
 
-  /** Returns the words that precede a command to run it in the namespace. */
+  /** Returns the argument prefix that runs a command in the namespace. */
   List<String> prefix() {
     return List.of("ip", "netns", "exec", name);
   }

@@ -14,9 +14,9 @@ import org.ackmark.results.ProbePoint;
 import org.ackmark.results.latency.LatencyHistogram;
 
 /**
- * Measures the network to a node that answers {@link EchoMessage}. A round trip includes framing,
- * checksums, both kernels and the wire, but no other threads, because replies use callbacks. Blocks
- * while it measures. For one thread.
+ * Measures network latency and bandwidth to a replica node using {@link EchoMessage}. A round trip includes framing,
+ * checksums, both kernels and the wire, but no thread handoff, because replies use callbacks. Blocks
+ * while it measures. Not thread-safe.
  */
 public final class NicProbe {
   /** The method's name in results. */
@@ -108,15 +108,15 @@ public final class NicProbe {
 
   /**
    * Keeps a number of requests in flight for some time. Each reply sends the next request on the
-   * network's thread, so that no other thread has to wake up.
+   * network thread, so that no other thread has to wake up.
    */
   private final class Exchange {
     private final RandomBytes payloads; // guarded by this
     private final CountDownLatch outstanding;
     private final long windowNs;
-    private final LatencyHistogram times = new LatencyHistogram(); // the network's thread fills it
+    private final LatencyHistogram times = new LatencyHistogram(); // the network thread fills it
     private final long startNs = System.nanoTime();
-    private long lastNs; // written by the network's thread
+    private long lastNs; // written by the network thread
 
     Exchange(int sizeBytes, int depth, long windowNs) {
       this.payloads = new RandomBytes(sizeBytes);

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.ackmark.quorum.net.NodeId;
 
-/** A node did not do what was requested. The message says in one sentence which, and why. */
+/** Thrown when a replica node fails to start or to serve a request. The message names the node and the cause. */
 final class NodeException extends IOException {
   private static final long serialVersionUID = 1L;
 

@@ -15,8 +15,7 @@ import org.ackmark.bench.process.JavaCommand;
 import org.ackmark.quorum.net.NodeId;
 
 /**
- * A node that this process has started. It ends when this process ends for any reason, because that
- * closes its standard input. For one thread.
+ * A replica node running as a child process. The node exits when its standard input closes, which happens when the parent process exits for any reason. Not thread-safe.
  */
 final class NodeProcess implements AutoCloseable {
   private static final String PROGRAM = "org.ackmark.bench.cli.Ackmark";
@@ -58,7 +57,7 @@ final class NodeProcess implements AutoCloseable {
   /**
    * Starts a node on this machine that only this machine can reach. Blocks until it listens.
    *
-   * @param port held until the node is not started again
+   * @param port must stay reserved as long as the node may be restarted
    * @param secret secret of the cluster, passed in its environment
    */
   static NodeProcess here(HeldPort port, NodeId node, Path directory, String secret)
@@ -124,7 +123,7 @@ final class NodeProcess implements AutoCloseable {
         : quoted(path);
   }
 
-  /** Quotes a word, because ssh joins its words with spaces and passes them to a shell. */
+  /** Quotes an argument, because ssh joins its arguments with spaces and passes them to a shell. */
   private static String quoted(String word) {
     return "'" + word.replace("'", "'\\''") + "'";
   }

@@ -31,8 +31,7 @@ import org.ackmark.results.json.Redactor;
 import org.ackmark.wal.io.PosixDisk;
 
 /**
- * A replica that serves requests until closed. It holds a lock on its directory. It deletes a
- * session and its files some time after the session's last connection has ended. Thread-safe.
+ * The replica server behind {@code ackmark quorum node}. It locks its data directory and serves one session per measured log or store. A session and its files are deleted after a grace period once its last connection has closed. Thread-safe.
  */
 public final class NodeServer implements AutoCloseable {
   /** The name of all clusters of this program. */
@@ -52,7 +51,7 @@ public final class NodeServer implements AutoCloseable {
   /** Time for a coordinator to reconnect. After it, the coordinator counts as ended. */
   private static final long GRACE_NS = TimeUnit.SECONDS.toNanos(60);
 
-  /** Sessions are names of folders. */
+  /** Session names are used as directory names. */
   private static final Pattern SESSION = Pattern.compile("[a-z0-9][a-z0-9-]{0,63}");
 
   private static final String IDENTITY = "node-identity";
@@ -138,7 +137,7 @@ public final class NodeServer implements AutoCloseable {
       @Override
       public Service service(NodeId from, String session) {
         if (!SESSION.matcher(session).matches()) {
-          throw new IllegalArgumentException("session='" + session + "' can't be a folder's name");
+          throw new IllegalArgumentException("session='" + session + "' is not a valid directory name");
         }
         return sessions.compute(session, (name, there) -> joined(name, there)).session;
       }

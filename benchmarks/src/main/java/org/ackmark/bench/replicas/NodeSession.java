@@ -27,8 +27,7 @@ import org.ackmark.wal.io.LogFile;
 import org.ackmark.wal.io.PosixDisk;
 
 /**
- * A node's part of one measured log or store, in its own folder. Requests of the protocol are
- * answered on the network's threads. Control requests run one after another on the session's
+ * Hosts one replica of a measured log or store on a node, in its own directory. Replication requests are handled on the network's threads. Control requests run one after another on the session's
  * thread, because they wait for the disk. Thread-safe.
  */
 final class NodeSession implements Service, AutoCloseable {
@@ -111,7 +110,7 @@ final class NodeSession implements Service, AutoCloseable {
         case ControlMessage.Slow slow -> slow(slow.delayNs());
         case ControlMessage.Release _ -> release();
         case ControlMessage.End _ -> end();
-        default -> new ControlMessage.Failed("this is an answer, not a request: " + request);
+        default -> new ControlMessage.Failed("expected a request, but received a reply: " + request);
       };
     } catch (FileSystemException e) { // its message may be only the file's name
       String reason = e.getReason() == null ? e.getClass().getSimpleName() : e.getReason();
@@ -149,7 +148,7 @@ final class NodeSession implements Service, AutoCloseable {
     }
   }
 
-  /** Opens the same part as before the node's process ended, without a request. */
+  /** Reopens the replica automatically after the node's process has restarted. */
   private void resume() {
     Path file = folder.resolve(PART);
     if (Files.exists(file)) {
@@ -157,7 +156,7 @@ final class NodeSession implements Service, AutoCloseable {
         open(JSON.readValue(Files.readAllBytes(file), ReplicaPart.class));
       } catch (IOException e) {
         // the next request for counters reports the failure
-        failure = "the files of its last process can't be opened: " + e.getMessage();
+        failure = "could not reopen the replica's files after a restart: " + e.getMessage();
       }
     }
   }
@@ -197,7 +196,7 @@ final class NodeSession implements Service, AutoCloseable {
       throw new IllegalArgumentException("delayNs=" + delayNs);
     }
     if (disk == null) {
-      throw new IOException("nothing is open that could be slowed");
+      throw new IOException("can't inject a delay because no replica is open");
     }
     if (opened.role() == ReplicaPart.Role.REGISTERS) {
       holdNs = delayNs;
@@ -207,7 +206,7 @@ final class NodeSession implements Service, AutoCloseable {
     return new ControlMessage.Done();
   }
 
-  /** Returns a separate folder, because the log's folder must contain only files of the log. */
+  /** Returns a separate directory, because the log's directory must contain only files of the log. */
   private Path beside() {
     return folder.resolveSibling(folder.getFileName() + "-beside");
   }

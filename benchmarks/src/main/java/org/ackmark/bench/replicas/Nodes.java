@@ -8,7 +8,7 @@ import org.ackmark.quorum.net.NodeId;
 import org.ackmark.quorum.net.Service;
 import org.ackmark.wal.WalCounters;
 
-/** The replicas and the network to them. The first one is in this process, with the writers. */
+/** A set of replica nodes and the network that connects them. The first node runs in this process, together with the benchmark's writers. */
 interface Nodes extends AutoCloseable {
 
   /** Returns all replicas, the one in this process first. */
@@ -32,7 +32,7 @@ interface Nodes extends AutoCloseable {
   /** From now on, {@code service} answers the requests to the replica in this process. */
   void serve(Service service);
 
-  /** Lets another replica open its part. Blocks until it has. */
+  /** Opens the replica on another node, and blocks until it is open. */
   void open(NodeId node, ReplicaPart part) throws IOException, InterruptedException;
 
   /** Returns the sum of the other replicas' counters. May send requests. */

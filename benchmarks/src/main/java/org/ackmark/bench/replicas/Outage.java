@@ -6,8 +6,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.ackmark.quorum.net.NodeId;
 
 /**
- * Slows or stops the last replica during a measurement, and restores it at the end. One thread
- * begins and ends it; the fault happens on a separate thread.
+ * Injects a fault during a measurement: slows down or kills the highest-numbered replica, and later restores it. A single thread must call {@link #begin} and {@link #end}; a background thread injects the fault.
  */
 public final class Outage {
   /** A slow disk, about like a rotating one under load. */

@@ -10,8 +10,7 @@ import java.util.TreeMap;
 import org.ackmark.quorum.net.NodeId;
 
 /**
- * The nodes that this process has started, and may therefore kill. Safe for two threads: one that
- * opens and closes them, and one that causes faults.
+ * The replica node processes that this process has started and may therefore kill. One thread may start and close the nodes while a second thread injects faults.
  */
 final class OwnNodes implements AutoCloseable {
   private final SortedMap<NodeId, NodeProcess> processes = new TreeMap<>();
@@ -20,7 +19,7 @@ final class OwnNodes implements AutoCloseable {
   /** The secret of their cluster. */
   final String secret = ReplicaStarter.randomText();
 
-  /** Whether they serve further logs after the one for which they were started. */
+  /** Whether the nodes are reused for later measurements. */
   final boolean kept;
 
   OwnNodes(boolean kept) {

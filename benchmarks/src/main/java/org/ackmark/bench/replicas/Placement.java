@@ -2,7 +2,7 @@ package org.ackmark.bench.replicas;
 
 import org.ackmark.bench.input.Label;
 
-/** Where replicas run. */
+/** The deployment of replicas: one process, separate processes, network namespaces or hosts. */
 public enum Placement implements Label {
   /** All in the writing process, connected by queues. */
   ONE_PROCESS,

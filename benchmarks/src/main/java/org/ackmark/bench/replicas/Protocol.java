@@ -2,9 +2,9 @@ package org.ackmark.bench.replicas;
 
 import org.ackmark.bench.input.Label;
 
-/** How data is replicated. */
+/** The replication protocols that can be measured. */
 public enum Protocol implements Label {
-  /** A replicated log with a fixed leader. Everything that runs on a log runs on it. */
+  /** A replicated log with a fixed leader. It supports every workload that a single log supports. */
   LOG,
   /** Registers by multi-writer ABD: linearizable per key, two rounds. */
   ABD,
@@ -15,7 +15,7 @@ public enum Protocol implements Label {
   /** The servers of etcd, each in its own process, with the writers as their client. */
   ETCD;
 
-  /** Returns whether another project's engine keeps each replica's log, in place of a variant. */
+  /** Returns whether replicas use a third-party log instead of an Ackmark log variant. */
   public boolean isEngine() {
     return this == RATIS || this == ETCD;
   }

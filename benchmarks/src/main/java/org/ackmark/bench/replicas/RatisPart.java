@@ -16,8 +16,7 @@ import org.ackmark.wal.WalCounters;
 
 /**
  * The options that all replicas of one Apache Ratis group must share. The replicas communicate by
- * gRPC over loopback even within one process, because Ratis has no other way. They write no commit
- * entries to their logs, which would cost syncs without making writes safer. Immutable.
+ * gRPC over loopback even within one process, because Ratis has no in-process transport. Commit-index log entries are disabled, because they would cost syncs without making writes safer. Immutable.
  *
  * @param addresses addresses of all replicas as host:port, in the order of their numbers
  */
@@ -49,7 +48,7 @@ record RatisPart(RatisSync sync, String group, List<String> addresses) {
     return RatisGroup.of(group, addresses);
   }
 
-  /** Starts the replica with that number, and recovers it if there are files in the folder. */
+  /** Starts the replica with that number, and recovers it if there are files in the directory. */
   RunningReplica open(NodeId node, Path folder) throws IOException {
     return running(start(node, folder));
   }
@@ -61,7 +60,7 @@ record RatisPart(RatisSync sync, String group, List<String> addresses) {
     return RatisReplica.open(members(), node.number(), folder, options);
   }
 
-  /** Returns a view that counts for the replica, and closes it. */
+  /** Returns a wrapper that exposes the replica's counters and closes the replica. */
   static RunningReplica running(RatisReplica replica) {
     return new RunningReplica(
         ASKED_ELSEWHERE, () -> counted(replica.counters()), List.of(), List.of(replica));

@@ -21,8 +21,8 @@ import org.ackmark.wal.store.Bytes;
 import org.ackmark.wal.store.KeyValue;
 
 /**
- * Clients that put and get keys of a store, and record each operation and its result. Every written
- * value is unique, so that a checker knows which write a read has seen. Immutable.
+ * A workload of concurrent clients that read and write a key-value store, and record every operation for a linearizability check. Every written
+ * value is unique, so that the checker can determine which write a read has seen. Immutable.
  *
  * @param clients number of clients, each of which is a virtual thread
  * @param keys number of registers that they share
@@ -44,7 +44,7 @@ public record RecordedClients(int clients, int keys, long operations, int getPer
     return new Working(store);
   }
 
-  /** Running clients. For one thread. */
+  /** Running clients. Not thread-safe. */
   public final class Working implements AutoCloseable {
     private final HistoryRecorder recorder = HistoryRecorder.of(System::nanoTime);
     private final AtomicLong left = new AtomicLong(operations);
@@ -94,7 +94,7 @@ public record RecordedClients(int clients, int keys, long operations, int getPer
       threads.close();
     }
 
-    /** One client. For one thread. */
+    /** One client. Not thread-safe. */
     private final class Client {
       private final int number;
       private final SplittableRandom random;

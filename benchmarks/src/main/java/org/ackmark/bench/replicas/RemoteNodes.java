@@ -162,7 +162,7 @@ final class RemoteNodes implements Nodes {
     }
     ControlMessage reply = answer.join();
     if (reply instanceof ControlMessage.Failed failed) {
-      throw new NodeException("%s can't: %s".formatted(place(node), failed.reason()));
+      throw new NodeException("%s reported an error: %s".formatted(place(node), failed.reason()));
     }
     return reply;
   }
@@ -189,7 +189,7 @@ final class RemoteNodes implements Nodes {
       OptionalInt exitCode = own == null ? OptionalInt.empty() : own.exitCode(node);
       if (exitCode.isPresent()) { // it is not restarted during a request
         throw new NodeException(
-            "the process of %s has ended with code %s".formatted(place(node), exitCode.getAsInt()));
+            "the process of %s exited with code %s".formatted(place(node), exitCode.getAsInt()));
       }
       if (System.nanoTime() - endNs > 0) {
         throw noAnswer(node, connect);

@@ -20,7 +20,7 @@ import org.ackmark.results.Finding.Severity;
 import org.ackmark.results.files.RunDirectory;
 
 /**
- * The nodes of a run on several hosts, and their descriptions of themselves. For one thread.
+ * The replica nodes of a multi-host run, with the version, clock and environment that each node reports. Not thread-safe.
  *
  * @param list null if all replicas are on this machine
  * @param findings findings about the nodes, such as two that share a disk
@@ -41,11 +41,11 @@ public record ReplicaHosts(
     Optional<Replication> elsewhere =
         replication.filter(each -> each.placement() == Placement.HOSTS);
     if (elsewhere.isPresent() && hosts.isEmpty()) {
-      throw new UsageException("the replicas need other hosts: name them with --hosts FILE");
+      throw new UsageException("placement 'hosts' requires a hosts file: specify --hosts FILE");
     }
     if (elsewhere.isPresent() && elsewhere.get().quorum().n() > 1 + hosts.get().hosts().size()) {
       throw new UsageException(
-          "%s replicas need as many hosts, but there are %s, including this one"
+          "%s replicas need one host each, but there are only %s hosts, including this machine"
               .formatted(elsewhere.get().quorum().n(), 1 + hosts.get().hosts().size()));
     }
   }
@@ -118,12 +118,12 @@ public record ReplicaHosts(
       Described same = byIdentity.putIfAbsent(each.description().identity(), each);
       if (same != null) {
         throw new UsageException(
-            "%s and %s are the same node, or copies of it: give each its own directory"
+            "%s and %s use the same data directory, or copies of it: give each node its own directory"
                 .formatted(same.node(), each.node()));
       }
       if (!each.description().version().equals(version)) {
         throw new UsageException(
-            "%s runs ackmark %s, but this is %s: all replicas must run the same version"
+            "%s runs ackmark %s, but this machine runs %s: all replicas must run the same version"
                 .formatted(each.node(), each.description().version(), version));
       }
     }
@@ -138,7 +138,7 @@ public record ReplicaHosts(
     List<Finding> findings = new ArrayList<>();
     Map<String, String> owners = new HashMap<>();
     if (device != null) {
-      owners.put(device, "the replica here");
+      owners.put(device, "the local replica");
     }
     for (Described each : nodes) {
       clock(each, findings);
@@ -159,10 +159,9 @@ public record ReplicaHosts(
           new Finding(
               "H01",
               Severity.WARNING,
-              "a clock differs from the others",
-              "the clock of " + node.node() + " is " + offset + " the one here",
-              "set it (chrony or ntpd); with last writer wins, writes of the slower clock are"
-                  + " lost"));
+              "clock skew between hosts",
+              "the clock of " + node.node() + " is " + offset + " the local clock",
+              "synchronise the clocks (chrony or ntpd); with last writer wins, writes from the host whose clock is behind are lost"));
     }
   }
 
@@ -172,7 +171,6 @@ public record ReplicaHosts(
         Severity.WARNING,
         "replicas share one disk",
         node.node() + " and " + other + " have their files on the same device of one machine",
-        "give each replica its own disk: a shared one overstates the cost of replication, and"
-            + " its failure loses them all");
+        "give each replica its own disk: a shared disk overstates the cost of replication and is a single point of failure");
   }
 }

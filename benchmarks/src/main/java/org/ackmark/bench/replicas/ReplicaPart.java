@@ -20,7 +20,7 @@ import org.ackmark.wal.store.LogStore;
 import org.ackmark.wal.store.StoreOptions;
 
 /**
- * The role of a replica, and the options of its log. Immutable.
+ * The configuration for opening a replica: its role in the protocol and its log options. Immutable.
  *
  * @param level level at which a replica of registers acknowledges; the leader of a log sends it
  *     with each request
@@ -44,7 +44,7 @@ record ReplicaPart(Role role, WalOptions options, Level level, boolean snapshots
   /**
    * Opens the replica, and recovers it if there are files.
    *
-   * @param disk disk of the folder; Ratis does not use it, because it opens its own files
+   * @param disk disk of the directory; Ratis does not use it, because it opens its own files
    */
   RunningReplica open(NodeId node, Path folder, Disk disk) throws IOException {
     List<Wal> logs = new ArrayList<>(1);

@@ -11,9 +11,9 @@ import org.ackmark.quorum.net.NodeId;
 import org.ackmark.quorum.tcp.Secret;
 import org.ackmark.quorum.tcp.TcpOptions;
 
-/** Starts or connects the replicas, depending on where they run. */
+/** Starts local replica nodes or connects to remote nodes, depending on the {@link Placement}. */
 final class ReplicaStarter {
-  /** The session of a node that this process has started, and the name of its log's folder. */
+  /** The session of a node that this process has started, and the name of its log's directory. */
   static final String SESSION = "log";
 
   private static final int SECRET_BYTES = 32;
@@ -51,7 +51,7 @@ final class ReplicaStarter {
   }
 
   /**
-   * Starts all nodes but the first on this machine, unless this JVM has kept them.
+   * Starts all nodes but the first on this machine, unless this JVM has cached them.
    *
    * @param link the link to a network namespace for each node; null to start them without
    */

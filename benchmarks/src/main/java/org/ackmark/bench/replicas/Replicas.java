@@ -38,8 +38,7 @@ import org.ackmark.wal.store.LogStore;
 import org.ackmark.wal.store.StoreOptions;
 
 /**
- * A log or a store on several replicas in any place. The first replica is in this process, with the
- * writers. Open it once, as a log or as a store, and close that before this. For one thread.
+ * Sets up a replicated log or key-value store for a benchmark, with local or remote replicas. The first replica runs in this process, together with the writers. Call either {@link #log} or {@link #store} once, and close the result before closing this object. Not thread-safe.
  */
 public final class Replicas implements AutoCloseable {
   /** The coordinator is always new, and has no earlier writes. */
@@ -80,7 +79,7 @@ public final class Replicas implements AutoCloseable {
   /**
    * Prepares the replicas; {@link #log} or {@link #store} opens them.
    *
-   * @param directory directory in which each replica on this machine has a folder
+   * @param directory directory in which each replica on this machine has a directory
    * @param hosts hosts of the replicas on other machines; null for none
    * @throws IOException if a process can't be started
    */
@@ -113,13 +112,13 @@ public final class Replicas implements AutoCloseable {
   }
 
   /**
-   * Returns another log or store on the same replicas, with separate folders. Close it before this.
+   * Returns another log or store on the same replicas, with separate directories. Close it before this.
    *
    * @throws UnsupportedOperationException if there is no network between the replicas
    */
   public Replicas again(WalOptions ofEach, Level level) {
     if (!(nodes instanceof RemoteNodes remote)) {
-      throw new UnsupportedOperationException("replicas of one process keep one log each");
+      throw new UnsupportedOperationException("in-process replicas support only one log each");
     }
     return new Replicas(
         replication.at(level), ofEach, directory.resolve("again"), disks, remote.again());
@@ -134,12 +133,12 @@ public final class Replicas implements AutoCloseable {
     return new EmulatedLinks(plain, timer, quality, LOSS_SEED);
   }
 
-  /** Returns the folders of the logs of this many replicas. */
+  /** Returns the directories of the logs of this many replicas. */
   public static List<Path> folders(Path directory, int count) {
     return Names.nodes(count).stream().map(node -> path(directory, node)).toList();
   }
 
-  /** Returns the folder of a replica's log, and creates it if missing. */
+  /** Returns the directory of a replica's log, and creates it if missing. */
   static Path folder(Path directory, NodeId node) throws IOException {
     return Files.createDirectories(path(directory, node));
   }
@@ -288,7 +287,7 @@ public final class Replicas implements AutoCloseable {
     return new RatisStore(leader, replication.ratis().reads(), TIMEOUT);
   }
 
-  /** Lets a zone fail only under an open log, because a leader may need all replicas to start. */
+  /** Starts the zone outage only after the log is open, because a leader may need all replicas to start. */
   private <T> T afterOutage(T open) {
     if (zoned != null) {
       zoned.cutOff();

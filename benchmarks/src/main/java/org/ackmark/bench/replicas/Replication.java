@@ -17,8 +17,7 @@ import org.ackmark.wal.Level;
 import org.ackmark.wal.Variant;
 
 /**
- * How a log or a store is replicated. Together with the variant of each replica's log it determines
- * the results. Immutable.
+ * The replication settings of a measured log or store: protocol, quorum, placement, network conditions and injected fault. Results depend on these settings and on the replicas' log variant. Immutable.
  *
  * @param quorum N, R, W and the level at which each of the W acknowledges
  * @param ratis how Ratis syncs and reads; null unless the protocol is {@link Protocol#RATIS}
@@ -32,15 +31,13 @@ public record Replication(
     Fault fault,
     RatisWays ratis,
     Hedge hedge) {
-  /** The label of a single log. */
+  /** The label of an unreplicated log. */
   public static final String NONE = "none";
 
   private static final Pattern NUMBERS = Pattern.compile("([0-9]{1,3})/([0-9]{1,3})/([0-9]{1,3})");
   private static final Pattern LABEL =
       Pattern.compile(
-          "([a-z]+)-([0-9])-([0-9])-([0-9])-([a-z]+)"
-              + "(?:-(forced|async-flush|unsafe-flush|in-memory))?(?:-(default)-reads)?"
-              + "(?:-hedged-(p?[0-9]+[a-z]*))?(?:-([a-z-]+))?");
+          "([a-z]+)-([0-9])-([0-9])-([0-9])-([a-z]+)(?:-(forced|async-flush|unsafe-flush|in-memory))?(?:-(default)-reads)?(?:-hedged-(p?[0-9]+[a-z]*))?(?:-([a-z-]+))?");
 
   /**
    * Checks that the components are compatible.
@@ -53,7 +50,7 @@ public record Replication(
   public Replication {
     if (protocol == Protocol.LOG && quorum.r() != quorum.n() - quorum.w() + 1) {
       throw new IllegalArgumentException(
-          "r=%s, but a log with n=%s w=%s is read, when its leader starts, from r=%s"
+          "r=%s, but a replicated log with n=%s w=%s requires r=%s, the number of replicas that a new leader reads"
               .formatted(quorum.r(), quorum.n(), quorum.w(), quorum.n() - quorum.w() + 1));
     }
     if (link.layout() != null) {
@@ -61,21 +58,21 @@ public record Replication(
     }
     if (link.bandwidthBytesPerSecond() > 0 && placement != Placement.NAMESPACES) {
       throw new IllegalArgumentException(
-          "bandwidth, which can be bounded between namespaces only, not " + placement.label());
+          "a bandwidth limit, which requires placement namespaces, not " + placement.label());
     }
     boolean own = placement == Placement.PROCESSES || placement == Placement.NAMESPACES;
     if (fault != Fault.NONE && !(own && quorum.n() > 1)) {
       throw new IllegalArgumentException(
-          "fault '%s', which takes replicas in processes or namespaces".formatted(fault.label()));
+          "fault '%s', which requires several replicas in processes or namespaces".formatted(fault.label()));
     }
     if (hedge != null && !canHedge(protocol, quorum)) {
       throw new IllegalArgumentException(
-          "hedging with protocol '%s' r=%s n=%s: it takes abd or lww, and an R below N"
+          "hedging with protocol '%s' r=%s n=%s: hedging requires protocol abd or lww, and R less than N"
               .formatted(protocol.label(), quorum.r(), quorum.n()));
     }
     if (link.emulated() && placement == Placement.ONE_PROCESS) {
       throw new IllegalArgumentException(
-          "delay or loss, but there are no links within one process");
+          "delay or loss, but replicas in one process have no network links");
     }
     if ((protocol == Protocol.RATIS) != (ratis != null)) {
       throw new IllegalArgumentException("ratis=" + ratis + " with protocol=" + protocol);
@@ -93,17 +90,17 @@ public record Replication(
   private static void requireReached(Placement placement, Link link, Fault fault) {
     if (placement == Placement.NAMESPACES || placement == Placement.HOSTS) {
       throw new IllegalArgumentException(
-          "placement '%s', but replicas of protocol 'ratis' prove nothing to each other, so they"
+          "placement '%s', but replicas of protocol 'ratis' do not authenticate each other, so they"
                   .formatted(placement.label())
-              + " stay on one machine: one-process or processes");
+              + " must run on one machine: use one-process or processes");
     }
     if (link.emulated()) {
       throw new IllegalArgumentException(
-          "delay or loss, which do not reach the connections of protocol 'ratis'");
+          "delay or loss, which protocol 'ratis' does not support");
     }
     if (fault == Fault.SLOW) {
       throw new IllegalArgumentException(
-          "fault 'slow', which does not reach the files of protocol 'ratis': take down or back");
+          "fault 'slow', which protocol 'ratis' does not support: use fault 'down' or 'back'");
     }
   }
 
@@ -111,13 +108,12 @@ public record Replication(
     Numbers majority = Numbers.majority(quorum.n());
     if (quorum.w() != majority.w || quorum.r() != majority.r) {
       throw new IllegalArgumentException(
-          "r=%s w=%s, but with n=%s protocol 'ratis' always takes a majority: %s/%s/%s"
+          "r=%s w=%s, but with n=%s protocol 'ratis' always uses a majority: %s/%s/%s"
               .formatted(quorum.r(), quorum.w(), quorum.n(), majority.n, majority.r, majority.w));
     }
     if (sync == RatisSync.IN_MEMORY && quorum.n() == 1) {
       throw new IllegalArgumentException(
-          "sync 'in-memory' with n=1: without other replicas, Ratis never acknowledges from"
-              + " memory");
+          "sync 'in-memory' with n=1: a single in-memory Ratis replica never acknowledges a write");
     }
     if (quorum.level() != sync.level()) {
       throw new IllegalArgumentException(
@@ -130,13 +126,12 @@ public record Replication(
       Protocol protocol, Placement placement, Link link, Fault fault) {
     if (protocol != Protocol.LOG) {
       throw new IllegalArgumentException(
-          "zones with protocol '%s', but only 'log' is measured in zones"
+          "zones with protocol '%s', but only protocol 'log' supports zones"
               .formatted(protocol.label()));
     }
     if (link.delayNs() > 0 || link.bandwidthBytesPerSecond() > 0 || fault != Fault.NONE) {
       throw new IllegalArgumentException(
-          "zones, which have links and failures of their own: leave out delay, bandwidth and"
-              + " fault");
+          "zones, which define their own links and failures: remove delay, bandwidth and fault");
     }
     boolean emulated = link.layout().emulated();
     if (placement == Placement.ONE_PROCESS || emulated == (placement == Placement.HOSTS)) {
@@ -145,12 +140,12 @@ public record Replication(
               .formatted(
                   placement.label(),
                   emulated
-                      ? "emulated zones take processes or namespaces"
-                      : "these zones are those of hosts"));
+                      ? "emulated zones require processes or namespaces"
+                      : "zones from a hosts file require placement 'hosts'"));
     }
   }
 
-  /** Returns a copy whose replicas stand in zones; null for none. */
+  /** Returns a copy whose replicas are placed in zones; null for none. */
   public Replication in(Layout layout) {
     return new Replication(protocol, quorum, placement, link.in(layout), fault, ratis, hedge);
   }
@@ -234,9 +229,7 @@ public record Replication(
       throw new IllegalArgumentException(
           "is "
               + label
-              + ", must be like log-3-2-2-synced: protocol, N, R, W, level; or, with where the"
-              + " replicas are, log-3-2-2-synced-processes; or, with when Ratis syncs,"
-              + " ratis-3-2-2-synced-forced");
+              + ", must be like log-3-2-2-synced: protocol, N, R, W, level; or, with a placement, log-3-2-2-synced-processes; or, with a Ratis sync mode, ratis-3-2-2-synced-forced");
     }
     Protocol protocol = constant(Protocol.values(), matcher.group(1));
     Level level = constant(Level.values(), matcher.group(5));
@@ -291,10 +284,7 @@ public record Replication(
   }
 
   /**
-   * Returns whether each key behaves like a single register, as long as no more replicas fail than
-   * the quorum allows. A store on the log does, because it is read where it is written. Registers
-   * with ABD do if read and write quorums overlap; with last writer wins they never do. Ratis does
-   * unless reads are set to default, and etcd does.
+   * Returns whether each key is linearizable, provided that no more replicas fail than the quorum allows. A store on the replicated log is linearizable because the leader serves both reads and writes. ABD requires overlapping quorums, and Ratis requires its linearizable read mode. etcd is always linearizable, and last writer wins never is.
    */
   public boolean linearizable() {
     return switch (protocol) {

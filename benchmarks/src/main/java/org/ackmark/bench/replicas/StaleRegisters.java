@@ -33,10 +33,9 @@ import org.ackmark.wal.store.Batch;
 import org.ackmark.wal.store.Bytes;
 
 /**
- * A client of registers on N replicas. It writes, waits until W replicas have acknowledged, and
- * then reads from R, which repair nothing: last writer wins with a single writer. The client is not
+ * Measures stale reads on last-writer-wins registers with N replicas. A single client writes a value, waits for W acknowledgements, and then reads from R replicas without read repair. The client is not
  * a replica, because its own replica would always answer first. It writes again only when every
- * replica has answered both the write and the read, so that writes never overlap. For one thread.
+ * replica has answered both the write and the read, so that writes never overlap. Not thread-safe.
  */
 final class StaleRegisters implements AutoCloseable {
   private static final Bytes KEY = Bytes.utf8("k");
@@ -60,7 +59,7 @@ final class StaleRegisters implements AutoCloseable {
   /**
    * Opens the replicas. Blocks until they are open.
    *
-   * @param directory directory in which each replica on this machine has a folder
+   * @param directory directory in which each replica on this machine has a directory
    * @param hosts hosts of the replicas on other machines; null for none
    */
   StaleRegisters(StaleReport.Setting setting, Path directory, Disks disks, Hosts hosts)
@@ -186,9 +185,9 @@ final class StaleRegisters implements AutoCloseable {
     try {
       return stage.toCompletableFuture().get(2 * TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
     } catch (ExecutionException e) {
-      throw new NodeException("a write or its read has failed: " + e.getCause().getMessage());
+      throw new NodeException("a write or the following read failed: " + e.getCause().getMessage());
     } catch (TimeoutException e) {
-      throw new NodeException("a write and its read have not ended: " + e);
+      throw new NodeException("a write or the following read timed out: " + e);
     }
   }
 

@@ -36,7 +36,7 @@ public record StaleReport(Setting setting, List<StaleStep> steps) {
    *
    * @param aftersNs delays between acknowledgement and read, without duplicates
    * @param valueBytes size of a value, at least 8
-   * @param directory directory in which each replica on this machine has a folder
+   * @param directory directory in which each replica on this machine has a directory
    * @param hosts hosts of the replicas on other machines; null for none
    * @throws IOException if a replica does not answer in time
    */
@@ -82,9 +82,9 @@ public record StaleReport(Setting setting, List<StaleStep> steps) {
   private String heading() {
     Quorum quorum = quorum();
     return """
-    Reads that missed the newest acknowledged write, by how long after its acknowledgement they began
+    Reads that missed the newest acknowledged write, by delay after the acknowledgement
     N = %s, R = %s, W = %s, acknowledged at %s (%s), variant %s, %s%s (seed %s)
-    last writer wins, one writer that is no replica, reads repair nothing
+    last writer wins, a single writer that is not a replica, no read repair
     """
         .formatted(
             quorum.n(),
@@ -102,11 +102,11 @@ public record StaleReport(Setting setting, List<StaleStep> steps) {
     long delayNs = setting.replication.link().delayNs();
     long bandwidth = setting.replication.link().bandwidthBytesPerSecond();
     String bounded = bandwidth == 0 ? "" : ", links of " + Quantities.size(bandwidth) + "/s";
-    String delay = delayNs == 0 ? "" : ", each message held for " + Quantities.exactTime(delayNs);
+    String delay = delayNs == 0 ? "" : ", each message delayed by " + Quantities.exactTime(delayNs);
     String lag =
         setting.lagNs == 0
             ? ""
-            : ", writes to one replica held for " + Quantities.exactTime(setting.lagNs);
+            : ", writes to one replica delayed by " + Quantities.exactTime(setting.lagNs);
     return bounded + (delay.isEmpty() && lag.isEmpty() ? "" : delay + lag + " (emulated)");
   }
 
@@ -136,23 +136,23 @@ public record StaleReport(Setting setting, List<StaleStep> steps) {
 
   private static String after(StaleStep step) {
     return step.afterNs() == 0
-        ? "that begin with the acknowledgement"
+        ? "that begin immediately after the acknowledgement"
         : "that begin " + Quantities.exactTime(step.afterNs()) + " after the acknowledgement";
   }
 
   private String meaning() {
     if (broken()) {
-      return "R + W > N, and yet reads missed an acknowledged write: something is broken.";
+      return "R + W > N, but reads missed an acknowledged write: the quorum guarantee was violated.";
     }
     if (quorum().meets()) {
-      return "R + W > N: every read meets every acknowledged write, and every one did.";
+      return "R + W > N: read and write quorums overlap, and no read was stale.";
     }
     BinomialShare atOnce = steps.getFirst().measured();
     if (steps.stream().allMatch(step -> step.measured().hits() == 0)) {
-      return "R + W <= N, and yet no read was stale here: at most %s of those %s are."
+      return "R + W <= N, but no stale read was observed. The upper confidence bound is %s for reads %s."
           .formatted(atMost(atOnce), after(steps.getFirst()));
     }
-    return "R + W <= N: of reads %s, %s miss it; %s."
+    return "R + W <= N: of reads %s, %s were stale; %s."
         .formatted(after(steps.getFirst()), percent(atOnce, atOnce.seen()), freshFrom());
   }
 
@@ -161,9 +161,9 @@ public record StaleReport(Setting setting, List<StaleStep> steps) {
         .takeWhile(step -> step.measured().hits() == 0)
         .reduce((_, earlier) -> earlier)
         .map(step ->
-            "from %s on none did (at most %s)"
+            "no read was stale after %s or more (upper confidence bound %s)"
                 .formatted(Quantities.exactTime(step.afterNs()), atMost(step.measured())))
-        .orElse("some still do at the end of this table");
+        .orElse("some reads were still stale at the longest delay");
   }
 
   private String agreement() {
@@ -173,8 +173,8 @@ public record StaleReport(Setting setting, List<StaleStep> steps) {
                 step.predicted().stream().map(it -> it.agreesWith(step.measured(), CONFIDENCE)))
             .toList();
     return agreements.isEmpty()
-        ? "Reads at a single time allow no prediction: give a second time with --after."
-        : "The prediction differs from what was measured by no more than chance in %s of %s rows."
+        ? "A prediction requires at least two delays: add another with --after."
+        : "The prediction matches the measurement within sampling error in %s of %s rows."
             .formatted(Collections.frequency(agreements, true), agreements.size());
   }
 

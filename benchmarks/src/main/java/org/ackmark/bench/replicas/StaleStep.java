@@ -11,7 +11,7 @@ import org.ackmark.quorum.predict.Times;
 import org.ackmark.results.stats.BinomialShare;
 
 /**
- * The stale reads for one delay between acknowledgement and read, measured and predicted.
+ * The measured and predicted fraction of stale reads, for one delay between a write's acknowledgement and the following read.
  * Immutable.
  *
  * @param afterNs the requested delay

@@ -3,8 +3,7 @@ package org.ackmark.bench.replicas;
 import org.ackmark.quorum.net.Message;
 
 /**
- * A message of another protocol, with the time at which the replica carried it out. This shows how
- * long each direction took. Immutable.
+ * Wraps a protocol message so that the reply includes the time at which the replica executed the request. The timestamp splits the round trip into two one-way delays. Immutable.
  */
 sealed interface StampMessage extends Message {
 

@@ -7,8 +7,7 @@ import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.io.FileMethod;
 
 /**
- * Writes and syncs blocks of one size. This shows the cost of a commit of that size on this disk
- * without a log. For one thread.
+ * Measures raw write-and-sync latency for one write size. This is the cost of a commit on this disk without any log overhead. Not thread-safe.
  */
 final class SyncProbe implements AutoCloseable {
   private static final long FILE_BYTES = 16 << 20;

@@ -1,11 +1,10 @@
 package org.ackmark.bench.replicas;
 
 /**
- * One request to a replica and its answer. Immutable.
+ * The timestamps of one request to a replica and its reply. Immutable.
  *
  * @param sentNs time of the request, by the clock of this machine
- * @param atNs time at which the replica had carried out the request, by its own clock or by the one
- *     here
+ * @param atNs time at which the replica had carried out the request, by its own clock or by the local clock
  * @param backNs time of the answer, by the clock of this machine
  */
 record TimedExchange(long sentNs, long atNs, long backNs) {

@@ -10,8 +10,7 @@ import org.ackmark.quorum.net.NodeId;
 import org.ackmark.quorum.register.RegisterMessage;
 
 /**
- * A network that records when replicas carry out the requests of registers, on the measured
- * connections and during the measurement. Thread-safe.
+ * A network wrapper that records when each register request is sent, executed by the replica, and answered. The timings therefore come from the measured traffic itself. Thread-safe.
  */
 final class TimedNetwork implements Network {
   private final Network network;

@@ -11,12 +11,9 @@ import org.ackmark.quorum.net.NodeId;
 import org.ackmark.quorum.net.WireOut;
 
 /**
- * A leader's network with the routes of a {@link Layout}. Like a TCP connection, a route keeps the
- * order of messages, and each message waits until the bytes before it have left.
+ * Emulates the latency and bandwidth between a leader and its followers in the availability zones of a {@link Layout}. As with TCP, messages stay in order and queue behind earlier bytes.
  *
- * <p>A request is held for the whole round trip, and its reply not at all. The leader can't tell
- * that from two halves: followers only answer it, so all that they do happens half a round trip
- * later, and each reply arrives at the same time. This saves a timer's error and a hand-over.
+ * <p>The whole round-trip delay is applied to the request, and none to the reply. Followers only respond to the leader, so replies arrive at the same time as with two half delays. A single delay avoids a second timer error and thread handoff.
  * Replies are acknowledgements, so their bytes are not counted. Thread-safe.
  */
 final class ZonedNetwork implements Network {

@@ -9,13 +9,12 @@ import java.util.stream.Stream;
 import org.ackmark.bench.input.YamlNode;
 
 /**
- * The zone of each replica, and the network between the zones. A zone is whatever fails as a whole:
+ * The zone of each replica, and the network between the zones. A zone is a failure domain:
  * a rack, a data centre or a region. Immutable.
  *
  * @param ofReplicas the name of each replica's zone; with real hosts the first is this machine's
- * @param routes the routes by the zones at their ends, which are one zone for a route within it;
- *     with real hosts only those that were measured
- * @param emulated whether this program imitates the routes; otherwise the replicas are real hosts
+ * @param routes the routes, keyed by their endpoint zones (a single zone for an internal route); with real hosts, only the measured routes
+ * @param emulated whether the routes are emulated; otherwise the replicas are real hosts
  */
 public record Zones(List<String> ofReplicas, Map<Set<String>, Route> routes, boolean emulated) {
   public Zones {
@@ -24,15 +23,15 @@ public record Zones(List<String> ofReplicas, Map<Set<String>, Route> routes, boo
   }
 
   /**
-   * Reads an example by its name, a file of zones, or a file of hosts that names their zones.
+   * Reads a built-in example by name, a zones file, or a hosts file with zones.
    *
-   * @throws org.ackmark.bench.input.UsageException with the place of the error, if it is invalid
+   * @throws org.ackmark.bench.input.UsageException with the position of the error, if it is invalid
    */
   public static Zones read(String nameOrPath) {
     return ZonesReader.named(nameOrPath, Path.of(""), null);
   }
 
-  /** Reads the zones of a profile: what {@link #read(String)} takes, or a file's keys in place. */
+  /** Reads the zones of a profile: an example name, a path, or an inline definition. */
   public static Zones read(YamlNode node) {
     return ZonesReader.inProfile(node);
   }

@@ -24,11 +24,11 @@ import org.ackmark.bench.input.YamlNode.Scalar;
 import org.ackmark.bench.input.YamlReader;
 import org.ackmark.quorum.Quorum;
 
-/** Reads a file of zones. Each error is a {@link UsageException} that names its place. */
+/** Parses and validates the YAML file that defines availability zones. Errors are thrown as a {@link UsageException} with the position in the file. */
 final class ZonesReader {
   static final List<String> EXAMPLES = List.of("rack", "three-zones", "three-regions");
 
-  private static final String NOUN = "file of zones";
+  private static final String NOUN = "zones file";
   private static final String REPLICAS = "replicas";
   private static final String LINKS = "links";
   private static final String BETWEEN = "between";
@@ -41,7 +41,7 @@ final class ZonesReader {
   private static final Rule<Long> RATE = Rule.orOff(Rule.between("1KiB/s", "1TiB/s"));
   private static final int MAX_NAME_LENGTH = 40;
 
-  /** Accepts any text that fits into a table. Editors store one accent in different ways. */
+  /** Accepts any text that fits into a table. Normalises Unicode, because editors encode accents differently. */
   static final Rule<String> NAME =
       text -> {
         String name =
@@ -80,7 +80,7 @@ final class ZonesReader {
     Path file = directory.resolve(name);
     if (name.isBlank() || !Files.exists(file)) {
       String sentence =
-          "there are no zones '%s': name a YAML file, or one of %s"
+          "zones '%s' not found: specify a YAML file, or one of %s"
               .formatted(file, String.join(", ", EXAMPLES));
       throw place == null ? new UsageException(sentence) : new UsageException(place, sentence);
     }
@@ -108,7 +108,7 @@ final class ZonesReader {
     for (YamlNode link : fields.node(LINKS).map(it -> Fields.items(LINKS, it)).orElse(List.of())) {
       Fields own = new Fields(link.mapping("a link"), LINK_KEYS);
       if (routes.put(ends(own, replicas), route(own, fields)) != null) {
-        throw new UsageException(link.place(), "there already is a link between these zones");
+        throw new UsageException(link.place(), "duplicate link between these zones");
       }
     }
     for (int one = 0; one < replicas.size(); one++) {
@@ -134,12 +134,12 @@ final class ZonesReader {
     return replicas;
   }
 
-  /** Returns a name, unless it is a slip that would count one zone as two. */
+  /** Returns the name, or throws if it differs from an earlier zone name only in case. */
   static String distinct(String name, List<String> before, Place place) {
     for (String other : before) {
       if (other.equalsIgnoreCase(name) && !other.equals(name)) {
         throw new UsageException(
-            place, "zones '%s' and '%s' differ only in case: is it one?".formatted(other, name));
+            place, "zones '%s' and '%s' differ only in case: use the same spelling or distinct names".formatted(other, name));
       }
     }
     return name;
@@ -154,7 +154,7 @@ final class ZonesReader {
     if (ends.size() != 2) {
       throw new UsageException(
           link.placeOf(BETWEEN),
-          "'between' must list two zones, such as [a, b], or [a, a] for the link within one");
+          "'between' must list two zones, such as [a, b], or [a, a] for the link within a zone");
     }
     Rule<String> known = text -> among(replicas, text);
     return Zones.ends(name(BETWEEN, ends.getFirst(), known), name(BETWEEN, ends.getLast(), known));
@@ -165,13 +165,13 @@ final class ZonesReader {
     String name = NAME.read(text);
     if (!zones.contains(name)) {
       throw new IllegalArgumentException(
-          "can't be '%s', where no replica is; %s"
+          "can't be '%s', because that zone has no replica; %s"
               .formatted(name, NearestName.hint(name, zones.stream().distinct().toList())));
     }
     return name;
   }
 
-  /** The file's own round trip is one between zones, so it says nothing about one within a zone. */
+  /** The file's default round trip applies only between zones, not within a zone. */
   private static Route unlisted(Fields file, String one, String other) {
     if (one.equals(other) || file.node(ROUND_TRIP).isEmpty()) {
       throw new UsageException(

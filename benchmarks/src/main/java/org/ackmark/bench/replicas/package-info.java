@@ -1,5 +1,5 @@
 /**
- * Replicas in this process, in other processes, or on other hosts.
+ * Starts and controls the replicas for benchmarks: in this process, in other processes, or on other hosts.
  *
  * <pre>
  *   Replication (Protocol, Placement, Link, Fault, Hedge), Hosts      what to start, and where
@@ -10,8 +10,7 @@
  *   NicProbe, QuorumFloor                 measure the network, and a round trip with syncs
  * </pre>
  *
- * <p>A node is the process {@code ackmark quorum node}. It takes part in any number of sessions,
- * and each is one measured log or store. It has no settings of its own: the coordinator sends them
+ * <p>A node is the process {@code ackmark quorum node}. A node serves any number of sessions, one per measured log or store. It has no log settings of its own; the measuring process sends them
  * in a {@code ControlMessage}.
  */
 package org.ackmark.bench.replicas;

@@ -35,7 +35,7 @@ class BadNodeIT {
         "--id 1 --listen 127.0.0.1:70000        | must be HOST:PORT",
         "--id 1 --secret-file none-at-all       | --secret-file: none-at-all: no such file",
         "--id 1 --secret-file .                 | --secret-file: . can't be read",
-        "--id 1 --certificate a.pem             | need each other: give all three",
+        "--id 1 --certificate a.pem             | must be specified together",
         "--id 1 --certificate a --key b --authority c | file=a is missing",
       })
   void shouldNameAnInvalidOption(String words, String sentence) {

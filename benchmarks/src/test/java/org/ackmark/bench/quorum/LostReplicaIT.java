@@ -74,7 +74,7 @@ class LostReplicaIT {
     assertTrue(wireBytes > 1024, "each record has reached a follower: " + wireBytes);
     String lost = "the process of node cyrene at ";
     assertTrue(enoughLeft.reason().startsWith(lost), enoughLeft.reason());
-    assertTrue(enoughLeft.reason().contains("has ended with code 137"), enoughLeft.reason());
+    assertTrue(enoughLeft.reason().contains("exited with code 137"), enoughLeft.reason());
     assertTrue(run.out().contains(lost), run.out());
     Observation tooFewLeft = observation(3);
     assertEquals(Status.FAILED, tooFewLeft.status(), tooFewLeft::toString);

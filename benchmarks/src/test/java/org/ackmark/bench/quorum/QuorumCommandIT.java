@@ -160,14 +160,14 @@ class QuorumCommandIT {
     String words = "quorum check --operations 400 --clients 4 --leader-changes 3 --replication";
     Invocation check = Invocation.of((words + " " + log + " --dir " + folder).split(" "));
     assertEquals(0, check.code(), check.err());
-    assertTrue(check.out().contains("\n3 changes of the leader\n"), check.out());
+    assertTrue(check.out().contains("\n3 leader changes\n"), check.out());
     assertTrue(check.out().contains("linearizable: 400 operations"), check.out());
   }
 
   @ParameterizedTest
   @CsvSource({
-    "check --leader-changes 2, only a log on several replicas in this process",
-    "check --leader-changes -1 --replication log-3-2-2-synced, take 0 or more",
+    "check --leader-changes 2, require a replicated log with several replicas in this process",
+    "check --leader-changes -1 --replication log-3-2-2-synced, must be 0 or more",
     "amnesia --replicas 8, --replicas is 8",
     "amnesia --level durable, durable",
     "check --replication abd-3-2, --replication",
@@ -181,11 +181,10 @@ class QuorumCommandIT {
     "stale --quorum 5/1/1 --processes 3, '5 replicas, but --processes is 3: must be the same'",
     "stale --delay 20s --processes 3, '--delay is 20s, must be from 0ns to 10s'",
     "run --namespaces 8, '--namespaces is 8, must be from 1 to 7'",
-    "'run --quorum 1/1/1,5/3/3 --processes 3', '5 replicas, but --processes is 3: must be the"
-        + " same'",
+    "'run --quorum 1/1/1,5/3/3 --processes 3', '5 replicas, but --processes is 3: must be the same'",
     "check --processes 8, '--processes is 8, must be from 1 to 7'",
     "check --replication abd-5-3-3-synced --processes 3, '5 replicas, but --processes is 3'",
-    "check --replication abd-3-2-2-synced-hosts, name them with --hosts FILE",
+    "check --replication abd-3-2-2-synced-hosts, requires a hosts file: specify --hosts FILE",
     "check --replication abd-3-2-2-synced-processes --namespaces 3, name different places",
     "stale --processes 3 --namespaces 3, name one",
     "stale --delay 1ms, '--delay works only between processes: add --processes 3'",
@@ -196,11 +195,11 @@ class QuorumCommandIT {
     "run --engine raft, --engine is 'raft'",
     "run --engine ratis --protocol abd, use one",
     "run quorum --engine ratis, only Ratis itself appends to its log",
-    "run --engine ratis --quorum 3/1/3, always takes a majority",
-    "run --engine ratis --namespaces 3, prove nothing to each other",
+    "run --engine ratis --quorum 3/1/3, always uses a majority",
+    "run --engine ratis --namespaces 3, do not authenticate each other",
     "run --engine ratis --handicap slow:syncDelay=1ms, slows the syncs of Ackmark's own logs",
     "check --engine ratis --replication abd-3-2-2-synced, name different protocols",
-    "check --replication ratis-3-3-1-synced, always takes a majority"
+    "check --replication ratis-3-3-1-synced, always uses a majority"
   })
   void shouldNameTheMistake(String words, String sentence) {
     Invocation invocation = Invocation.of(("quorum " + words).split(" "));

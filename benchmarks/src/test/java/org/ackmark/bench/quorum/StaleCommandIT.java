@@ -65,8 +65,8 @@ class StaleCommandIT {
     assertEquals(0, table.code(), table.err());
     String text = table.out().replaceAll("\\s+", " ");
     assertTrue(text.contains("acknowledged at SYNCED (POWER_LOSS)"), table.out());
-    assertTrue(text.contains("each message held for 1 ms"), table.out());
-    assertTrue(text.contains("one replica held for 20 ms (emulated)"), table.out());
+    assertTrue(text.contains("each message delayed by 1 ms"), table.out());
+    assertTrue(text.contains("one replica delayed by 20 ms (emulated)"), table.out());
     assertTrue(text.contains("R + W <= N"), table.out());
   }
 }

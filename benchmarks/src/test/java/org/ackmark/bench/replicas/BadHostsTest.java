@@ -32,8 +32,8 @@ class BadHostsTest {
         "hosts: [{id: 1, address: 'a:70000'}]                   | must be host:port",
         "hosts: [{id: 0, address: 'a:1'}]                       | must be from 1",
         "hosts: [{id: 9, address: 'a:1'}]                       | must be from 1",
-        "hosts: [{id: 1, address: 'a:1'}, {id: 1, address: 'b:1'}] | id 1 is given to two hosts",
-        "hosts: [{id: 1, address: 'a:1'}, {id: 2, address: 'a:1'}] | have one address, a:1",
+        "hosts: [{id: 1, address: 'a:1'}, {id: 1, address: 'b:1'}] | id 1 is used by two hosts",
+        "hosts: [{id: 1, address: 'a:1'}, {id: 2, address: 'a:1'}] | have the same address, a:1",
         "hosts: [{id: 1, address: 'a:1'}, {id: 3, address: 'b:1'}] | no host with id 2",
         "{zone: a, hosts: [{id: 1, address: 'a:1'}]}            | host 1 has no 'zone'",
         "hosts: [{id: 1, address: 'a:1', zone: b}]              | measuring machine needs one too",
@@ -53,7 +53,7 @@ class BadHostsTest {
   void shouldReportAMissingFile() {
     Path file = folder.resolve("none.yaml");
     UsageException refused = assertThrows(UsageException.class, () -> Hosts.read(file));
-    assertTrue(refused.getMessage().endsWith("no such file of hosts"), refused.getMessage());
+    assertTrue(refused.getMessage().endsWith("no such hosts file"), refused.getMessage());
   }
 
   @Test

@@ -69,7 +69,7 @@ class EtcdClusterIT {
         assertThrows(
             IOException.class,
             () -> EtcdCluster.start(new EtcdProgram(script), folders(), TIMEOUT));
-    assertEquals("etcd cyrene ended with exit code 3: no space left", e.getMessage());
+    assertEquals("etcd cyrene exited with code 3: no space left", e.getMessage());
     assertEquals(List.of(), servers());
   }
 

@@ -56,8 +56,8 @@ class EtcdTest {
     "quorum=3/1/3, always syncs on a majority: 3/2/2",
     "level=written, always syncs on a majority: 3/2/2",
     "placement=one-process, --processes 3",
-    "delay=1ms, do not reach the servers",
-    "fault=down, do not reach the servers"
+    "delay=1ms, which protocol 'etcd' does not support",
+    "fault=down, which protocol 'etcd' does not support"
   })
   void whatEtcdWouldIgnoreIsRefused(String change, String words) {
     List<String> changes = List.of("workloads.protocol=etcd", "workloads." + change);

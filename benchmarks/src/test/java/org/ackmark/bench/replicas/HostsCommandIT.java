@@ -112,7 +112,7 @@ class HostsCommandIT {
     Files.writeString(path("two").resolve("node-identity"), "the same");
     try (TwoNodes nodes = TwoNodes.start(path("one"), path("two"), null)) {
       Path hosts = withLongTimeout(nodes.hosts(path("hosts.yaml"), null));
-      requireRefused(2, "byzantium and cyrene are the same node, or copies of it", run(), hosts);
+      requireRefused(2, "byzantium and cyrene use the same data directory, or copies of it", run(), hosts);
     }
   }
 
@@ -123,7 +123,7 @@ class HostsCommandIT {
       int[] ports = {one.address().getPort(), two.address().getPort()};
       Path hosts = withLongTimeout(TwoNodes.hosts(path("hosts.yaml"), null, ports));
       for (List<String> words : List.of(run(), check(), List.of("quorum", "stale"))) {
-        requireRefused(2, "cyrene runs ackmark 0.0.1, but this is", words, hosts);
+        requireRefused(2, "cyrene runs ackmark 0.0.1, but this machine runs", words, hosts);
       }
     }
   }

@@ -23,7 +23,7 @@ class LayoutsTest {
   private static final Zones REAL = new Zones(List.of("a", "b", "c"), Map.of(), false);
 
   private static Zones zones(String yaml) {
-    return Zones.read(YamlReader.read("z.yaml", "file of zones", yaml));
+    return Zones.read(YamlReader.read("z.yaml", "zones file", yaml));
   }
 
   private static List<String> layouts(Zones zones, int w) {
@@ -50,8 +50,7 @@ class LayoutsTest {
   @Test
   void longRoundTripDoesNotHideTheOutageThatLeavesANarrowLink() {
     String yaml =
-        "{replicas: [a, b, c], roundTrip: 9ms, links: [{between: [a, b], roundTrip: 1ms%s},"
-            + " {between: [a, c], roundTrip: 2ms}]}";
+        "{replicas: [a, b, c], roundTrip: 9ms, links: [{between: [a, b], roundTrip: 1ms%s}, {between: [a, c], roundTrip: 2ms}]}";
     assertEquals(List.of("a", "b", "c", "b without a"), layouts(zones(yaml.formatted("")), 2));
     assertEquals(
         List.of("a", "b", "c", "a without b", "a without c", "b without a"),
@@ -99,8 +98,7 @@ class LayoutsTest {
   void twoCopiesInOneZoneDoNotOutliveIt() {
     Zones five =
         zones(
-            "{replicas: [a, a, b, c, d], roundTrip: 2ms, links: [{between: [a, a], roundTrip:"
-                + " 0s}]}");
+            "{replicas: [a, a, b, c, d], roundTrip: 2ms, links: [{between: [a, a], roundTrip: 0s}]}");
     assertFalse(terms("5/4/2", Failures.ZONE, five).leavesACopy());
     assertFalse(terms("5/3/3", Failures.ZONE, five).leavesACopy());
   }
@@ -138,7 +136,7 @@ class LayoutsTest {
           {replicas: [a, b], links: [{between: [a, x]}]}          | 1:42: 'between' can't be 'x'
           {replicas: [a, b], links: [{between: [a]}]}             | 1:29: 'between' must list two zones
           {replicas: [a, b], links: [{between: [a, b]}]}          | 1:28: key 'roundTrip' is missing
-          {replicas: [a, b], roundTrip: 1ms, links: [{between: [a, b]}, {between: [b, a]}]} | 1:63: there already is a link
+          {replicas: [a, b], roundTrip: 1ms, links: [{between: [a, b]}, {between: [b, a]}]} | 1:63: duplicate link
           """)
   void badFileIsRefusedWithItsPlace(String yaml, String start) {
     String message = assertThrows(UsageException.class, () -> zones(yaml)).getMessage();

@@ -33,7 +33,7 @@ class ReplicaHostsTest {
     String sentence =
         assertThrows(UsageException.class, () -> ReplicaHosts.requireAlike(nodes, "1"))
             .getMessage();
-    assertTrue(sentence.contains("are the same node, or copies of it"), sentence);
+    assertTrue(sentence.contains("use the same data directory, or copies of it"), sentence);
   }
 
   @Test
@@ -42,7 +42,7 @@ class ReplicaHostsTest {
     String sentence =
         assertThrows(UsageException.class, () -> ReplicaHosts.requireAlike(nodes, "1"))
             .getMessage();
-    assertTrue(sentence.contains("runs ackmark 2, but this is 1"), sentence);
+    assertTrue(sentence.contains("runs ackmark 2, but this machine runs 1"), sentence);
   }
 
   @Test
