@@ -38,16 +38,15 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = CrashCommand.NAME,
     description = {
-      "Crash the logs, and show which acknowledged writes each of them loses.",
-      "Processes are killed. Power is cut on simulated disks and, if run as root, under real file"
-          + " systems."
+      "Crash-test logs or programs, and show which acknowledged writes are lost.",
+      "Kills processes, and simulates power loss on in-memory disks and, if run as root, on real file systems."
     },
     exitCodeList = {
       "0:every log kept its guarantee",
-      "3:a control did not come out as intended, or a fault never struck",
-      "4:the doctor refused to time commits with --cost",
+      "3:a control experiment failed, or an injected fault never triggered",
+      "4:the machine failed the doctor checks that --cost requires",
       "6:a log lost acknowledged data that its guarantee covers",
-      "130:interrupted; what was found is kept"
+      "130:interrupted; partial results are saved"
     },
     footer = {
       "",
@@ -77,7 +76,7 @@ public final class CrashCommand extends RecordingCommand {
   @Option(
       names = "--variant",
       split = ",",
-      description = "Crash only this variant; repeatable (default: all variants with files).")
+      description = "Test only this log variant; repeatable (default: all variants that write to disk).")
   private List<String> variants = new ArrayList<>();
 
   @Option(
@@ -85,49 +84,44 @@ public final class CrashCommand extends RecordingCommand {
       split = ",",
       paramLabel = "CLASS",
       description =
-          "Kind of crash: kill (the process), kernel, power, simulated (default: all that"
-              + " this machine allows). Or a fault of the disk: full, eio, stall. Repeatable.")
+          "Kind of crash: kill (the process), kernel, power, simulated (default: all that this machine allows). Or a disk fault to inject: full, eio, stall. Repeatable.")
   private List<CrashClass> classes = new ArrayList<>();
 
   @Option(
       names = "--fs",
       split = ",",
       description =
-          "File system for kernel, power and faults: ext4, xfs, btrfs; repeatable (default: all"
-              + " that this machine has).")
+          "File system for kernel crash, power loss and disk fault tests: ext4, xfs, btrfs; repeatable (default: all available).")
   private List<String> fileSystems = new ArrayList<>();
 
   @Option(
       names = "--like",
       paramLabel = "DIR",
       description =
-          "For kernel and power, format the file systems like that of this directory, as far as"
-              + " possible.")
+          "For kernel crash and power loss tests, format the test disk to match this directory's file system as closely as possible.")
   private Path like;
 
   @Option(
       names = "--size",
       description =
-          "For kernel and power, the size of the disk, such as 1GiB (default: the smallest of each"
-              + " file system).")
+          "Disk size for kernel crash and power loss tests, such as 1GiB (default: the minimum for each file system).")
   @Within(min = "64MiB", max = "16GiB")
   private Long size;
 
   @Option(
       names = "--states",
       description =
-          "Test this many crash states (or kills) of each log in each class, however long it"
-              + " takes.")
+          "Number of crash states (or process kills) to test per log and crash class, with no time limit.")
   private Long states;
 
   @Option(
       names = "--time",
       description =
-          "Test for about this long, such as 1h, instead. What was found by then is kept.")
+          "Approximate test duration, such as 1h, as an alternative to --states. The results up to that time are saved.")
   @Within(min = "1ns", max = "8760h")
   private Long time;
 
-  @Option(names = "--dry-run", description = "Only show what would be crashed, and for how long.")
+  @Option(names = "--dry-run", description = "Show the planned tests and their duration without running them.")
   private boolean dryRun;
 
   @Override
@@ -145,7 +139,7 @@ public final class CrashCommand extends RecordingCommand {
         .replication()
         .ifPresent(on ->
             terminal.note(
-                "the setting is for %s replicas; this crashes the log of one"
+                "the tuned setting uses %s replicas; only a single replica's log is crash-tested"
                     .formatted(on.quorum().n())));
     CrashNotes notes = new CrashNotes(this::begin, this::progress);
     if (dryRun) {
@@ -208,7 +202,7 @@ public final class CrashCommand extends RecordingCommand {
 
   private CrashOptions options() {
     if (states != null && time != null) {
-      throw new UsageException("--states and --time exclude each other");
+      throw new UsageException("--states and --time are mutually exclusive");
     }
     Optional<Driver> driver = program.driver();
     return new CrashOptions(
@@ -230,7 +224,7 @@ public final class CrashCommand extends RecordingCommand {
     if (!variants.isEmpty() || tuned.setting().isPresent() || !logs.named(List.of()).isEmpty()) {
       throw new UsageException(
           program.option().orElse("--exec")
-              + " crashes a program instead of logs: leave out the logs");
+              + " tests a program and cannot be combined with options that select logs");
     }
     return List.of();
   }

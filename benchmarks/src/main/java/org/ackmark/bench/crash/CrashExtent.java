@@ -20,7 +20,7 @@ enum CrashExtent {
   }
 
   /**
-   * Returns the budget for each log in a class of crashes, on each real file system.
+   * Returns the budget for each log in a crash class, on each real file system.
    *
    * @param logs number of logs; fewer logs are tested longer
    */

@@ -12,15 +12,15 @@ import org.ackmark.bench.session.SessionOptions;
 import org.ackmark.results.crash.CrashClass;
 
 /**
- * The options of a run of the crash lab. Immutable.
+ * The options of an {@code ackmark crash} run. Immutable.
  *
- * @param session where to record it; its directory holds the logs of killed processes and the
+ * @param session where to record the run; its directory holds the logs of killed processes and the
  *     images of file systems
  * @param subjects the logs; none if there is a driver
  * @param driver the program to test instead of logs
  * @param costNs for how long to time the driver's commits on the real disk; 0 for not at all
- * @param classes classes of crashes to test; empty for all that are possible here
- * @param fileSystems file systems for crashes of the kernel and losses of power; empty for all that
+ * @param classes crash classes to test; empty for all that are possible here
+ * @param fileSystems file systems for kernel crashes and power losses; empty for all that
  *     are available
  * @param like a directory whose file system to imitate
  * @param diskBytes size of the disk for each file system; empty for the smallest

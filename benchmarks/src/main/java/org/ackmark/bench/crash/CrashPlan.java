@@ -12,7 +12,8 @@ import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.text.TableStyle;
 
 /**
- * What a run of the crash lab would do. Immutable.
+ * The planned tests of {@code ackmark crash} and their duration, as printed by {@code --dry-run}.
+ * Immutable.
  *
  * @param subjects the names of the logs, or of the driver
  * @param timeNs the sum of the steps' times; null if a step has no time limit
@@ -36,7 +37,7 @@ record CrashPlan(List<String> subjects, List<Step> steps, Long timeNs, String le
     String text() {
       List<String> limits = new ArrayList<>();
       if (states != null) {
-        limits.add(Quantities.count(states, "state") + " of each");
+        limits.add(Quantities.count(states, "state") + " each");
       }
       if (timeNs != null) {
         limits.add(Quantities.duration(timeNs));
@@ -50,7 +51,7 @@ record CrashPlan(List<String> subjects, List<Step> steps, Long timeNs, String le
     List<String> subjects = options.anySubjects().stream().map(Lab.Subject::label).toList();
     List<Step> steps = new ArrayList<>();
     if (options.costNs() > 0) {
-      steps.add(new Step("commits are timed", null, options.costNs()));
+      steps.add(new Step("measuring commit cost", null, options.costNs()));
     }
     if (tried.contains(CrashClass.KILL)) {
       steps.add(Step.of(Labs.KILLED, options.budget(CrashClass.KILL, 0, tried), 1));
@@ -80,8 +81,8 @@ record CrashPlan(List<String> subjects, List<Step> steps, Long timeNs, String le
   String text(TableStyle style) {
     String time =
         timeNs == null
-            ? "for as long as the states take"
-            : "for about " + Quantities.duration(timeNs) + ", and more for controls and faults";
+            ? "with no time limit"
+            : "for about " + Quantities.duration(timeNs) + ", plus time for control experiments and fault injection";
     List<String> lines = new ArrayList<>();
     lines.addAll(style.wrapped("Would crash " + String.join(", ", subjects) + " " + time + ".", 0));
     steps.forEach(step -> lines.add("  " + step.text()));

@@ -20,7 +20,9 @@ import org.ackmark.results.crash.CrashResult;
 import org.ackmark.results.crash.CrashRow;
 import org.ackmark.results.files.RunDirectory;
 
-/** Runs the labs one after another, and stores their results. For one thread, once. */
+/**
+ * Runs the selected crash tests in sequence and stores their results. Not thread-safe; single use.
+ */
 final class CrashSession implements Experiment {
   private static final int METHOD_VERSION = 2;
   private static final String FAILED = "failed";
@@ -32,7 +34,7 @@ final class CrashSession implements Experiment {
   private final CrashNotes notes;
   private Recording recording; // null until the first lab can start
 
-  /** The outcome of a run: its folder, its status and its results. */
+  /** The outcome of a run: its directory, its status and its results. */
   record Ended(Path results, RunStatus status, CrashResult result) {}
 
   private CrashSession(CrashOptions options, CrashNotes notes) {
@@ -131,7 +133,7 @@ final class CrashSession implements Experiment {
 
   /** Stores the findings so far, so that a crash of this process loses at most one row. */
   private void keepSoFar() {
-    keep(recording.run().ended(RunStatus.INTERRUPTED, "it was ended from outside", Instant.now()));
+    keep(recording.run().ended(RunStatus.INTERRUPTED, "the process was terminated externally", Instant.now()));
   }
 
   private CrashResult keep(Run run) {

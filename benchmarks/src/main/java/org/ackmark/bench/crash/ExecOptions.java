@@ -14,7 +14,9 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** The options that crash a program of the user instead of logs. */
+/**
+ * The command-line options for crash-testing a user's program instead of a log.
+ */
 final class ExecOptions {
   private static final long COST_NS = 10_000_000_000L;
 
@@ -25,42 +27,39 @@ final class ExecOptions {
       names = "--exec",
       paramLabel = "COMMAND",
       description =
-          "Crash any program instead, through a driver that is called with prepare, run or check,"
-              + " and a directory.")
+          "Crash-test any program through this driver script. The driver is called with an action (prepare, run or check) and a directory.")
   private String exec;
 
   @Option(
       names = "--run",
       paramLabel = "COMMAND",
       description =
-          "Crash this shell command instead, without a driver. It runs in the tested directory;"
-              + " yours is in ACKMARK_CWD.")
+          "Crash-test this shell command, without a driver. It runs in the test directory; ACKMARK_CWD holds your working directory.")
   private String run;
 
   @Option(
       names = "--check",
       paramLabel = "COMMAND",
       description =
-          "With --run, the command that ends with 0 if the files are sound after a crash."
-              + " ACKMARK_DONE is 1 if --run had ended by then, else 0.")
+          "With --run, a command that exits with code 0 if the files are valid after a crash. ACKMARK_DONE is 1 if --run finished before the crash, otherwise 0.")
   private String check;
 
   @Option(
       names = "--prepare",
       paramLabel = "COMMAND",
-      description = "With --run, the command that creates the files before it, which are synced.")
+      description = "With --run, a command that creates the initial files. They are synced before the test starts.")
   private String prepare = "";
 
   @Option(
       names = "--cut-after",
-      description = "With --run, crash a command that has not ended by this time (default: 5s).")
+      description = "With --run, trigger the crash after this time if the command is still running (default: 5s).")
   @Within(min = "10ms", max = "10min")
   private Long cutAfterNs = Commands.CUT_AFTER_NS;
 
   @Option(
       names = "--user",
       description =
-          "With --exec or --run, run the program as this user, who then owns the directory.")
+          "With --exec or --run, run the program as this user, who is made the owner of the test directory.")
   private String user = "";
 
   @Option(
@@ -68,14 +67,12 @@ final class ExecOptions {
       paramLabel = "PROMISE",
       converter = PromiseConverter.class,
       description =
-          "With --exec, the worst crash that may lose nothing: power, kernel, process or nothing."
-              + " ',1s' limits what a worse one may lose, and ',order' forbids gaps (default:"
-              + " power).")
+          "With --exec, the most severe crash that acknowledged writes must survive: power, kernel, process or nothing. Append ',1s' to limit the loss in more severe crashes, or ',order' to forbid gaps (default: power).")
   private DriverPromise promise = DriverPromise.POWER;
 
   @Option(
       names = "--recover-within",
-      description = "With --exec or --run, the longest time for a check (default: 60s).")
+      description = "With --exec or --run, the timeout for recovering and checking the files after a crash (default: 60s).")
   @Within(min = "1s", max = "1h")
   private Long recoverWithinNs = Driver.RECOVERY_NS;
 
@@ -83,15 +80,13 @@ final class ExecOptions {
       names = "--operations",
       paramLabel = "N",
       description =
-          "With --exec, cut the power of a run after so many operations (default: 300). A run"
-              + " should reach a checkpoint of the program.")
+          "With --exec, the number of operations before the simulated power loss (default: 300). Choose enough for the program to reach a checkpoint.")
   private int operations = Driver.OPERATIONS;
 
   @Option(
       names = "--cost",
       description =
-          "With --exec, also run the driver without a crash in --dir for 10 s, and show what its"
-              + " commits cost there.")
+          "With --exec, also run the driver without a crash in --dir for 10 s, and report its commit throughput and latency.")
   private boolean cost;
 
   @Mixin private DoctorStrictness doctor;
@@ -124,12 +119,12 @@ final class ExecOptions {
         .findFirst();
   }
 
-  /** Returns the driver that checks a kept state, which is its own unless another is named. */
+  /** Returns the driver that checks a saved crash state: the saved driver, unless the options specify another. */
   Driver insteadOf(Driver stored) {
     boolean hasKeys = stored.commands() == null;
     if (option().isPresent() && hasKeys != (exec != null)) {
       throw new UsageException(
-          "--replay: this is a state of %s: leave out %s"
+          "--replay: this crash state was recorded with %s; omit %s"
               .formatted(hasKeys ? "--exec" : "--run", option().get()));
     }
     if (hasKeys || run != null || check == null) {
@@ -142,7 +137,7 @@ final class ExecOptions {
 
   Optional<Driver> driver() {
     if (exec != null && run != null) {
-      throw new UsageException("--exec and --run exclude each other");
+      throw new UsageException("--exec and --run are mutually exclusive");
     }
     if (run == null) {
       requireWith("--run", "--check", "--prepare", "--cut-after");
@@ -168,14 +163,14 @@ final class ExecOptions {
 
   private String check() {
     if (check == null || check.isBlank()) {
-      throw new UsageException("--run needs --check, a command that ends with 0 on sound files");
+      throw new UsageException("--run needs --check, a command that exits with code 0 if the files are valid");
     }
     return check;
   }
 
   private Driver withKeys() {
     if (exec.isBlank()) {
-      throw new UsageException("--exec needs the command of a driver");
+      throw new UsageException("--exec needs a driver command");
     }
     if (operations < 1 || operations > Driver.MAX_OPERATIONS) {
       throw new UsageException(

@@ -9,9 +9,10 @@ import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashRow;
 
 /**
- * One lab with the subjects that it crashes in a run.
+ * One step of an {@code ackmark crash} run: a crash test method ({@link Lab}) and the logs or
+ * drivers to test with it.
  *
- * @param classes the classes for which it adds a row for each subject; empty if it adds none
+ * @param classes the crash classes that get a result row per subject; may be empty
  * @param fileSystem name of the file system in its rows
  */
 record LabWork<S extends Lab.Subject>(

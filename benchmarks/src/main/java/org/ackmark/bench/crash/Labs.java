@@ -20,19 +20,21 @@ import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.machine.doctor.WorkDirectory;
 import org.ackmark.results.crash.CrashClass;
 
-/** Chooses the labs for a run, by its options and by what is possible here. */
+/**
+ * Selects the crash tests to run, based on the command-line options and on what this machine
+ * supports.
+ */
 final class Labs {
-  static final String KILLED = "processes are killed";
-  static final String SIMULATED = "power is cut on simulated disks";
+  static final String KILLED = "killing processes";
+  static final String SIMULATED = "testing power loss on simulated disks";
 
   private Labs() {}
 
-  /** Throws a {@link UsageException} if a named class of crashes is not possible here. */
+  /** Throws a {@link UsageException} if a named crash class is not possible here. */
   static void require(CrashOptions options) throws IOException {
     if (options.driver().isPresent() && options.classes().contains(CrashClass.SIMULATED)) {
       throw new UsageException(
-          "a program can't use a simulated disk: --class must be kill, kernel, power, full, eio or"
-              + " stall");
+          "an external program cannot run on a simulated disk; --class must be kill, kernel, power, full, eio or stall");
     }
     if (options.classes().contains(CrashClass.KERNEL)
         || options.classes().contains(CrashClass.POWER)
@@ -47,7 +49,7 @@ final class Labs {
   /**
    * Returns the labs in the order in which they run.
    *
-   * @param failed folder for states in which a log broke its guarantee; need not exist
+   * @param failed directory for states in which a log violated its guarantee; need not exist
    */
   static List<LabWork<?>> of(CrashOptions options, WorkDirectory work, Path failed)
       throws IOException {
@@ -57,7 +59,7 @@ final class Labs {
       Path folder = work.folder("cost").resolve("files");
       labs.add(
           new LabWork<>(
-              "commits are timed in " + work.path(),
+              "measuring commit cost in " + work.path(),
               (drivers, notes) ->
                   notes.add(drivers.getFirst().measureCost(folder, options.costNs())),
               options.driver().stream().toList(),
@@ -70,7 +72,7 @@ final class Labs {
     if (wants(options, CrashClass.SIMULATED)) {
       SimulatedLab lab =
           new SimulatedLab(options.seed(), options.budget(CrashClass.SIMULATED, 0, tried), failed);
-      labs.add(simulated(options, "simulated disks fail", lab.ofFaults()));
+      labs.add(simulated(options, "injecting faults into simulated disks", lab.ofFaults()));
       labs.add(simulated(options, SIMULATED, lab));
     }
     if (wantsRealFileSystems(options)) {
@@ -108,7 +110,7 @@ final class Labs {
         title, lab, options.subjects(), Set.of(CrashClass.SIMULATED), SimulatedLab.FILE_SYSTEM);
   }
 
-  /** Returns the faults of the disk that were named. They are slow, and never run otherwise. */
+  /** Returns the requested disk faults. These tests are slow and never run by default. */
   static List<CrashClass> faults(CrashOptions options) {
     return options.classes().stream().filter(CrashClass::isFault).sorted().toList();
   }
@@ -117,7 +119,7 @@ final class Labs {
     return wants(options, CrashClass.KERNEL) || wants(options, CrashClass.POWER);
   }
 
-  /** Returns the classes of crashes that are wanted, and possible here. */
+  /** Returns the crash classes that are wanted, and possible here. */
   static Set<CrashClass> tried(CrashOptions options) throws IOException {
     Set<CrashClass> tried = EnumSet.allOf(CrashClass.class);
     tried.removeIf(each -> !wants(options, each));

@@ -18,9 +18,12 @@ import org.ackmark.bench.machine.device.LabRequirements;
 import org.ackmark.bench.machine.doctor.WorkDirectory;
 import org.ackmark.results.crash.CrashClass;
 
-/** Creates the labs on real file systems, for those that were named or are available here. */
+/**
+ * Creates the power loss and disk fault tests for the requested file systems, or by default for all
+ * that this machine supports.
+ */
 final class RealFileSystems {
-  static final String LEFT_OUT = "power is not cut on real file systems: ";
+  static final String LEFT_OUT = "skipping power loss tests on real file systems: ";
   private static final int BLOCK_BYTES = 4096;
 
   private RealFileSystems() {}
@@ -61,7 +64,7 @@ final class RealFileSystems {
     }
   }
 
-  /** Adds the labs of a fault of the disk to {@code labs}. They must be possible here. */
+  /** Adds the labs of a disk fault to {@code labs}. They must be possible here. */
   static void addFault(
       CrashOptions options,
       CrashClass fault,
@@ -102,16 +105,16 @@ final class RealFileSystems {
   private static String title(CrashClass crashClass, FileSystemLike spec) {
     String happens =
         switch (crashClass) {
-          case FULL -> "the disk is filled on ";
-          case EIO -> "a write or a flush fails on ";
-          case STALL -> "the device stands still on ";
-          default -> "power is cut on ";
+          case FULL -> "testing a full disk on ";
+          case EIO -> "testing write and flush errors on ";
+          case STALL -> "testing device stalls on ";
+          default -> "testing power loss on ";
         };
     return happens
         + spec.type().text()
         + (spec.differences().isEmpty()
             ? ""
-            : " (but not " + String.join(", ", spec.differences()) + ")");
+            : " (not reproduced: " + String.join(", ", spec.differences()) + ")");
   }
 
   private static List<FileSystemLike> specs(CrashOptions options) {
@@ -146,7 +149,7 @@ final class RealFileSystems {
         .map(name ->
             FileSystemType.named(name)
                 .orElseThrow(() ->
-                    new UsageException("unknown file system '" + name + "': ext4, xfs or btrfs")))
+                    new UsageException("unknown file system '" + name + "'; use ext4, xfs or btrfs")))
         .toList();
   }
 }

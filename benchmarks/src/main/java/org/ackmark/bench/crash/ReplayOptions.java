@@ -20,9 +20,11 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** The options that examine a stored crash state instead of crashing anything. */
+/**
+ * The command-line options for replaying or mounting a crash state that a failed test has saved.
+ */
 final class ReplayOptions {
-  private static final int DEPTH = 3; // of a state within the folder of a run
+  private static final int DEPTH = 3; // of a state within the directory of a run
 
   @Spec(Spec.Target.MIXEE)
   private CommandSpec command;
@@ -31,23 +33,20 @@ final class ReplayOptions {
       names = "--replay",
       paramLabel = "STATE",
       description =
-          "Only repeat the recovery of this stored state, in which a log or a driver broke its"
-              + " promise. A folder will do if it holds a single one.")
+          "Rerun recovery on a crash state saved by a failed test. Accepts a directory that contains exactly one saved state.")
   private Path replay;
 
   @Option(
       names = "--mount",
       description =
-          "With --replay, mount the state instead, and keep it until Enter is pressed, so that you"
-              + " can look at its files.")
+          "With --replay, mount the crash state for inspection instead of recovering it. Press Enter to unmount.")
   private boolean mount;
 
   @Option(
       names = "--before",
       paramLabel = "EVENT",
       description =
-          "With --replay of a driver, take another state of its run: the power fails before this"
-              + " event of the device, which loses all that was not flushed.")
+          "When replaying a driver test, move the power loss to just before the device event with this number. All unflushed writes are lost.")
   private Integer event;
 
   boolean wanted() {
@@ -106,7 +105,7 @@ final class ReplayOptions {
     }
   }
 
-  /** Returns the state that was named, or the only one in the folder. */
+  /** Returns the state that was named, or the only one in the directory. */
   Path state() throws IOException {
     if (isState(replay)) {
       return replay;
@@ -118,11 +117,11 @@ final class ReplayOptions {
       }
     }
     if (states.isEmpty()) {
-      throw new UsageException("--replay: " + replay + " holds no stored crash state");
+      throw new UsageException("--replay: " + replay + " contains no saved crash state");
     }
     if (states.size() > 1) {
       throw new UsageException(
-          "--replay: %s holds %s crash states; name one of them: %s"
+          "--replay: %s contains %s crash states; specify one of them: %s"
               .formatted(
                   replay,
                   states.size(),
@@ -138,7 +137,7 @@ final class ReplayOptions {
   private void requireNothingOfDrivers(ExecOptions program) {
     if (program.option().isPresent() || program.driver().isPresent() || event != null) {
       throw new UsageException(
-          "--replay: %s is the state of a log, not of a driver: leave out %s"
+          "--replay: %s was saved by a log test, not a driver test; omit %s"
               .formatted(replay, program.option().orElse("--before")));
     }
   }
@@ -148,7 +147,7 @@ final class ReplayOptions {
       throws IOException {
     requireNothingOfDrivers(program);
     if (mount) {
-      throw new UsageException("--mount: the files of this state lie in " + state);
+      throw new UsageException("--mount is not needed for this crash state; its files are in " + state);
     }
     SavedState saved = SavedState.read(state);
     logs.require(saved.subject().foreignLog());
@@ -165,7 +164,7 @@ final class ReplayOptions {
   }
 
   private static void show(Path files, Terminal terminal) throws IOException {
-    terminal.out().println("The files are in " + files + " until you press Enter.");
+    terminal.out().println("The files are mounted at " + files + " until you press Enter.");
     for (int read = System.in.read(); read >= 0 && read != '\n'; ) {
       read = System.in.read();
     }
@@ -177,7 +176,7 @@ final class ReplayOptions {
    */
   private ExitCode report(String then, RecoveryFinding now, Terminal terminal) {
     String text =
-        now.detail().isEmpty() ? "every record is there, up to lsn=" + now.lsn() : now.detail();
+        now.detail().isEmpty() ? "all records are present up to lsn=" + now.lsn() : now.detail();
     if (event == null) {
       terminal.out().println("then: " + then);
     }

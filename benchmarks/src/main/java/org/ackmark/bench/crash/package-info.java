@@ -1,6 +1,6 @@
 /**
- * The command {@code ackmark crash}: chooses the classes of crashes that are possible on this
- * machine, runs their labs, and records the results.
+ * Implements {@code ackmark crash}, which selects the kinds of crash that this machine supports,
+ * runs a test ("lab") for each, and records the results.
  *
  * <pre>
  *   CrashCommand ── CrashSession ── Labs ──▶ killed       kills a process

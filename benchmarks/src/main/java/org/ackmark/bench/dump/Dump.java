@@ -23,7 +23,7 @@ import org.ackmark.wal.segment.EntryCursor;
 import org.ackmark.wal.segment.Recovery;
 
 /**
- * The content of a segment file.
+ * The parsed content of a write-ahead log segment file, as printed by {@code ackmark dump}.
  *
  * @param entries the valid entries in order, and the gaps between them
  * @param runEndOffset end of the first unbroken run of entries, beyond which replay never reads
@@ -67,7 +67,7 @@ public record Dump(
   /**
    * Reads a file. Blocks while it reads, and changes nothing.
    *
-   * @throws NotASegmentException if its first block is no readable header
+   * @throws NotASegmentException if its first block is not a readable header
    * @throws IOException if the file can't be read
    */
   static Dump of(Path file) throws IOException {
@@ -80,7 +80,7 @@ public record Dump(
     long sizeBytes = Files.size(path);
     if (sizeBytes < SegmentHeader.BYTES) {
       throw new NotASegmentException(
-          "%s is not a segment of a log: it has %s bytes, a segment's header alone has %s"
+          "%s is not a segment file: it has %s bytes, but the segment header alone needs %s"
               .formatted(file, sizeBytes, SegmentHeader.BYTES));
     }
     String name = path.getFileName().toString();
@@ -91,7 +91,7 @@ public record Dump(
     }
   }
 
-  /** Returns the text that {@code ackmark dump} prints for a file; empty if it is no segment. */
+  /** Returns the text that {@code ackmark dump} prints for a file; empty if it is not a segment. */
   public static Optional<String> text(Path file) throws IOException {
     try {
       return Optional.of(DumpText.render(of(file)));
@@ -140,7 +140,7 @@ public record Dump(
         "ok");
   }
 
-  /** Finds out why there is no valid entry at an offset of a segment. For one thread. */
+  /** Finds out why there is no valid entry at an offset of a segment. Not thread-safe. */
   private static final class Diagnosis implements Closeable {
     private final LogFile file;
     private final SegmentHeader header;
@@ -165,13 +165,13 @@ public record Dump(
       }
       EntryType type = EntryHeader.type(head, 0);
       if (type == null) {
-        return "bytes that are no valid entry";
+        return "data that is not a valid entry";
       }
       if (EntryHeader.epoch(head, 0) != header.epoch()) {
-        return "an entry of epoch " + EntryHeader.epoch(head, 0) + ", which does not count here";
+        return "an entry of epoch " + EntryHeader.epoch(head, 0) + ", which is not this segment's epoch";
       }
       if (!place.headerCounts(head, 0, offset)) {
-        return "the header's CRC fails: torn, damaged, or of an earlier use of the file";
+        return "header CRC mismatch: torn, corrupt, or left over in a recycled file";
       }
       long end = offset + EntryHeader.BYTES + EntryHeader.payloadBytes(head, 0);
       return end > file.sizeBytes()

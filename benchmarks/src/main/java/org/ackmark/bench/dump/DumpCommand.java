@@ -11,7 +11,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
     name = "dump",
-    description = "Print a segment file of a log, valid or damaged. The file is not changed.",
+    description = "Print a log segment file, even a damaged one. The file is not modified.",
     exitCodeList = {"0:printed, even if the segment is damaged"},
     footer = {"", "Example: ackmark dump /var/lib/service/log/segment-000000000007"})
 public final class DumpCommand extends ResultCommand {

@@ -18,9 +18,7 @@ final class DumpText {
     SegmentHeader header = dump.header();
     return String.format(
         Locale.ROOT,
-        "%s: segment %d of log %s, %d bytes%n"
-            + "follows on segment %d; epoch %d, which keeps older records up to lsn %d;"
-            + " low-water mark %d; writes start at multiples of %d%n",
+        "%s: segment %d of log %s, %d bytes%nfollows segment %d; epoch %d, which keeps older records up to lsn %d; low-water mark %d; writes start at multiples of %d%n",
         dump.name(),
         header.number(),
         header.logId(),
@@ -54,10 +52,10 @@ final class DumpText {
   private static String foot(Dump dump) {
     boolean broken = dump.entries().stream().anyMatch(Dump.Entry::isGap);
     String after =
-        broken ? "; valid entries follow it: damage, or writes that a crash reordered" : "";
+        broken ? "; valid entries follow it, which indicates corruption or writes reordered by a crash" : "";
     return String.format(
         Locale.ROOT,
-        "the run ends at offset %d: %s%s%n",
+        "contiguous entries end at offset %d: %s%s%n",
         dump.runEndOffset(),
         dump.runEnd(),
         after);

@@ -2,7 +2,10 @@ package org.ackmark.bench.dump;
 
 import java.io.IOException;
 
-/** A file is no segment, or its header is damaged. The message is one sentence for the user. */
+/**
+ * Thrown if a file is not a log segment or its header is corrupt. The message is one sentence,
+ * shown to the user.
+ */
 final class NotASegmentException extends IOException {
   private static final long serialVersionUID = 1L;
 

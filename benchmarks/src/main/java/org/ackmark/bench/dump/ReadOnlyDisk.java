@@ -12,8 +12,8 @@ import org.ackmark.wal.io.LogFile;
 import org.ackmark.wal.io.PosixDisk;
 
 /**
- * Opens files for reading only. Suits segments of another user, or on a read-only file system. An
- * interrupt closes the file.
+ * A disk that opens files read-only, for log segments that belong to another user or are on a
+ * read-only file system. A thread interrupt closes the file.
  */
 final class ReadOnlyDisk extends ForwardingDisk {
   private final Path directory;

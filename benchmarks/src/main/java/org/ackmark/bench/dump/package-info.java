@@ -1,5 +1,5 @@
 /**
- * Prints the content of a segment file, valid or damaged. Uses recovery's own cursor to decide
- * which entries are valid.
+ * Implements {@code ackmark dump}, which prints a log segment file even if it is damaged. Entries
+ * are validated by the same code that recovery uses.
  */
 package org.ackmark.bench.dump;

@@ -41,23 +41,23 @@ class ReplayTest {
     Invocation lost = replay(state("a", 7));
     assertEquals(ExitCode.DATA_LOST.code(), lost.code(), lost.toString());
     assertTrue(lost.out().contains("then: records are missing"), lost.out());
-    assertTrue(lost.out().contains("now:  it ends at lsn=0, but must hold 7"), lost.out());
+    assertTrue(lost.out().contains("now:  the recovered log ends at lsn=0, but must reach lsn=7"), lost.out());
     Files.delete(folder.resolve("failed/a/state.json"));
     state("b", 0);
     Invocation kept = replay(folder.resolve("failed"));
     assertEquals(ExitCode.OK.code(), kept.code(), kept.toString());
-    assertTrue(kept.out().contains("now:  every record is there"), kept.out());
+    assertTrue(kept.out().contains("now:  all records are present"), kept.out());
   }
 
   @Test
   void shouldSayWhatCanNotBeRepeated() throws Exception {
-    assertRefused("holds no stored crash state", replay(folder));
+    assertRefused("contains no saved crash state", replay(folder));
     Path state = state("a", 7);
-    assertRefused("is the state of a log, not of a driver", replay(state, "--exec", "./driver"));
-    assertRefused("leave out --check", replay(state, "--check", "true"));
-    assertRefused("leave out --before", replay(state, "--before", "3"));
+    assertRefused("was saved by a log test, not a driver test", replay(state, "--exec", "./driver"));
+    assertRefused("omit --check", replay(state, "--check", "true"));
+    assertRefused("omit --before", replay(state, "--before", "3"));
     state("b", 7);
-    assertRefused("holds 2 crash states; name one of them", replay(folder));
+    assertRefused("contains 2 crash states; specify one of them", replay(folder));
     assertRefused("--mount needs --replay", Invocation.of("crash", "--mount"));
   }
 
@@ -65,7 +65,7 @@ class ReplayTest {
   void shouldRefuseOptionsOfCommandsThatWouldBeIgnored() {
     assertRefused("--run needs --check", Invocation.of("crash", "--run", "true"));
     assertRefused("--prepare needs --run", Invocation.of("crash", "--exec", "d", "--prepare", "p"));
-    assertRefused("exclude each other", Invocation.of("crash", "--exec", "d", "--run", "r"));
+    assertRefused("are mutually exclusive", Invocation.of("crash", "--exec", "d", "--run", "r"));
     assertRefused(
         "--promise needs --exec",
         Invocation.of("crash", "--run", "r", "--check", "c", "--promise", "process"));

@@ -65,7 +65,7 @@ class DumpTest {
     Path file = segment();
     Dump.Entry last = Dump.of(file).entries().getLast();
     flip(file, last.offset() + 30);
-    assertTrue(Dump.of(file).runEnd().startsWith("the header's CRC fails"));
+    assertTrue(Dump.of(file).runEnd().startsWith("header CRC mismatch"));
   }
 
   @Test

@@ -13,8 +13,8 @@ import org.ackmark.bench.machine.trace.FileCall;
 import org.ackmark.bench.machine.trace.FileCall.Kind;
 
 /**
- * What the calls of a run changed, and when each change became durable by the rules of POSIX. Real
- * file systems keep more. Immutable.
+ * Models the file changes made by a program's traced system calls, and when each change became
+ * durable under POSIX rules. Real file systems persist more than POSIX requires. Immutable.
  */
 final class CallModel {
   private final List<FileCall> calls;

@@ -19,7 +19,10 @@ import org.ackmark.bench.machine.trace.RecordedCalls;
 import org.ackmark.results.crash.Cause;
 import org.ackmark.results.crash.Diagnosis;
 
-/** Finds out why a crash state broke a promise. Mounts and recovers states for a few seconds. */
+/**
+ * Finds the cause of a failed crash test, such as a missing fsync. Takes a few seconds, because it
+ * mounts and recovers several crash states.
+ */
 public final class CauseAnalysis {
   private static final int MAX_PROVED = 3;
   private static final int MAX_SUSPECTED = 2;
@@ -27,7 +30,7 @@ public final class CauseAnalysis {
   /** Findings whose scores are this close to the best explain the failure as well. */
   private static final double TIE = 0.5;
 
-  private static final String UNMOUNTABLE = "the file system itself can't be mounted";
+  private static final String UNMOUNTABLE = "the file system cannot be mounted after the crash";
 
   private final Crash crash;
   private final StateVerdict verdict;
@@ -56,7 +59,7 @@ public final class CauseAnalysis {
   /**
    * Explains the failure of a program.
    *
-   * @param lines what it printed during its run
+   * @param lines the program's output during the run
    */
   public static Diagnosis of(
       Crash crash, StateVerdict verdict, RecordedCalls calls, List<Line> lines) throws IOException {
@@ -76,7 +79,7 @@ public final class CauseAnalysis {
   }
 
   /**
-   * Names only the dropped writes of a state.
+   * Returns a diagnosis that lists only the writes lost by the device.
    *
    * @param why why no calls can be examined, without a full stop
    */
@@ -126,7 +129,7 @@ public final class CauseAnalysis {
                     Mistake.TORN,
                     map,
                     List.of(),
-                    "only a part of what was stored into the mapping of %s reached the disk"
+                    "only some of the memory-mapped writes to %s reached the disk"
                         .formatted(Sentences.quoted(map.path())),
                     false,
                     false)));
@@ -172,14 +175,14 @@ public final class CauseAnalysis {
   private String unexplained() {
     for (FileCall call : model.calls()) {
       if (call.kind() == FileCall.Kind.ASYNC_SETUP) {
-        return "the program calls %s, and a trace can't see such writes and syncs"
+        return "the program calls %s, and asynchronous writes and syncs cannot be traced"
             .formatted(Sentences.quoted(call.name()));
       }
       if (call.kind() == FileCall.Kind.MAP && contrast.matters(call.file())) {
-        return "the program maps %s, and a trace can't see stores into a mapping"
+        return "the program memory-maps %s, and memory-mapped writes cannot be traced"
             .formatted(Sentences.quoted(call.path()));
       }
     }
-    return "nothing unsynced is missing that is not also missing where the check passes";
+    return "any unsynced changes lost in this crash are also lost in crashes that pass the check";
   }
 }

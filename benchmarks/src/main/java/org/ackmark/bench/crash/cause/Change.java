@@ -4,7 +4,7 @@ import org.ackmark.bench.machine.trace.FileCall;
 import org.ackmark.bench.machine.trace.FileCall.Kind;
 
 /**
- * The effect of one call on the content, the size or a name of a file.
+ * The effect of one system call on a file's content, size or name.
  *
  * @param offset first byte that a write changes, also if it appends
  * @param sizeBefore size of the file before the call

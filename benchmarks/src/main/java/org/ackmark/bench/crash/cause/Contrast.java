@@ -12,9 +12,9 @@ import java.util.function.Predicate;
 import org.ackmark.bench.machine.trace.FileCall;
 
 /**
- * Tells the findings that matter from those that don't, by recovering other states of the run. Most
- * programs leave some files unsynced on purpose, and states that pass lack those, too. For one
- * thread.
+ * Ranks the possible causes of a failed crash test by comparing the failing crash state with
+ * passing states of the same run. Most programs deliberately leave some files unsynced, so data
+ * that is also missing from passing states is unlikely to be the cause. Not thread-safe.
  */
 final class Contrast {
   private static final long MAX_NS = 2_000_000_000L; // no recovery begins after this time

@@ -5,12 +5,15 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** A crash state of a recorded run, which can be mounted. For one thread. */
+/**
+ * A mountable disk image of a recorded run after a simulated crash, as used by the cause analysis.
+ * Not thread-safe.
+ */
 public interface Crash {
   /** A write of the device, or a part of one. */
   record Write(long atNs, long offset, long lengthBytes) {}
 
-  /** Work on the files of a state. */
+  /** An action on the files of a mounted crash state. */
   @FunctionalInterface
   interface Visit<T> {
     T at(Path directory) throws IOException;
@@ -27,7 +30,7 @@ public interface Crash {
   /** Returns when the device completed its flushes before the cut. */
   List<Long> flushesNs();
 
-  /** Returns whether the extents of files are places on the device. */
+  /** Returns whether file extents are physical device offsets. */
   boolean mapsFiles();
 
   /**
@@ -36,7 +39,7 @@ public interface Crash {
    */
   <T> Optional<T> mount(Visit<T> visit) throws IOException;
 
-  /** Lets the program recover the mounted state, and returns whether it kept its promise. */
+  /** Lets the program recover the mounted state, and returns whether it kept its guarantee. */
   boolean passes(Path directory) throws IOException;
 
   /**
@@ -48,6 +51,6 @@ public interface Crash {
   /** Returns the same crash on a device that loses nothing. */
   Crash whole();
 
-  /** Returns some other states of the run, the most telling first. */
+  /** Returns some other states of the run, the most informative first. */
   List<Crash> others();
 }

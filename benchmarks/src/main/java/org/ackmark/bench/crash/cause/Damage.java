@@ -14,9 +14,9 @@ import org.ackmark.bench.machine.device.Extent;
 import org.ackmark.bench.machine.trace.FileCall.Kind;
 
 /**
- * The unsynced changes that one crash state lacks. The trace has no bytes to compare. A write is
- * missing where the file is too short or has a hole, or where the device kept no write to that
- * sector since the call. For one thread.
+ * Determines which unsynced file changes were lost in a crash. The system call trace contains no
+ * data to compare. A write therefore counts as lost if the file is too short, has a hole there, or
+ * the device persisted no write to that sector after the call. Not thread-safe.
  */
 final class Damage {
   private final Crash crash;

@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.Map;
 import org.ackmark.bench.machine.device.Extent;
 
-/** Names the writes that a device dropped by their files. Pure. */
+/**
+ * Maps the block writes lost in a crash to file names and offsets. Has no side effects.
+ */
 final class DroppedWrites {
   private static final int MAX_SHOWN = 6;
 
@@ -32,19 +34,19 @@ final class DroppedWrites {
     List<String> lines = new ArrayList<>();
     for (Range range : joined.subList(0, Math.min(MAX_SHOWN, joined.size()))) {
       lines.add(
-          "%s at %s of %s"
+          "%s at offset %s of %s"
               .formatted(
                   Sentences.bytes(range.lengthBytes), range.offset, Sentences.quoted(range.file)));
     }
     if (joined.size() > MAX_SHOWN) {
-      lines.add("%s more in files".formatted(joined.size() - MAX_SHOWN));
+      lines.add("further file ranges: %s".formatted(joined.size() - MAX_SHOWN));
     }
     if (otherBytes > 0) {
       lines.add(
           Sentences.bytes(otherBytes)
               + (crash.mapsFiles()
-                  ? " of the metadata or journal of the file system"
-                  : " for which the file system names no file"));
+                  ? " of file system metadata or journal"
+                  : " that cannot be mapped to a file"));
     }
     return lines;
   }

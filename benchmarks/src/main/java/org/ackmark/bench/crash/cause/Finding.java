@@ -5,7 +5,8 @@ import org.ackmark.bench.machine.trace.FileCall;
 import org.ackmark.results.crash.Cause;
 
 /**
- * A mistake that may have broken the promise.
+ * A possible cause of a failed crash test: a mistake by the tested program, such as renaming a file
+ * before syncing it.
  *
  * @param call the call whose effect was lost
  * @param related other calls that the sentence names
@@ -33,7 +34,7 @@ record Finding(
     UNWRITTEN(4.75),
     /** An acknowledgement came before the sync of a file. */
     FILE_UNSYNCED(4),
-    /** An acknowledgement came before the sync of a folder. */
+    /** An acknowledgement came before the sync of a directory. */
     FOLDER_UNSYNCED(3.75),
     /** The state has a later change without an earlier one. */
     REORDERED(3),

@@ -17,8 +17,8 @@ import org.ackmark.bench.machine.trace.FileCall;
 import org.ackmark.bench.machine.trace.FileCall.Kind;
 
 /**
- * Names a mistake for each file that lacks something in a crash state, whether it matters or not.
- * For one thread.
+ * Classifies the likely mistake, such as a missing sync, for each file that lost changes in a
+ * crash. Includes harmless losses, which {@link Contrast} ranks lower afterwards. Not thread-safe.
  */
 final class Findings {
   /** A program that never syncs leaves a file for each operation, and they are all alike. */
@@ -36,7 +36,7 @@ final class Findings {
    * Creates the findings of one state.
    *
    * @param lost the oldest lost acknowledgement
-   * @param matters tells the files that a recovery may read
+   * @param matters selects the files that a recovery may read
    */
   Findings(
       CallModel model,
@@ -201,7 +201,7 @@ final class Findings {
                 Mistake.REWRITTEN,
                 write,
                 Words.of(
-                    "%s was truncated by %s and rewritten in place: the old content was gone before the new was durable"
+                    "%s was truncated by %s and rewritten in place: the old content was destroyed before the new content was durable"
                         .formatted(quoted(write.name()), quoted(cut.call().name())),
                     cut.call())));
   }
@@ -271,12 +271,12 @@ final class Findings {
       return Optional.empty();
     }
     String sentence =
-        "%s was torn: %s, and the recovery does not cope with that"
+        "%s was torn: %s, and recovery does not handle this"
             .formatted(
                 Sentences.change(write),
                 damage.isTorn(write)
                     ? "only a part of it reached the disk"
-                    : "the file has its new size without the new bytes");
+                    : "the new file size reached the disk but the data did not");
     return Optional.of(finding(Mistake.TORN, write, new Words(sentence, List.of())));
   }
 
@@ -296,9 +296,9 @@ final class Findings {
                     change,
                     Words.of(
                         change.startNs() < cutNs
-                            ? "%s reached the disk without %s, which follows it: the two are not atomic"
+                            ? "%s reached the disk, but the next change (%s) did not; the two are not atomic"
                                 .formatted(Sentences.change(earlier), Sentences.change(change))
-                            : "the crash came between %s and %s, and the recovery does not cope with that; a sync would not help"
+                            : "the crash came between %s and %s, and recovery does not handle this intermediate state; a sync would not help"
                                 .formatted(Sentences.change(earlier), Sentences.change(change)),
                         earlier.call())));
     if (change.startNs() >= cutNs) {

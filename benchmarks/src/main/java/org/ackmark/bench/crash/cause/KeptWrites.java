@@ -6,7 +6,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** When each sector of a crash state was last written. Immutable. */
+/**
+ * The time of the last surviving write to each disk sector after a crash. Immutable.
+ */
 final class KeptWrites {
   private final Map<Long, Long> bySector = new HashMap<>();
   private final long lastNs;

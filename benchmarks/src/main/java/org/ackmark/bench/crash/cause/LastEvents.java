@@ -16,8 +16,8 @@ import org.ackmark.results.crash.Timeline.Event;
 import org.ackmark.results.crash.Timeline.Kind;
 
 /**
- * Chooses the events of a time line: those that a cause names, their neighbours, and the last
- * before the cut. For one thread, once.
+ * Selects the events to show in the timeline of a failed crash test: the system calls that caused
+ * the failure, the adjacent events, and the last events before the crash. Not thread-safe; single use.
  */
 final class LastEvents {
   private static final int MAX_EVENTS = 60;
@@ -33,7 +33,7 @@ final class LastEvents {
   /**
    * Collects the events before the cut.
    *
-   * @param matters tells the files that are worth showing
+   * @param matters selects the files that are worth showing
    * @param lost the oldest lost acknowledgement
    */
   LastEvents(

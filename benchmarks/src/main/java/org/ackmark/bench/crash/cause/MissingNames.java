@@ -11,8 +11,9 @@ import org.ackmark.bench.machine.device.Extent;
 import org.ackmark.bench.machine.trace.FileCall;
 
 /**
- * Finds the changes of names that a crash state lacks. A journal keeps them in order, so the state
- * is matched with the longest sequence of calls that leaves its names. For one thread.
+ * Finds the directory operations (such as create, rename and unlink) lost in a crash. A file system
+ * journal persists them in order, so this class looks for the longest prefix of the traced calls
+ * that produces the file names found after the crash. Not thread-safe.
  */
 final class MissingNames {
 
@@ -101,7 +102,7 @@ final class MissingNames {
         .isPresent();
   }
 
-  /** Judges the last change of each name by itself, because btrfs keeps no order among files. */
+  /** Checks the last change of each name by itself, because btrfs keeps no order among files. */
   private void correct(Set<Change> missing, int kept) {
     Names matched = model.prepared(found.names());
     changes.subList(0, kept).forEach(matched::apply);
@@ -111,7 +112,7 @@ final class MissingNames {
     last.forEach((name, change) -> {
       boolean there = found.names().contains(name);
       if (expected.contains(name) == change.removesName()) {
-        return; // it was renamed since, or its folder was
+        return; // it was renamed since, or its directory was
       }
       if (there == change.removesName()) {
         missing.add(change);

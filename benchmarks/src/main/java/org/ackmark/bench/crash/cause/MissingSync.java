@@ -8,7 +8,10 @@ import org.ackmark.bench.crash.cause.Operations.Ack;
 import org.ackmark.bench.machine.trace.FileCall;
 import org.ackmark.bench.machine.trace.FileCall.Kind;
 
-/** Says which sync an acknowledgement did not wait for, and what the program did instead. */
+/**
+ * Builds the message that explains which sync a program omitted before acknowledging a write, and
+ * what the program did instead.
+ */
 record MissingSync(CallModel model, long cutNs) {
   /** A sentence or a part of one, and the calls that it names. */
   record Words(String text, List<FileCall> calls) {
@@ -56,7 +59,7 @@ record MissingSync(CallModel model, long cutNs) {
     return model.syncs().of(write.file(), sinceNs, write.endNs()).reduce((_, last) -> last);
   }
 
-  /** Describes a change of a name that was acknowledged without a sync of its folder. */
+  /** Describes a change of a name that was acknowledged without a sync of its directory. */
   Words ofFolder(Change change, Ack ack) {
     FileCall call = change.call();
     String folder =
@@ -82,7 +85,7 @@ record MissingSync(CallModel model, long cutNs) {
             Words.of(
                 sync.path().equals(folder)
                     ? ", only before it"
-                    : "; only %s was".formatted(Sentences.folder(sync.path())),
+                    : "; only %s was synced".formatted(Sentences.folder(sync.path())),
                 sync))
         .orElseGet(() -> afterwards(next, ack))
         .after(sentence);
@@ -121,19 +124,19 @@ record MissingSync(CallModel model, long cutNs) {
     for (FileCall call : calls) {
       if (call.file() == write.file() && call.kind() == Kind.WRITE_BACK) {
         String name = quoted(call.name()) + (call.name().equals("msync") ? " with `MS_ASYNC`" : "");
-        return Words.of("; %s makes nothing durable".formatted(name), call);
+        return Words.of("; %s does not make data durable".formatted(name), call);
       }
     }
     for (FileCall call : calls) {
       if (call.file() == write.file() && call.kind() == Kind.SYNC && call.length() > 0) {
         return Words.of(
-            "; %s covered only %s at %s"
+            "; %s covered only %s at offset %s"
                 .formatted(quoted(call.name()), Sentences.bytes(call.length()), call.offset()),
             call);
       }
     }
     if (write.has(FileCall.Flag.DIRECT)) {
-      return new Words("; `O_DIRECT` does not empty the cache of the device", List.of());
+      return new Words("; `O_DIRECT` does not flush the device's write cache", List.of());
     }
     return calls.stream()
         .filter(call -> call.kind() == Kind.SYNC && call.file() != write.file())
@@ -141,7 +144,7 @@ record MissingSync(CallModel model, long cutNs) {
         .findFirst()
         .map(sync ->
             Words.of(
-                "; the %s went to %s"
+                "; the %s was called on %s"
                     .formatted(
                         quoted(sync.name()),
                         isFolder(sync)

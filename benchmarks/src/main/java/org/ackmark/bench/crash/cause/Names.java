@@ -8,8 +8,8 @@ import java.util.TreeMap;
 import org.ackmark.bench.machine.trace.FileCall;
 
 /**
- * The names below the tested folder, as some calls leave them. Counts in how many they differ from
- * those of a crash state. For one thread.
+ * Tracks the file names in the test directory while traced system calls are replayed, and counts
+ * the differences from the names found after a crash. Not thread-safe.
  */
 final class Names {
   static final String TOP = ".";

@@ -12,9 +12,9 @@ import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.bench.machine.trace.FileCall;
 
 /**
- * When a program began and acknowledged its operations. A line is read so late that the next
- * operation has often made its calls. Its time is therefore that of the call that printed it, if
- * the trace has that call. Immutable.
+ * The start and acknowledgement times of a tested program's operations. The program's output is
+ * often read after the next operation has made its system calls. Each output line therefore takes
+ * the timestamp of the call that printed it, if that call was traced. Immutable.
  */
 final class Operations {
   /**

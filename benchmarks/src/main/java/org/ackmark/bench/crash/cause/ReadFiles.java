@@ -13,9 +13,9 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Learns which files a recovery reads, from their times of access. A file that it never reads, such
- * as a log of messages, can't be a cause. Files count as one if their names have the same pattern.
- * For one thread.
+ * Uses access times to detect which files a program reads during recovery. A file that is never
+ * read, such as a diagnostic log, cannot have caused a recovery failure. Files whose names differ
+ * only in numbers or hashes are treated as one file. Not thread-safe.
  */
 final class ReadFiles {
   private static final FileTime LONG_AGO = FileTime.fromMillis(1000);
@@ -44,7 +44,7 @@ final class ReadFiles {
     return passes;
   }
 
-  /** In a crash state, a folder of the program may still be a link to one of this machine. */
+  /** In a crash state, a directory of the program may still be a symbolic link to a host directory. */
   private static boolean staysInside(Path directory, String name) {
     for (String part = name; !part.equals(Names.TOP); part = Names.folder(part)) {
       if (Files.isSymbolicLink(directory.resolve(part))) {

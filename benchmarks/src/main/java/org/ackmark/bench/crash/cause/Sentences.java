@@ -3,7 +3,9 @@ package org.ackmark.bench.crash.cause;
 import org.ackmark.bench.crash.cause.Operations.Ack;
 import org.ackmark.bench.machine.trace.FileCall;
 
-/** The words for calls and files, of which the sentences of causes consist. */
+/**
+ * Formats system calls and file names for the messages that explain a failed crash test.
+ */
 final class Sentences {
   private Sentences() {}
 
@@ -16,10 +18,10 @@ final class Sentences {
   }
 
   static String folder(String path) {
-    return path.equals(Names.TOP) ? "the tested folder" : "the folder " + quoted(path);
+    return path.equals(Names.TOP) ? "the test directory" : "the directory " + quoted(path);
   }
 
-  /** Returns words such as "the `fsync` of `wal`". */
+  /** Returns a phrase such as "the `fsync` of `wal`". */
   static String call(FileCall call) {
     if (call.path().isEmpty()) {
       return quoted(call.name());
@@ -29,13 +31,13 @@ final class Sentences {
         .formatted(quoted(call.name()), folder ? folder(call.path()) : quoted(call.path()));
   }
 
-  /** Returns words such as "the rename of `a` to `b`". */
+  /** Returns a phrase such as "the rename of `a` to `b`". */
   static String change(Change change) {
     FileCall call = change.call();
     String path = quoted(call.path());
     return switch (call.kind()) {
       case WRITE ->
-          "the %s of %s at %s of %s"
+          "the %s of %s at offset %s of %s"
               .formatted(quoted(call.name()), bytes(call.length()), change.offset(), path);
       case TRUNCATE -> "the truncation of " + path;
       case RENAME -> "the rename of %s to %s".formatted(path, quoted(call.newPath()));
@@ -46,7 +48,7 @@ final class Sentences {
     };
   }
 
-  /** Returns words such as "`a` was renamed to `b` before it was synced". */
+  /** Returns a phrase such as "`a` was renamed to `b` before it was synced". */
   static String publishedEarly(Change publication) {
     FileCall call = publication.call();
     return "%s was %s %s before it was synced"

@@ -19,9 +19,9 @@ import java.util.zip.CRC32C;
 import org.ackmark.bench.machine.device.Extent;
 
 /**
- * The files of a crash state before the program recovers them. Immutable.
+ * The files on disk after a crash, before the tested program runs its recovery. Immutable.
  *
- * @param entries the files and folders by their relative names
+ * @param entries the files and directories by their relative names
  */
 record Snapshot(Map<String, Snapshot.Entry> entries) {
   static final int SECTOR_BYTES = 512;
@@ -30,9 +30,9 @@ record Snapshot(Map<String, Snapshot.Entry> entries) {
   private static final int MAX_SECTORS = (32 << 20) / SECTOR_BYTES;
 
   /**
-   * A file or a folder.
+   * A file or a directory.
    *
-   * @param inode its number and its time of birth
+   * @param inode the inode number and creation time
    * @param extents where its data lie; empty if that is unknown
    * @param sectors a checksum of each sector; empty if they were not read
    */

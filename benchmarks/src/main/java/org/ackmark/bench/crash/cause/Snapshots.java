@@ -7,7 +7,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Mounts each state of one analysis at most once for its snapshot. For one thread. */
+/**
+ * Caches the file listing ({@link Snapshot}) of each crash state, so that a cause analysis does not
+ * mount a state twice to list it. Not thread-safe.
+ */
 final class Snapshots {
   /** The number of states after which no more earlier ones are mounted, to bound the time. */
   private static final int MAX_STATES = 40;

@@ -13,8 +13,8 @@ import org.ackmark.bench.machine.trace.FileCall;
 import org.ackmark.bench.machine.trace.FileCall.Kind;
 
 /**
- * The syncs of a run, and what they cover by the rules of POSIX: the content and the size of one
- * file, or the names in one folder, as they were when the sync began. Immutable.
+ * Indexes a program's traced sync calls. Under POSIX rules a sync covers the content and size of
+ * one file, or the entries of one directory, as of the start of the sync. Immutable.
  */
 final class Syncs {
   private final Map<Long, NavigableMap<Long, FileCall>> byFile = new HashMap<>();
@@ -37,7 +37,7 @@ final class Syncs {
     return first(byFile.get(file), afterNs, sync -> covers(sync, offset, end));
   }
 
-  /** Returns the first sync of a folder that began after a time, even if it failed. */
+  /** Returns the first sync of a directory that began after a time, even if it failed. */
   Optional<FileCall> ofFolder(String folder, long afterNs) {
     return first(byPath.get(folder), afterNs, _ -> true);
   }
@@ -70,7 +70,7 @@ final class Syncs {
     return sync.filter(call -> !call.failed()).map(FileCall::endNs).orElse(Change.NEVER);
   }
 
-  /** Returns the folders whose entries a call changes, that of the new name first. */
+  /** Returns the directories whose entries a call changes, that of the new name first. */
   static List<String> folders(FileCall call) {
     List<String> names = new ArrayList<>(List.of(call.newPath()));
     if (call.kind() != Kind.LINK) {

@@ -10,7 +10,10 @@ import org.ackmark.bench.crash.cause.MissingSync.Words;
 import org.ackmark.bench.crash.cause.Operations.Ack;
 import org.ackmark.bench.machine.trace.FileCall.Kind;
 
-/** Finds patterns in the calls before a cut that POSIX does not make safe. Pure. */
+/**
+ * Finds system call patterns that are not crash-safe under POSIX, such as renaming an unsynced
+ * file, in the trace before a crash. Has no side effects.
+ */
 record UnsafeCalls(CallModel model, Operations operations, long cutNs) {
   /** Returns the last example of each pattern for each kind of file, the latest first. */
   List<Finding> all() {

@@ -18,11 +18,12 @@ import org.ackmark.bench.machine.trace.FileCall;
 import org.ackmark.bench.machine.trace.FileCall.Kind;
 
 /**
- * Explains a lost operation for which the trace has no write: it failed, came after the
- * acknowledgement or never, or went into a mapping.
+ * Explains the loss of an acknowledged operation that has no successful write in the system call
+ * trace. The write either failed, followed the acknowledgement, was never issued, or was
+ * memory-mapped.
  *
  * @param lost the oldest lost acknowledgement
- * @param matters tells the files that a recovery may read
+ * @param matters selects the files that a recovery may read
  */
 record UnseenWrites(CallModel model, Damage damage, Ack lost, LongPredicate matters) {
   /** Only so much of a mapping is examined, since a sparse file may map terabytes. */
@@ -93,7 +94,7 @@ record UnseenWrites(CallModel model, Damage damage, Ack lost, LongPredicate matt
   }
 
   private String buffered(FileCall sync) {
-    return "; its %s came while the data were still in the program".formatted(quoted(sync.name()));
+    return "; its %s ran while the data was still buffered in the program".formatted(quoted(sync.name()));
   }
 
   /** Blames a sync of a file that the program never wrote to after it. */
@@ -148,7 +149,7 @@ record UnseenWrites(CallModel model, Damage damage, Ack lost, LongPredicate matt
                 missing
                     .instead(map, lost.beganNs(), lost.ackedNs())
                     .after(
-                        "%s came before any sync of what was stored into the mapping of %s"
+                        "%s came before any sync of the memory-mapped writes to %s"
                             .formatted(ack(), quoted(map.path()))));
     return Optional.of(
         new Finding(Mistake.MAPPING_UNSYNCED, map, words.calls(), words.text(), true, true));

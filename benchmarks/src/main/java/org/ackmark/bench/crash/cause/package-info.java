@@ -1,6 +1,6 @@
 /**
- * Explains why a crash state broke a promise: which call on which file lost its effect, and which
- * sync was missing.
+ * Explains why a crash test failed: which system call on which file was lost, and which sync was
+ * missing.
  *
  * <pre>
  * file calls ──▶ CallModel: when each change became durable, by the rules of POSIX
@@ -12,8 +12,7 @@
  * other states ──▶ Contrast: which of them matter ──▶ CauseAnalysis ──▶ Diagnosis
  * </pre>
  *
- * <p>The calls alone only show what may be lost, and most of that is harmless. A cause is therefore
- * proved only if the state lacks its effect. All times are those of {@link System#nanoTime}, which
+ * <p>The trace only shows which changes could be lost, and most of those are harmless. A cause therefore counts as proved only if the change is actually missing after the crash. All times are those of {@link System#nanoTime}, which
  * counts from the start of Linux, so that they can be compared directly.
  */
 package org.ackmark.bench.crash.cause;

@@ -7,7 +7,8 @@ import org.ackmark.bench.crash.lab.RecoveryFinding;
 import org.ackmark.bench.crash.lab.RecoveryFinding.ContentFault;
 
 /**
- * The parsed output of {@code check}. Immutable.
+ * The keys and values that a crash test driver reports after recovery, parsed from the output of
+ * its {@code check} action. Immutable.
  *
  * @param failure why the recovery failed; empty if it did not
  * @param late whether it failed only because it timed out

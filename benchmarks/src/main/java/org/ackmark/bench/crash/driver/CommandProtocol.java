@@ -13,8 +13,9 @@ import org.ackmark.bench.input.Quantity;
 import org.ackmark.bench.input.UsageException;
 
 /**
- * The protocol of {@code --run} and {@code --check}: a command is a single operation, which its
- * exit code 0 acknowledges, and the exit code of the check is the verdict.
+ * Crash-tests the shell command given with {@code --run}. The command counts as a single operation,
+ * acknowledged by exit code 0. After a crash, the exit code of the {@code --check} command decides
+ * whether the test passes.
  */
 record CommandProtocol(Driver driver) implements Protocol {
   private static final int NOT_FOUND = 127; // the exit code of a shell
@@ -69,13 +70,12 @@ record CommandProtocol(Driver driver) implements Protocol {
       OperationHistory history = new OperationHistory(Map.of());
       driver.run(directory, history, lengthBeforePowerCut(), () -> {});
       if (history.acknowledged() > 0) { // otherwise the kill was a crash
-        requirePassing("--check fails without any crash, after a complete --run", directory, true);
+        requirePassing("--check fails even when --run completes without a crash", directory, true);
       }
     });
     copies.lend(directory ->
         requirePassing(
-            "--check must also pass if the crash comes before --run has done anything"
-                + " (ACKMARK_DONE=0)",
+            "--check must also pass if the crash comes before --run has done anything (ACKMARK_DONE=0)",
             directory,
             false));
   }
@@ -93,7 +93,7 @@ record CommandProtocol(Driver driver) implements Protocol {
             .map(flaw -> "; " + flaw)
             .orElse(
                 call.exitCode() == NOT_FOUND
-                    ? "; commands run in the tested directory, and yours is $ACKMARK_CWD"
+                    ? "; commands run in the test directory; your working directory is $ACKMARK_CWD"
                     : "");
     return new UsageException(subject + " " + call.ending() + advice);
   }
@@ -136,7 +136,7 @@ record CommandProtocol(Driver driver) implements Protocol {
     }
     if (done && !check.late() && missesOnlyTheResult(directory)) {
       Acknowledgement end = history.acknowledgements().getFirst();
-      String detail = "the command had ended, but its result is lost: the check " + check.ending();
+      String detail = "the command finished before the crash, but its changes were lost: the check " + check.ending();
       return new StateVerdict(
           new RecoveryFinding(0, ContentFault.NONE, detail, check.tookNs()),
           acknowledged,
@@ -145,13 +145,13 @@ record CommandProtocol(Driver driver) implements Protocol {
     }
     String detail =
         "after a crash %s, the check %s"
-            .formatted(done ? "when the command had ended" : "during the command", check.ending());
+            .formatted(done ? "following the command's completion" : "during the command", check.ending());
     ContentFault fault = check.late() ? ContentFault.LATE : ContentFault.REFUSED;
     return new StateVerdict(new RecoveryFinding(0, fault, detail, check.tookNs()), acknowledged);
   }
 
   /**
-   * Returns whether the files would do for a command that had not ended. The last call rules out
+   * Returns whether the files would be valid for an unfinished command. The last call rules out
    * that the failed check has repaired them.
    */
   private boolean missesOnlyTheResult(Path directory) throws IOException {

@@ -15,10 +15,9 @@ import org.ackmark.bench.crash.lab.StateVerdict.LostRecords;
 import org.ackmark.results.Guarantee;
 
 /**
- * Determines which operations survived a crash. For one thread, once.
+ * Determines which operations survived a crash. Not thread-safe; single use.
  *
- * <p>Several operations may have written the same value. Each key then counts as holding the newest
- * of them that is possible, so that an ambiguity is never reported as a loss.
+ * <p>Several operations may have written the same value. The value is then attributed to the newest possible operation, so that an ambiguity is never reported as a loss.
  */
 final class ContentChecker {
   private static final int GONE = -1; // not even the version from before the run exists
@@ -28,14 +27,14 @@ final class ContentChecker {
   private final int begun;
   private final Map<String, Integer> present = new HashMap<>(); // index of the version of each key
 
-  /** Creates a judge for all operations on each key, the oldest first. */
+  /** Creates a checker for all operations on each key, the oldest first. */
   ContentChecker(Map<String, List<Operation>> versions, CheckedContent content, int begun) {
     this.versions = versions;
     this.content = content;
     this.begun = begun;
   }
 
-  /** Judges a crash at {@code atNs}, by when {@code acknowledged} operations were acknowledged. */
+  /** Checks a crash at {@code atNs}, by when {@code acknowledged} operations were acknowledged. */
   StateVerdict judge(long atNs, long acknowledged, DriverPromise promise) {
     Optional<RecoveryFinding> wrong =
         invented()
@@ -80,7 +79,7 @@ final class ContentChecker {
             finding(
                 0,
                 ContentFault.PHANTOM,
-                "key %s is there, but was never written".formatted(Words.shortened(key))));
+                "key %s exists after recovery, but was never written".formatted(Words.shortened(key))));
       }
       if (newest(key, versions.get(key).size()) == GONE) {
         return Optional.of(
@@ -147,7 +146,7 @@ final class ContentChecker {
     return finding(
         Math.max(0, operation.number() - 1),
         ContentFault.HOLE,
-        "operation %s is there only in part: in key %s, but not in %s"
+        "operation %s is not atomic: its change to key %s survived, but its change to key %s did not"
             .formatted(operation.id(), Words.shortened(key), Words.shortened(other)));
   }
 
@@ -176,7 +175,7 @@ final class ContentChecker {
             finding(
                 Math.max(0, missing.number() - 1),
                 ContentFault.HOLE,
-                "%s; yet the later operation %s is there".formatted(lacking(missing), later.id())));
+                "%s; the later operation %s survived, which violates write order".formatted(lacking(missing), later.id())));
   }
 
   /**
@@ -195,7 +194,7 @@ final class ContentChecker {
     }
     String key = gone.getFirst();
     String detail =
-        "key %s is gone: it held %s before the run, and no operation %s it%s"
+        "key %s is missing: it held %s before the run, and no operation %s it%s"
             .formatted(
                 Words.shortened(key),
                 Words.shortened(versions.get(key).getFirst().value(key)),
@@ -226,7 +225,7 @@ final class ContentChecker {
         .formatted(
             lost.number() == 0 ? "data from before the run" : "ack " + Words.shortened(lost.id()),
             Words.shortened(key),
-            found == null ? "is not there" : "holds " + Words.shortened(found),
+            found == null ? "is missing" : "holds " + Words.shortened(found),
             value == null ? "be deleted" : "hold " + Words.shortened(value));
   }
 

@@ -15,11 +15,11 @@ import org.ackmark.results.Point;
 import org.ackmark.results.ThreadKind;
 
 /**
- * Measures the cost of a driver's commits in a real directory, without a crash. A commit lasts from
- * the arrival of the line {@code begin ID} to that of {@code ack ID}. It therefore includes the
- * driver's own work, and some microseconds for the pipe.
+ * Measures the commit throughput and latency of a crash test driver in a real directory, without a
+ * crash. Latency is the time between reading the driver's {@code begin ID} and {@code ack ID}
+ * lines. It includes the driver's own overhead and a few microseconds for the pipe.
  *
- * @param folder folder for the files, which is created and finally deleted
+ * @param folder directory for the files, which is created and finally deleted
  * @param timeNs how long to measure, from the first acknowledgement
  */
 record CostTrial(Driver driver, Path folder, long timeNs) {
@@ -49,7 +49,7 @@ record CostTrial(Driver driver, Path folder, long timeNs) {
     long tookNs = history.acknowledgingNs();
     ObservationBuilder cost = Observation.of(point, 0, 0).time(startedAt, tookNs);
     return tookNs == 0
-        ? cost.failed("the driver acknowledged a single operation")
+        ? cost.failed("the driver acknowledged only one operation, too few to measure throughput")
         : cost.cost(cost(history.acknowledged() - 1, tookNs)).latency(history.latency()).ok();
   }
 

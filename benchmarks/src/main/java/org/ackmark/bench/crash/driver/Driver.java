@@ -16,9 +16,9 @@ import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashedLog;
 
 /**
- * A user's program that operates the system under test. It is called with {@code prepare}, {@code
- * run} or {@code check}, and a directory, or it consists of a command for each of these. Kept crash
- * states store it as JSON. Immutable.
+ * A user-supplied program through which a crash test operates the system under test. It is called
+ * with an action ({@code prepare}, {@code run} or {@code check}) and a directory. Alternatively,
+ * each action is a separate shell command. Stored as JSON in saved crash states. Immutable.
  *
  * @param command the program and its first arguments, as for a shell; with {@code commands}, the
  *     one that is crashed
@@ -28,8 +28,8 @@ import org.ackmark.results.crash.CrashedLog;
  * @param recoveryNs timeout of {@code check}
  * @param operations number of acknowledged operations after which the power is cut; {@link
  *     #OPERATIONS} if absent
- * @param commands the other commands of a program without keys; absent for one with keys
- * @param exitCodeCounts whether {@code check} was seen to end with 0 on sound files, so that
+ * @param commands the settings that accompany {@code --run}; absent for {@code --exec}
+ * @param exitCodeCounts whether {@code check} exited with code 0 on valid files, so that
  *     another code means a failure; false if absent
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -103,7 +103,7 @@ public record Driver(
         exitCodeCounts);
   }
 
-  /** Returns a program without keys, whose {@link #command} is crashed. */
+  /** Returns a copy that crash-tests {@link #command} as a plain shell command. */
   public Driver with(Commands commands) {
     return new Driver(
         command, user, promise, recoveryNs, isolation, operations, commands, exitCodeCounts);
@@ -113,7 +113,7 @@ public record Driver(
     return new Driver(command, user, promise, recoveryNs, isolation, operations, commands, counts);
   }
 
-  /** Returns the command in one line, without its folder, and without its middle if it is long. */
+  /** Returns the command in one line, without its directory, and without its middle if it is long. */
   @Override
   public String label() {
     String name = command.strip().replaceFirst("^\\S*/(?=\\S)", "").replaceAll("\\s*\\R\\s*", " ");
@@ -161,7 +161,7 @@ public record Driver(
   }
 
   /**
-   * Tries without a crash what {@link #prepare} could not try without changing the files.
+   * Validates the driver without a crash, on copies of the files from {@link #prepare}.
    *
    * @throws UsageException if the driver fails
    */
@@ -172,7 +172,7 @@ public record Driver(
   /**
    * Checks that the driver works here, before anything depends on it.
    *
-   * @param folder new folder for its files, which is deleted
+   * @param folder new directory for its files, which is deleted
    * @return the driver, with what was learned about it
    * @throws UsageException if it fails
    */
@@ -182,7 +182,7 @@ public record Driver(
     return tried;
   }
 
-  /** Prepares the files in a new folder, and deletes it after the action. */
+  /** Prepares the files in a new directory, and deletes it after the action. */
   Driver preparedFor(Action action, Path folder) throws IOException, InterruptedException {
     try {
       Prepared prepared = prepare(Files.createDirectories(folder));
@@ -193,7 +193,7 @@ public record Driver(
     }
   }
 
-  /** Returns the isolation that is not possible here, in one sentence; empty if all of it is. */
+  /** Returns a warning if the driver cannot be fully isolated here; otherwise an empty string. */
   public String missingIsolation() {
     return isolation.missing();
   }
@@ -201,7 +201,7 @@ public record Driver(
   /**
    * Measures the cost of commits in a real directory, without a crash. Blocks meanwhile.
    *
-   * @param folder new folder for the files, which is deleted
+   * @param folder new directory for the files, which is deleted
    * @param timeNs how long to measure, from the first acknowledgement
    */
   public Observation measureCost(Path folder, long timeNs)

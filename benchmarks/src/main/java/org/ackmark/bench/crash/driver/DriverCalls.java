@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.function.ObjLongConsumer;
 import org.ackmark.bench.input.UsageException;
 
-/** Makes the calls of a driver on one directory, as its user and in isolation. Immutable. */
+/**
+ * Invokes a crash test driver on one directory, as the configured user and in separate Linux
+ * namespaces. Immutable.
+ */
 record DriverCalls(Driver driver, Path directory) {
   private static final long PREPARE_NS = 600_000_000_000L;
 
@@ -27,7 +30,7 @@ record DriverCalls(Driver driver, Path directory) {
             directory,
             directory.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName(user));
       } catch (UserPrincipalNotFoundException e) {
-        throw new UsageException("there is no user " + user, e);
+        throw new UsageException("user " + user + " does not exist", e);
       }
     }
   }
@@ -51,7 +54,7 @@ record DriverCalls(Driver driver, Path directory) {
   EndedCall prepare(String name, List<String> call) throws IOException, InterruptedException {
     EndedCall ended = finish(call, PREPARE_NS);
     if (ended.late()) {
-      throw new UsageException(name + " has not ended in 10 minutes; it must end");
+      throw new UsageException(name + " did not exit within 10 minutes");
     }
     return ended;
   }
@@ -61,12 +64,12 @@ record DriverCalls(Driver driver, Path directory) {
     try {
       EndedCall ended = finish(call, driver.recoveryNs());
       if (isJvmEnding()) { // which kills the driver, too
-        throw new InterruptedIOException("this process ends while a driver recovers");
+        throw new InterruptedIOException("Ackmark was shut down during the driver's recovery check");
       }
       return ended;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new InterruptedIOException("interrupted while a driver recovered");
+      throw new InterruptedIOException("interrupted during the driver's recovery check");
     }
   }
 

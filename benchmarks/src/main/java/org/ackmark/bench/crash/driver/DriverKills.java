@@ -17,9 +17,10 @@ import org.ackmark.results.crash.CrashRow;
 import org.ackmark.results.crash.FailingState;
 
 /**
- * Kills drivers in a real directory.
+ * Tests process crashes of a user's program: repeatedly kills its driver while it writes to a real
+ * directory, then checks the recovered data.
  *
- * @param folder folder for the files, which is created and finally deleted
+ * @param folder directory for the files, which is created and finally deleted
  * @param budget budget for each driver
  */
 public record DriverKills(Path folder, String fileSystem, long seed, StateBudget budget)
@@ -46,7 +47,7 @@ public record DriverKills(Path folder, String fileSystem, long seed, StateBudget
     }
   }
 
-  /** Kills one run after another. For one thread. */
+  /** Kills one run after another. Not thread-safe. */
   private interface Kills {
     StateVerdict next(SplittableRandom random) throws IOException, InterruptedException;
   }

@@ -9,8 +9,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.ObjLongConsumer;
 
 /**
- * One call of a driver. All processes that it starts end with it. For one thread; the listener is
- * called on another.
+ * The process of one crash test driver invocation. Its child processes are terminated with it. Not
+ * thread-safe; the output listener runs on a separate thread.
  */
 final class DriverProcess implements AutoCloseable {
   private static final long POLL_INTERVAL_MS = 10;

@@ -9,8 +9,8 @@ import org.ackmark.results.Guarantee;
 import org.ackmark.results.crash.LossBound;
 
 /**
- * The value of {@code --promise}: what an acknowledged operation of a driver survives. Kept crash
- * states store it as JSON. Immutable.
+ * The durability guarantee that a tested program claims for acknowledged operations, as given with
+ * {@code --promise}. Stored as JSON in saved crash states. Immutable.
  *
  * @param guarantee the worst crash that loses nothing
  * @param windowNs longest time span of operations that a worse crash may lose; 0 for no limit
@@ -35,7 +35,7 @@ public record DriverPromise(Guarantee guarantee, long windowNs, boolean ordered)
           Guarantee.POWER_LOSS);
 
   /**
-   * Parses a promise such as {@code power}, {@code process,1s} or {@code process,order}.
+   * Parses a guarantee such as {@code power}, {@code process,1s} or {@code process,order}.
    *
    * @throws IllegalArgumentException whose message continues a sentence that begins with the option
    */
@@ -61,7 +61,7 @@ public record DriverPromise(Guarantee guarantee, long windowNs, boolean ordered)
     }
     if (windowNs > 0 && guarantee == Guarantee.POWER_LOSS) {
       throw new IllegalArgumentException(
-          "is %s, but what survives a power loss is never lost: leave out the time"
+          "is %s, but 'power' allows no data loss; omit the loss window"
               .formatted(text));
     }
     return new DriverPromise(guarantee, windowNs, ordered);
@@ -80,7 +80,7 @@ public record DriverPromise(Guarantee guarantee, long windowNs, boolean ordered)
         + (ordered ? "," + ORDER : "");
   }
 
-  /** Returns the promise of a program that loses at most this in a power failure. */
+  /** Returns the guarantee of a program that loses at most this in a power failure. */
   public static DriverPromise of(LossBound loss) {
     return loss.isNothing()
         ? POWER
@@ -96,7 +96,7 @@ public record DriverPromise(Guarantee guarantee, long windowNs, boolean ordered)
   private static long windowNs(String text) {
     long ns = Quantity.ns(text);
     if (ns < 1 || ns > MAX_NS) {
-      throw new IllegalArgumentException("has '%s', must be from 1ns to 10s".formatted(text));
+      throw new IllegalArgumentException("has loss window '%s', must be from 1ns to 10s".formatted(text));
     }
     return ns;
   }

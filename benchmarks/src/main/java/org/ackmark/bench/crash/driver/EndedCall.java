@@ -4,11 +4,11 @@ import java.util.List;
 import org.ackmark.results.Quantities;
 
 /**
- * The result of a call of a driver. Immutable.
+ * The exit code, output and duration of one invocation of a crash test driver. Immutable.
  *
- * @param late whether it was killed because its time was over; its exit code means nothing then
+ * @param late whether it was killed after a timeout; its exit code means nothing then
  * @param lines its standard output
- * @param said what it gave as the reason for a failure; empty if it printed nothing
+ * @param said its error message; empty if it printed nothing
  */
 record EndedCall(boolean late, int exitCode, List<String> lines, String said, long tookNs) {
   EndedCall {
@@ -19,16 +19,16 @@ record EndedCall(boolean late, int exitCode, List<String> lines, String said, lo
     return !late && exitCode == 0;
   }
 
-  /** Returns how it ended and what it said, to continue a sentence that names the call. */
+  /** Returns the exit status and error message, to continue a sentence that names the call. */
   String ending() {
     return late
         ? "took longer than "
             + Quantities.exactTime(tookNs)
-            + (said.isEmpty() ? "" : "; it said" + reason())
-        : "ended with exit code " + exitCode + reason();
+            + (said.isEmpty() ? "" : "; error output" + reason())
+        : "exited with code " + exitCode + reason();
   }
 
-  /** Returns what it said, after a colon; empty if it said nothing. */
+  /** Returns a colon and the error message; empty if there is no message. */
   String reason() {
     return said.isEmpty() ? "" : ": " + said;
   }

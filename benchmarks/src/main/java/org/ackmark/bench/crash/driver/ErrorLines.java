@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Picks the reason for a failure from the standard error of a program. Most say it last, but a
- * stack trace or the log of a shutdown may follow it. Thread-safe.
+ * Extracts the error message from a failed program's standard error. The message is usually the
+ * last line, but a stack trace or shutdown messages may follow it. Thread-safe.
  */
 final class ErrorLines {
   private static final int SHOWN = 240; // characters of a line

@@ -7,7 +7,9 @@ import java.util.Arrays;
 import java.util.List;
 import org.ackmark.bench.process.Tool;
 
-/** The namespaces that contain the processes of a driver. */
+/**
+ * The Linux namespaces that isolate the processes of a crash test driver.
+ */
 enum Isolation {
   /** A PID, an IPC and a network namespace. This needs root. */
   FULL("--pid --ipc --net"),
@@ -77,10 +79,9 @@ enum Isolation {
   String missing() {
     return switch (this) {
       case FULL -> "";
-      case PROCESSES -> "the driver uses the machine's network; one of its own needs root";
+      case PROCESSES -> "the driver shares the host network; a separate network namespace requires root";
       case NONE ->
-          "a process that detaches itself from the driver is not killed; this needs root, and"
-              + " unshare from util-linux";
+          "processes that detach from the driver will not be killed; killing them requires root and unshare from util-linux";
     };
   }
 }

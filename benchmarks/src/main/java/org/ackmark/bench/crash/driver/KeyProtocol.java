@@ -6,7 +6,10 @@ import java.util.List;
 import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.bench.input.UsageException;
 
-/** The protocol of {@code --exec}: the driver acknowledges operations on keys, and lists them. */
+/**
+ * The driver protocol of {@code crash --exec}. The driver prints each key-value operation and its
+ * acknowledgement, and lists the recovered keys after a crash.
+ */
 record KeyProtocol(Driver driver) implements Protocol {
   private static final long MAX_OPERATION_NS = 10_000_000; // on average; a slower run ends early
   private static final int WINDOWS = 3; // a run lasts longer than the time that may be lost
@@ -24,11 +27,11 @@ record KeyProtocol(Driver driver) implements Protocol {
   @Override
   public Driver.Prepared prepare(Path directory) throws IOException, InterruptedException {
     DriverCalls calls = new DriverCalls(driver, directory);
-    EndedCall prepare = calls.prepare("the driver's prepare", call("prepare", directory));
+    EndedCall prepare = calls.prepare("the driver's prepare step", call("prepare", directory));
     if (!prepare.succeeded()) {
       throw new UsageException(
           ScriptFlaws.of(driver.command())
-              .orElseGet(() -> "the driver's prepare " + prepare.ending()));
+              .orElseGet(() -> "the driver's prepare step " + prepare.ending()));
     }
     EndedCall check = calls.check(call("check", directory));
     CheckedContent content = CheckedContent.of(check, false);
@@ -36,7 +39,7 @@ record KeyProtocol(Driver driver) implements Protocol {
       throw new UsageException(
           ScriptFlaws.of(driver.command())
               .orElseGet(
-                  () -> "the driver's check fails before any crash: " + content.failure().get()));
+                  () -> "the driver's check step fails even without a crash: " + content.failure().get()));
     }
     return new Driver.Prepared(driver.withExitCodeCounting(check.succeeded()), content.values());
   }
@@ -60,19 +63,18 @@ record KeyProtocol(Driver driver) implements Protocol {
 
   @Override
   public UsageException failedRun(EndedCall run) {
-    return new UsageException("the driver's run " + run.ending());
+    return new UsageException("the driver's run step " + run.ending());
   }
 
   @Override
   public void requireTimedAcks(OperationHistory history, boolean ended, boolean buffered) {
     if (history.acknowledged() == 0 && ended) {
       throw new UsageException(
-          "the driver's run ended by itself, and had acknowledged nothing: it must stay in the"
-              + " foreground, and work until it is killed");
+          "the driver's run step exited without acknowledging an operation; it must stay in the foreground and keep writing until it is killed");
     }
     if (history.acknowledged() == 0) {
       throw new UsageException(
-          "the driver's run acknowledged nothing; if it did, it must flush each line: "
+          "no acknowledgement was received from the driver; make sure that it flushes each output line: "
               + TimedLines.HOW_TO_FLUSH);
     }
     // Otherwise lines that arrive at once were only read late.
@@ -80,9 +82,9 @@ record KeyProtocol(Driver driver) implements Protocol {
         && history.acknowledged() >= MIN_ACKS_TO_JUDGE
         && history.arrivedAtOnce()) {
       throw new UsageException(
-          "all %s acknowledgements of the driver's run arrived at once; let it flush each line (%s),"
+          "all %s acknowledgements arrived at once; the driver must flush each output line (%s),"
                   .formatted(history.acknowledged(), TimedLines.HOW_TO_FLUSH)
-              + " and work until it is killed");
+              + " and keep writing until it is killed");
     }
   }
 

@@ -6,7 +6,10 @@ import java.util.Map;
 import java.util.Set;
 import org.ackmark.bench.crash.lab.Acknowledgement;
 
-/** An atomic operation of a driver, which writes or deletes some keys. Not thread-safe. */
+/**
+ * An atomic operation, reported by a crash test driver, that writes or deletes one or more keys.
+ * Not thread-safe.
+ */
 final class Operation {
   private final String id;
   private final int number;

@@ -11,9 +11,9 @@ import org.ackmark.results.Latency;
 import org.ackmark.results.latency.LatencyHistogram;
 
 /**
- * The operations of a driver in one run, from the lines that it printed. An acknowledgement counts
- * from the time at which it was read, so that reading late only makes the check weaker.
- * Thread-safe.
+ * The operations of one crash test run, parsed from the driver's output. An acknowledgement is
+ * timestamped when it is read, so a delay in reading can hide a loss but never cause a false
+ * report. Thread-safe.
  */
 public final class OperationHistory {
   /** The versions of each key, the oldest first. The first of each is the initial content. */
@@ -97,7 +97,7 @@ public final class OperationHistory {
 
   private static UsageException unknown(String line) {
     return new UsageException(
-        "the driver's run printed '%s', which is none of 'begin ID put KEY VALUE', 'ack ID' and"
+        "the driver printed an invalid line '%s'; expected 'begin ID put KEY VALUE', 'ack ID' or"
                 .formatted(Words.shortened(line))
             + " 'fail ID'; print other text to standard error");
   }
@@ -106,7 +106,7 @@ public final class OperationHistory {
     Operation operation = new Operation(id, ++begun, line, readNs, changes);
     if (open.putIfAbsent(id, operation) != null) {
       throw new UsageException(
-          "the driver's run began operation %s twice without an ack or a fail between"
+          "the driver began operation %s twice with no 'ack' or 'fail' line in between"
               .formatted(id));
     }
     maxInFlight = Math.max(maxInFlight, open.size());
@@ -115,9 +115,9 @@ public final class OperationHistory {
       Operation last = all.getLast();
       if (open.get(last.id()) == last) {
         throw new UsageException(
-            "the driver's run began operation %s on key %s while %s was writing it; a key has one"
+            "the driver began operation %s on key %s while operation %s was writing it; use one"
                     .formatted(id, Words.shortened(key), last.id())
-                + " writer at a time");
+                + " writer per key at a time");
       }
       all.add(operation);
     }
@@ -127,7 +127,7 @@ public final class OperationHistory {
     Operation operation = open.remove(id);
     if (operation == null) {
       throw new UsageException(
-          "the driver's run ended operation %s, which had not begun: print 'begin %s ...' first"
+          "the driver reported a result for operation %s, which had not begun; print 'begin %s ...' first"
               .formatted(id, id));
     }
     return operation;

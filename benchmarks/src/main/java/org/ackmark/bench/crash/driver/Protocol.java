@@ -6,7 +6,9 @@ import java.util.List;
 import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.bench.input.UsageException;
 
-/** The way in which a kind of {@link Driver} is called, and its answers are read. Immutable. */
+/**
+ * Defines how a crash test {@link Driver} is invoked and how its output is interpreted. Immutable.
+ */
 sealed interface Protocol permits KeyProtocol, CommandProtocol {
   /** Returns the options of {@code crash} that name the driver, quoted for a shell. */
   String options();
@@ -33,6 +35,6 @@ sealed interface Protocol permits KeyProtocol, CommandProtocol {
    */
   void requireTimedAcks(OperationHistory history, boolean ended, boolean buffered);
 
-  /** Judges the files of a crash; see {@link Driver#judge}. */
+  /** Checks the files of a crash; see {@link Driver#judge}. */
   StateVerdict judge(Path directory, OperationHistory history, long atNs) throws IOException;
 }

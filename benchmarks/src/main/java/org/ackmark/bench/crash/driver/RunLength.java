@@ -1,7 +1,8 @@
 package org.ackmark.bench.crash.driver;
 
 /**
- * The condition for ending a driver's run. Times count from its first acknowledgement.
+ * The limits that decide when a crash test stops the driver's workload. Times are measured from the
+ * first acknowledgement.
  *
  * @param operations number of acknowledged operations that are enough
  * @param minNs shortest time, even with more operations

@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import org.ackmark.bench.input.UsageException;
 
-/** One run of a driver, from its start until it is killed. For one thread. */
+/**
+ * A crash test driver that is executing its workload, from process start until it is killed. Not thread-safe.
+ */
 final class RunningDriver implements AutoCloseable {
   private static final long POLL_INTERVAL_NS = 2_000_000;
 
@@ -74,7 +76,7 @@ final class RunningDriver implements AutoCloseable {
     if (history.acknowledged() == 0 && history.failed() > 0) {
       String said = endedByItself ? process.said(directory) : saidBeforeKill;
       throw new UsageException(
-          "every operation of the driver's run failed" + (said.isEmpty() ? "" : ": " + said));
+          "the driver reported every operation as failed" + (said.isEmpty() ? "" : ": " + said));
     }
     protocol.requireTimedAcks(history, endedByItself, process.endsWithABuffer());
   }

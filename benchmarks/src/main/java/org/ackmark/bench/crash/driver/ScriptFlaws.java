@@ -9,7 +9,10 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
 
-/** Finds the flaws of a script for which a shell says "not found", although the file is there. */
+/**
+ * Diagnoses why a shell reports "not found" for an existing script: CRLF line endings or a missing
+ * interpreter.
+ */
 final class ScriptFlaws {
   private static final int FIRST_LINE_BYTES = 256; // as much as Linux reads
   private static final Set<String> SHELLS = Set.of("sh", "bash", "dash");
@@ -34,14 +37,13 @@ final class ScriptFlaws {
     if (line.endsWith("\r") && (byShell || namesInterpreter)) {
       return Optional.of(
           script
-              + " can't run: its first line ends with a carriage return; save it with the line"
-              + " ends of Unix");
+              + " can't run: its first line ends with a carriage return; save it with Unix (LF) line endings");
     }
     String interpreter = namesInterpreter ? Words.of(line.substring(2))[0] : "";
     return interpreter.isEmpty() || Files.exists(Path.of(interpreter))
         ? Optional.empty()
         : Optional.of(
-            "%s can't run: its first line names %s, which is not there"
+            "%s can't run: its interpreter %s does not exist"
                 .formatted(script, interpreter));
   }
 

@@ -8,7 +8,7 @@ import org.ackmark.bench.input.UsageException;
 
 /**
  * Reads the lines that a program prints, each with the time at which it was read. Detects buffered
- * output, which makes these times meaningless. For one thread.
+ * output, which makes these times meaningless. Not thread-safe.
  */
 final class TimedLines {
   /**
@@ -21,8 +21,7 @@ final class TimedLines {
 
   /** Advice on flushing each line, for a few languages. */
   static final String HOW_TO_FLUSH =
-      "print(..., flush=True) in Python, fflush(stdout) in C, $| = 1 in Perl; stdbuf -oL helps some"
-          + " programs that can't be changed";
+      "print(..., flush=True) in Python, fflush(stdout) in C, $| = 1 in Perl; stdbuf -oL helps some programs that can't be changed";
 
   private final ObjLongConsumer<String> listener;
   private final StringBuilder part = new StringBuilder(); // the incomplete last line
@@ -56,8 +55,7 @@ final class TimedLines {
       part.append(text, start, end);
       if (partFillsBuffer && part.length() < BUFFER_BYTES) {
         throw new UsageException(
-            "the driver's run collects its output in a buffer, so that nothing shows when an"
-                + " operation was acknowledged; flush after each line: "
+            "the driver buffers its output, so acknowledgement times cannot be determined; flush after each line: "
                 + HOW_TO_FLUSH);
       }
       partFillsBuffer = false;

@@ -5,7 +5,10 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.ackmark.bench.crash.lab.RunningProgram;
 
-/** A run of a driver on a disk that may fail, so that it may end with an error. For one thread. */
+/**
+ * A crash test driver that runs its workload during disk fault injection, and is therefore allowed
+ * to exit with an error. Not thread-safe.
+ */
 public final class WatchedDriver implements RunningProgram, AutoCloseable {
   private final Path directory;
   private final DriverProcess process;

@@ -2,7 +2,10 @@ package org.ackmark.bench.crash.driver;
 
 import java.util.regex.Pattern;
 
-/** Splits and shortens the lines of a driver. */
+/**
+ * String helpers for crash test drivers: splitting and abbreviating output lines, and shell
+ * quoting.
+ */
 final class Words {
   private static final int SHOWN = 60; // characters
   private static final Pattern BLANKS = Pattern.compile("\\s+");

@@ -1,5 +1,5 @@
 /**
- * Crashes programs in any language, through a driver that the user writes.
+ * Crash-tests programs written in any language, through a user-supplied driver script.
  *
  * <pre>
  * Driver ── Protocol ── DriverCalls ──▶ DriverProcess: in its own namespaces, killed as a whole

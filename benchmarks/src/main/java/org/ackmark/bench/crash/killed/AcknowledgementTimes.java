@@ -9,8 +9,8 @@ import org.ackmark.bench.crash.lab.RecoveryFinding;
 import org.ackmark.bench.crash.lab.StateVerdict;
 
 /**
- * The records that a log acknowledged during a run of a {@link VictimRunner}, in one or several
- * incarnations. Thread-safe.
+ * Records when a log acknowledged each record during a {@link VictimRunner} run, which may span
+ * several process restarts ("incarnations"). Thread-safe.
  */
 public final class AcknowledgementTimes implements VictimListener {
   /** Threads wake up this late even on an idle machine. */
@@ -30,7 +30,7 @@ public final class AcknowledgementTimes implements VictimListener {
    *
    * @param script the records in the log, if any
    * @param heldLsn last record in the log; it is durable, so no recovery may lose it
-   * @param keepsShown whether the log promises to keep the records that a recovery has returned, as
+   * @param keepsShown whether the log guarantees to keep the records that a recovery has returned, as
    *     Ackmark's do; otherwise only acknowledgements count
    */
   public AcknowledgementTimes(RecordScript script, long heldLsn, boolean keepsShown) {

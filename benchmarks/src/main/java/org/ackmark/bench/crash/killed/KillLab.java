@@ -27,21 +27,21 @@ import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashRow;
 
 /**
- * Kills processes that write to logs. One process works on many logs, each with its own threads and
- * its own point at which it stops. One kill is therefore a crash of each log, which saves the start
- * of many JVMs. For one thread.
+ * Tests process crashes by killing JVMs that write to logs. Each JVM writes to many logs, each with
+ * its own threads and kill point. One kill thus crashes many logs, which saves JVM start-up time.
+ * Not thread-safe.
  *
- * @param folder the lab's own folder, which it creates and deletes
+ * @param folder the lab's own directory, which it creates and deletes
  * @param random source of the records, and of the times and points of the crashes
  * @param budget budget for all logs together, extended until each has enough crashes for a
  *     conclusion
- * @param failed folder for states in which a log broke its guarantee; need not exist
+ * @param failed directory for states in which a log violated its guarantee; need not exist
  */
 public record KillLab(
     Path folder, String fileSystem, SplittableRandom random, StateBudget budget, Path failed)
     implements Lab<TestedLog> {
   /**
-   * The number of concurrent victims: while one waits for the disk, the other uses the processor.
+   * The number of concurrent victims: while one waits for the disk, the other uses the CPU.
    */
   private static final int GROUPS = 2;
 
@@ -108,8 +108,8 @@ public record KillLab(
             fileSystem,
             kills
                 .refusal()
-                .map(why -> "it can't be opened here: " + why)
-                .orElse("the run was stopped before it"))
+                .map(why -> "the log cannot be opened on this machine: " + why)
+                .orElse("the run was stopped before this log was tested"))
         : CrashRow.of(subject.log(), CrashClass.KILL, fileSystem, kills.tally().outcome(true));
   }
 
@@ -190,7 +190,7 @@ public record KillLab(
 
     /**
      * Returns the JVM arguments that make later victims start faster; none if the class path has
-     * folders.
+     * directories.
      */
     static List<String> of(List<TestedLog> subjects, Path folder)
         throws IOException, InterruptedException {

@@ -10,9 +10,9 @@ import java.util.SplittableRandom;
 import org.ackmark.wal.sim.Operation;
 
 /**
- * The points at which a kill could harm a log: before, after, or halfway through an operation on a
- * file whose name shows its purpose. The names are those of the log's format: {@code new-} for a
- * segment in preparation, {@code segment-} for one in the log, {@code spare-} for one to recycle.
+ * The points at which a crash test kills a log's process: before, during or after a specific file
+ * operation. Files are identified by name prefix: {@code new-} for a segment being prepared, {@code
+ * segment-} for a segment in use, and {@code spare-} for a segment awaiting reuse.
  */
 enum KillPoint {
   /** A segment in preparation exists and is empty. */

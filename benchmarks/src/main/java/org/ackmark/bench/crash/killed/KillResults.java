@@ -4,7 +4,10 @@ import java.util.Optional;
 import org.ackmark.bench.crash.lab.CrashTally;
 import org.ackmark.bench.crash.lab.TestedLog;
 
-/** The results of killing the logs of one subject. Thread-safe. */
+/**
+ * The accumulated results of the process kill tests for one log variant or third-party log.
+ * Thread-safe.
+ */
 final class KillResults {
   private final TestedLog subject;
   private final CrashTally tally = new CrashTally();
@@ -37,7 +40,7 @@ final class KillResults {
   }
 
   /**
-   * Returns the number of crashes. One during a recovery is judged together with the crash before
+   * Returns the number of crashes. One during a recovery is checked together with the crash before
    * it.
    */
   synchronized long count() {

@@ -19,8 +19,9 @@ import org.ackmark.bench.process.Folders;
 import org.ackmark.results.crash.CrashClass;
 
 /**
- * The parent's view of one log that is killed repeatedly: what was written, acknowledged and found.
- * Each incarnation begins with {@link #nextTask} and ends with {@link #killed}.
+ * Tracks, in the parent process, the written, acknowledged and recovered records of a log whose
+ * process is killed repeatedly. Each process lifetime ("incarnation") begins with {@link #nextTask}
+ * and ends with {@link #killed}.
  */
 final class KilledLog implements VictimListener {
   /**
@@ -54,7 +55,7 @@ final class KilledLog implements VictimListener {
 
   private record Crash(Contents contents, long atNs, String how) {}
 
-  /** Creates the view of a new log. Its folder need not exist. */
+  /** Creates the view of a new log. Its directory need not exist. */
   KilledLog(
       KillResults kills,
       Path folder,
@@ -83,7 +84,7 @@ final class KilledLog implements VictimListener {
   }
 
   /**
-   * Returns whether the log can be stopped at a point; foreign logs can't, because they open their
+   * Returns whether the log can be stopped at a point; third-party logs can't, because they open their
    * own files.
    */
   boolean hasPoints() {
@@ -130,7 +131,7 @@ final class KilledLog implements VictimListener {
     }
     if (failure != null) {
       RecoveryFinding found =
-          new RecoveryFinding(0, ContentFault.REFUSED, "failed without a crash: " + failure, 0);
+          new RecoveryFinding(0, ContentFault.REFUSED, "the log failed without a crash: " + failure, 0);
       failure = null;
       incarnations = 0;
       record(

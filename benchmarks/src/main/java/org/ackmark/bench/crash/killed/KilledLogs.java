@@ -8,7 +8,8 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A group of logs that are killed together, in one process after another. For one thread.
+ * A group of logs that share one child process, which a crash test repeatedly kills and restarts.
+ * Not thread-safe.
  *
  * @param logs the logs, which do not exist yet; their order changes
  * @param errors file for the error output of the processes

@@ -10,9 +10,9 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Encodes records as bytes for another process of the same build. Supports numbers, booleans,
- * texts, enums, lists of numbers and nested records, all of which may be null. A JSON library would
- * take most of a victim's start-up time.
+ * Serialises Java records for a child JVM of the same build. Supports numbers, booleans, strings,
+ * enums, lists of numbers and nested records, all of which may be null. A JSON library would
+ * dominate the child's start-up time.
  */
 final class RecordCodec {
   private RecordCodec() {}

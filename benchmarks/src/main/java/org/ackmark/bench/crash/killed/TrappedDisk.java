@@ -12,8 +12,9 @@ import org.ackmark.wal.io.LogFile;
 import org.ackmark.wal.sim.Operation;
 
 /**
- * Runs an action when a log reaches its trap, on the thread that reaches it. The action is not
- * expected to return, because the process is killed. As thread-safe as the disk below.
+ * A disk wrapper that runs a callback when the log reaches a chosen {@link KillPoint}. The callback
+ * runs on the calling thread and is expected to block until the process is killed. As thread-safe
+ * as the wrapped disk.
  */
 final class TrappedDisk extends ForwardingDisk {
   private final KillPoint.Trap trap;

@@ -21,9 +21,9 @@ import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.io.PosixDisk;
 
 /**
- * The main class of the process that is killed. Reads each {@link VictimTask} and works on its log
- * with a separate thread. Reports on its standard output. Ends when its standard input ends, which
- * means that its parent has ended.
+ * The main class of the child JVM that a crash test kills. Runs each {@link VictimTask} from
+ * standard input on a separate thread, and reports to standard output. Exits at the end of input,
+ * which means that the parent has exited.
  */
 final class Victim {
   private Victim() {}

@@ -3,8 +3,8 @@ package org.ackmark.bench.crash.killed;
 import org.ackmark.bench.crash.lab.RecoveryFinding;
 
 /**
- * Receives the reports about one log in a victim, in order. One thread calls the listeners of all
- * logs of a victim; a call that blocks will soon block the victim.
+ * Receives, in order, the events of one log in the child JVM that a crash test kills (the victim).
+ * A single thread calls all listeners of that JVM, so a blocking listener soon blocks the JVM.
  */
 interface VictimListener {
 

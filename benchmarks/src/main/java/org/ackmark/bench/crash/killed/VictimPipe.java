@@ -10,9 +10,9 @@ import java.util.List;
 import org.ackmark.bench.crash.lab.RecoveryFinding;
 
 /**
- * The messages of a victim to its parent, through a pipe. Each is written by one call. A pipe
- * accepts a message of up to 4 KiB entirely or not at all (pipe(7)), from any number of threads,
- * and keeps it when the writing process ends.
+ * Sends messages from a crash test's child JVM to its parent through a pipe, with one write per
+ * message. Pipe writes of up to 4 KiB are atomic even with concurrent threads (pipe(7)), and remain
+ * readable after the writer is killed.
  */
 final class VictimPipe {
   private static final int MAX_CHARACTERS = 1000; // of at most 3 bytes each
@@ -89,12 +89,12 @@ final class VictimPipe {
         return;
       }
       if (kind >= KINDS.size()) {
-        throw new IOException("there is other output among the victim's messages: " + (char) kind);
+        throw new IOException("unexpected output from the crash test's child JVM: " + (char) kind);
       }
       try {
         dispatch(KINDS.get(kind), logs.get(pipe.readInt()), pipe);
       } catch (EOFException e) {
-        throw new IOException("a message is incomplete, although pipes keep messages whole", e);
+        throw new IOException("truncated message from the crash test's child JVM", e);
       }
     }
   }

@@ -13,8 +13,8 @@ import org.ackmark.bench.process.JavaCommand;
 import org.ackmark.wal.io.Joining;
 
 /**
- * A JVM that works on logs until it is killed. It ends when this process ends for any reason. For
- * one thread; listeners are called on another.
+ * A handle to the child JVM (the victim) that writes to logs until a crash test kills it. The child
+ * exits whenever this process exits. Not thread-safe; listeners run on a separate thread.
  */
 final class VictimProcess implements AutoCloseable {
   /**
@@ -66,7 +66,7 @@ final class VictimProcess implements AutoCloseable {
   private static List<String> command(Path errors, List<String> moreFlags) {
     List<String> flags = new ArrayList<>(JavaCommand.access());
     flags.addAll(FLAGS);
-    // A killed JVM leaves the native libraries that it has unpacked; the lab deletes this folder.
+    // A killed JVM leaves the native libraries that it has unpacked; the lab deletes this directory.
     flags.add("-Djava.io.tmpdir=" + errors.toAbsolutePath().getParent());
     flags.addAll(moreFlags);
     return JavaCommand.of(flags, Victim.class.getName(), List.of());
@@ -89,7 +89,7 @@ final class VictimProcess implements AutoCloseable {
       RecordCodec.write(log, input);
       input.flush();
     } catch (IOException e) {
-      throw new IOException("the victim had ended: " + errorOutput(), e);
+      throw new IOException("the child JVM exited unexpectedly: " + errorOutput(), e);
     }
   }
 
@@ -122,7 +122,7 @@ final class VictimProcess implements AutoCloseable {
     long killedNs = System.nanoTime();
     destroy();
     if (!alive) {
-      throw new IOException("the victim had ended: " + errorOutput());
+      throw new IOException("the child JVM exited unexpectedly: " + errorOutput());
     }
     if (listenFailure != null) {
       throw listenFailure;

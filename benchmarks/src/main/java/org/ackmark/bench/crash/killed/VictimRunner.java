@@ -10,8 +10,8 @@ import org.ackmark.bench.crash.lab.RunningProgram;
 import org.ackmark.bench.crash.lab.TestedLog;
 
 /**
- * Writes to a log in victim processes, for a lab that causes a crash of its own while they write.
- * The victims have the highest priority, which needs root. For one thread.
+ * Writes to a log from child JVMs (victims) while the caller injects a crash, such as a power loss.
+ * The child JVMs run at the highest scheduling priority, which requires root. Not thread-safe.
  */
 public final class VictimRunner implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -99,7 +99,7 @@ public final class VictimRunner implements AutoCloseable {
         victim.serve(task(log, directory, acks, load), acks);
         if (!awaitRecords(log, acks, incarnation, load.records()) && !mayFail) {
           throw new LogFailedException(
-              log, "it failed on a working device: " + acks.failure().orElseThrow());
+              log, "the log failed although no disk fault was injected: " + acks.failure().orElseThrow());
         }
         if (incarnation == load.incarnations()) {
           crashNs = System.nanoTime();
@@ -124,7 +124,7 @@ public final class VictimRunner implements AutoCloseable {
     return new RunningLog(victim, acks, load.records());
   }
 
-  /** A log in a victim, which may fail or end by itself. For one thread. */
+  /** A log in a victim, which may fail or end by itself. Not thread-safe. */
   public static final class RunningLog implements RunningProgram, AutoCloseable {
     private final VictimProcess victim;
     private final AcknowledgementTimes acks;
@@ -196,7 +196,7 @@ public final class VictimRunner implements AutoCloseable {
       if (System.nanoTime() - deadline > 0) {
         throw new LogFailedException(
             log,
-            "it acknowledged only %s records in %s s"
+            "the log acknowledged only %s records in %s s"
                 .formatted(acks.acknowledgedInLast(), TIMEOUT.toSeconds()));
       }
       Thread.sleep(POLL_INTERVAL_MS);

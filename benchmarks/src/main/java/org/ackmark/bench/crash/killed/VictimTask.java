@@ -4,14 +4,14 @@ import org.ackmark.bench.crash.lab.RecordScript;
 import org.ackmark.bench.crash.lab.TestedLog;
 
 /**
- * A victim's task for one log: recover it, compare it with the script, and write the script's
- * {@link RecordScript#resumedAfter next records} until it is killed. Immutable.
+ * Instructs a crash test's child JVM to recover one log, verify its records, and append the {@link
+ * RecordScript#resumedAfter next records} until the JVM is killed. Immutable.
  *
  * @param directory existing directory of the log
  * @param script the records written so far
  * @param outstanding largest number of records that wait for their acknowledgement
  * @param snapshotEvery number of records between snapshots; 0 for none
- * @param trap where to stop; null for no trap, which is required for a foreign log
+ * @param trap where to stop; null for no trap, which is required for a third-party log
  * @param paceNs shortest average time between two writes; 0 for none. Without it, a log that does
  *     not wait for its device could finish before its first sync
  * @param waits whether to start writing only when all logs of the victim are {@link

@@ -1,5 +1,6 @@
 /**
- * Crashes of a process: data that it had handed to the kernel remains, and all other data is lost.
+ * Tests process crashes, in which data already written to the kernel survives and all other data is
+ * lost.
  *
  * <pre>
  * VictimProcess ── VictimTask ──▶ Victim (another JVM): recovers a log, reports its content, writes

@@ -4,9 +4,9 @@ import java.util.Arrays;
 import org.ackmark.bench.crash.lab.StateVerdict.LostRecords;
 
 /**
- * Remembers which records were acknowledged, and when. Threads that learn of an acknowledgement
- * report it here, so it is recorded later than it was given, never earlier. Every loss that it
- * finds is therefore real. Thread-safe.
+ * Tracks which log records were acknowledged, and when. Writer threads report each acknowledgement
+ * after receiving it, so the recorded time is never too early and every detected loss is real.
+ * Thread-safe.
  */
 public final class AcknowledgedRecords {
   private static final int FIRST_CAPACITY = 1 << 12;

@@ -17,8 +17,8 @@ import org.ackmark.results.crash.FailingState;
 import org.ackmark.results.environment.Kernel;
 
 /**
- * Collects the findings of labs. Each row is complete when added, so that an interrupted lab leaves
- * its findings so far. Thread-safe.
+ * Collects crash test results and forwards progress messages. Each result row is self-contained, so
+ * an interrupted test still leaves its partial results. Thread-safe.
  */
 public final class CrashNotes {
   private final Consumer<String> stages;

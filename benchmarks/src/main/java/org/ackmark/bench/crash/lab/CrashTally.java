@@ -12,10 +12,13 @@ import org.ackmark.bench.crash.lab.StateVerdict.LostRecords;
 import org.ackmark.results.crash.CrashOutcome;
 import org.ackmark.results.crash.Spread;
 
-/** Sums up the crash states of one log, one class of crashes and one file system. Thread-safe. */
+/**
+ * Aggregates crash test results for one combination of log, crash class and file system.
+ * Thread-safe.
+ */
 public final class CrashTally {
   /**
-   * The share of a run from which a loss counts as all of it. The states are a sample, so the worst
+   * A loss of at least this fraction of a run's records counts as a total loss. The states are a sample, so the worst
    * one may lie somewhat before the end of the run.
    */
   private static final double WHOLE = 0.75;
@@ -114,7 +117,7 @@ public final class CrashTally {
    */
   public synchronized CrashOutcome outcome(boolean timed) {
     if (tried == 0) {
-      throw new IllegalStateException("no state was tried");
+      throw new IllegalStateException("no crash state was tested");
     }
     long torn = faults.getOrDefault(ContentFault.TORN_TAIL, 0L);
     long late = faults.getOrDefault(ContentFault.LATE, 0L);

@@ -15,10 +15,10 @@ import java.util.function.LongSupplier;
 import org.ackmark.wal.Level;
 
 /**
- * Uses a log as applications do: several threads write. Some block until their record is
- * acknowledged, and others use callbacks. Some ask for another level than the log's own, or for
- * none. At times all writers pause, a snapshot is taken, or the end of the log is cut off while
- * others wait for it. A seed determines all choices. For one run.
+ * A randomised multi-threaded write workload for crash tests. Writers either block until
+ * acknowledgement or use callbacks. Some request a non-default durability level, or do not wait at
+ * all. Occasionally all writers pause, a snapshot is taken, or the log's tail is truncated while
+ * commits are in flight. A seed determines all choices. Single use.
  */
 public final class CrashWorkload {
   private static final int[] OTHER_LEVEL_IN = {
@@ -30,7 +30,7 @@ public final class CrashWorkload {
   private static final int JUST_WRITTEN = 4; // records; the kept records are then not yet synced
   private static final int MAX_CUT_OFF = 60; // records; about a segment
   private static final long POLL_INTERVAL_MS = 2;
-  private static final String WAIT = "callers wait";
+  private static final String WAIT = "writers are blocked";
   private static final long MAX_BEHIND_NS =
       1_000_000; // the pace does not catch up on a longer delay
 
@@ -46,10 +46,10 @@ public final class CrashWorkload {
      */
     void acknowledged(RecordScript script, long lsn, Level level);
 
-    /** Called before the log is cut: records after {@code lsn} may be missing from now on. */
+    /** Called before the log is truncated: records after {@code lsn} may be missing from now on. */
     default void cutting(long lsn) {}
 
-    /** Called after the log was cut: other records will follow {@code lsn}. */
+    /** Called after the log was truncated: other records will follow {@code lsn}. */
     default void cut(long lsn) {}
 
     /** Returns whether the device has a fault, so that a snapshot may fail. */
@@ -113,7 +113,7 @@ public final class CrashWorkload {
   private final SplittableRandom seeds; // used before the threads start
   private final int otherLevelIn;
   private final AtomicLong left = new AtomicLong();
-  private volatile Semaphore permits; // replaced by each cut, because cut records get no callback
+  private volatile Semaphore permits; // replaced on truncation: removed records get no callback
   private volatile Throwable failure; // the first
   private final AtomicLong written = new AtomicLong();
   private final AtomicLong notified = new AtomicLong();
@@ -133,7 +133,7 @@ public final class CrashWorkload {
     private static final long serialVersionUID = 1L;
 
     StuckException(String who) {
-      super(who + " for ever: nothing happened for " + StallTimer.MAX_NS / 1_000_000_000 + " s");
+      super(who + " for ever: the log made no progress for " + StallTimer.MAX_NS / 1_000_000_000 + " s");
     }
   }
 
@@ -149,7 +149,7 @@ public final class CrashWorkload {
           log.close();
           return null;
         });
-    join(Thread.ofPlatform().daemon().name("closing").start(closing), ledger, () -> 0, "it closes");
+    join(Thread.ofPlatform().daemon().name("closing").start(closing), ledger, () -> 0, "close() is blocked");
     try {
       closing.get();
     } catch (ExecutionException e) {
@@ -305,18 +305,18 @@ public final class CrashWorkload {
       if (isPresent(record)) {
         throw e;
       }
-      return; // the record was cut off
+      return; // the record was truncated
     }
     ledger.acknowledged(record.script, record.lsn, level);
   }
 
-  /** Returns whether a record was not cut off. Waits for a cut in progress. */
+  /** Returns whether a record was not truncated. Waits for a truncation in progress. */
   private synchronized boolean isPresent(Written record) {
     return ledger.script().generation(record.lsn) == record.script.generation(record.lsn);
   }
 
   /**
-   * Waits for permits, and returns the semaphore that gave them, which a cut may have replaced
+   * Waits for permits, and returns the semaphore that gave them, which a truncation may have replaced
    * since.
    */
   private Semaphore acquire(int count) throws IOException, InterruptedException {

@@ -9,8 +9,8 @@ import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.FailingState;
 
 /**
- * Stores the first states in which a log broke its guarantee, with their files, so that they can be
- * examined. Thread-safe.
+ * Saves the files of the first few crashes in which a log violated its durability guarantee, for
+ * later inspection. Thread-safe.
  */
 public final class Failures {
   /** A few states suffice, and a broken log fails in thousands of them. */
@@ -20,7 +20,7 @@ public final class Failures {
   private final List<FailingState> kept = new ArrayList<>(); // guarded by this
   private IOException unwritable; // guarded by this
 
-  /** Stores states in new folders in {@code folder}, which need not exist. */
+  /** Stores states in new directories in {@code folder}, which need not exist. */
   public Failures(Path folder) {
     this.folder = folder;
   }

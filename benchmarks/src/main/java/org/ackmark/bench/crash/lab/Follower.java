@@ -6,8 +6,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /**
- * Reads a log from its first record repeatedly, while others write and truncate it, like a program
- * that copies it elsewhere and is sometimes slow. For one thread.
+ * A concurrent reader for crash tests. Repeatedly reads a log from the start while other threads
+ * write and truncate it, and sometimes pauses like a slow replication client. Not thread-safe.
  */
 final class Follower {
   private static final int MAX_READ_BEFORE_A_PAUSE = 64; // records; some segments
@@ -36,7 +36,7 @@ final class Follower {
       } catch (FaultException e) {
         if (ledger.script().equals(script)) {
           throw e;
-        } // else the end was cut off before it was read, and replaced by other records
+        } // else the end was truncated before it was read, and replaced by other records
       }
       LockSupport.parkNanos(IDLE_TIMES * (System.nanoTime() - startNs));
     }

@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.util.List;
 import org.ackmark.results.crash.CrashedLog;
 
-/** A way to crash logs, or other subjects. */
+/**
+ * A method of crash-testing logs or programs, such as killing the process or simulating power loss.
+ */
 @FunctionalInterface
 public interface Lab<S extends Lab.Subject> {
   /**
@@ -19,7 +21,7 @@ public interface Lab<S extends Lab.Subject> {
   interface Subject {
     String label();
 
-    /** Returns its name and its promises as they appear in crash results. */
+    /** Returns its name and its guarantees as they appear in crash results. */
     CrashedLog log();
   }
 }

@@ -8,7 +8,10 @@ import org.ackmark.wal.Wal;
 import org.ackmark.wal.store.Bytes;
 import org.ackmark.wal.store.StoreRecord;
 
-/** Compares the records that a log returns with the script. For one replay. */
+/**
+ * Verifies the records replayed from a log against the expected records of a {@link RecordScript}.
+ * Single use.
+ */
 final class RecordCheck implements RecordVisitor {
   private final RecordScript script;
   private long lastLsn;
@@ -25,7 +28,7 @@ final class RecordCheck implements RecordVisitor {
     if (check.lastLsn() != lastLsn) {
       throw new FaultException(
           ContentFault.HOLE,
-          "the log reports lsn=%s, but returns records up to %s"
+          "the log reports last lsn=%s, but replay ends at lsn=%s"
               .formatted(lastLsn, check.lastLsn()));
     }
   }
@@ -68,18 +71,18 @@ final class RecordCheck implements RecordVisitor {
     for (int generation = 0; generation <= script.resumptions().size(); generation++) {
       if (record.equals(StoreRecord.encode(script.batch(lsn, generation)))) {
         return new FaultException(
-            ContentFault.PHANTOM, "lsn=" + lsn + " is a record that had been cut off");
+            ContentFault.PHANTOM, "lsn=" + lsn + " contains a record that had been removed by truncation");
       }
     }
     for (long other = 1; other <= lsn; other++) {
       if (record.equals(script.record(other))) {
         return new FaultException(
-            ContentFault.PHANTOM, "lsn=" + lsn + " holds the record of " + other);
+            ContentFault.PHANTOM, "lsn=" + lsn + " contains the record written at lsn=" + other);
       }
     }
     return new FaultException(
         ContentFault.WRONG_BYTES,
         lastLsn,
-        "lsn=" + lsn + " was never written: " + Bytes.of(record));
+        "lsn=" + lsn + " contains data that was never written: " + Bytes.of(record));
   }
 }

@@ -15,13 +15,13 @@ import org.ackmark.wal.store.Change;
 import org.ackmark.wal.store.StoreRecord;
 
 /**
- * The records that are written to a store. A seed determines them all, so that any process can
- * compute the record of an LSN, and the store's content after it, without having seen a write.
- * Immutable.
+ * Generates the deterministic sequence of records that a crash test writes to a key-value store.
+ * From the seed alone, any process can compute the record at an LSN and the store's content at that
+ * point. Immutable.
  *
  * <p>Each record is a batch of one to three changes to a few keys, which reveals partly applied
- * batches. If a recovery cuts the log and writing continues, LSNs are used again. The new records
- * differ from the old ones ({@link #resumedAfter}), which reveals old records that return.
+ * batches. If a recovery truncates the log and writing continues, LSNs are used again. The new records
+ * differ from the old ones ({@link #resumedAfter}), which reveals truncated records that reappear.
  *
  * @param valueBytes largest size of most values. Below 8, each record is as small as a store can
  *     write it, and some records are equal

@@ -3,8 +3,8 @@ package org.ackmark.bench.crash.lab;
 import java.util.function.Supplier;
 
 /**
- * The result of a recovery after a crash, compared only with the script. A {@link StateVerdict}
- * also compares it with what was acknowledged.
+ * The result of recovering a log after a crash and verifying its records against the data written.
+ * Lost acknowledged records are counted separately, by {@link StateVerdict}.
  *
  * @param lsn last record of the log; with a fault, a record up to which all are intact
  * @param detail description of the fault; empty without one
@@ -39,7 +39,7 @@ public record RecoveryFinding(long lsn, ContentFault fault, String detail, long 
 
   /**
    * Reclassifies a gap as a torn tail if all records up to {@code neededLsn} are intact. A journal
-   * that stores records by key promises no order among unacknowledged ones.
+   * that stores records by key guarantees no order among unacknowledged ones.
    */
   public RecoveryFinding withGapAfter(long neededLsn) {
     return fault == ContentFault.HOLE && detail.contains(FOLLOWS) && lsn >= neededLsn

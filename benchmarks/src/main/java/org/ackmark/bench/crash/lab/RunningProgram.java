@@ -2,12 +2,14 @@ package org.ackmark.bench.crash.lab;
 
 import java.util.Optional;
 
-/** A log or a driver at work in another process, on a disk that may fail. For one thread. */
+/**
+ * The progress of a log or driver that runs in a child process during disk fault injection. Not thread-safe.
+ */
 public interface RunningProgram {
   /** Returns the number of operations that it has acknowledged so far. */
   long acknowledged();
 
-  /** Returns the number of operations that it has reported as failed; an end by an error is one. */
+  /** Returns the number of operations that it has reported as failed; an error exit counts as one. */
   long failed();
 
   /** Returns whether it can still acknowledge anything. */
@@ -16,6 +18,6 @@ public interface RunningProgram {
   /** Returns whether it has worked for as long as a run without a fault lasts. */
   boolean hasWorkedEnough();
 
-  /** Returns its last words about an error; empty if there are none. */
+  /** Returns the program's last error message, if any. */
   Optional<String> lastWords();
 }

@@ -15,8 +15,8 @@ import java.util.zip.Checksum;
 import org.ackmark.wal.sim.SimDisk;
 
 /**
- * The files of a log after a crash, and what is needed to repeat its recovery. Stored as a folder
- * with {@code state.json}, and the files in {@code files}. Immutable.
+ * A log's files after a crash, saved with the settings needed to rerun recovery. Stored as a
+ * directory that contains {@code state.json} and a {@code files} subdirectory. Immutable.
  *
  * @param neededLsn last record that must not be missing
  */
@@ -50,14 +50,14 @@ public record SavedState(TestedLog subject, RecordScript script, long neededLsn,
     try {
       return JSON.readValue(Files.readAllBytes(file), SavedState.class);
     } catch (JacksonException e) {
-      throw new IOException(file + " holds no crash state: " + e.getOriginalMessage(), e);
+      throw new IOException(file + " is not a valid crash state file: " + e.getOriginalMessage(), e);
     }
   }
 
   /**
    * Repeats the recovery with a copy of the files.
    *
-   * @param scratch empty folder for the copy
+   * @param scratch empty directory for the copy
    */
   public RecoveryFinding again(Path folder, Path scratch) throws IOException {
     for (Map.Entry<String, byte[]> file : Contents.of(folder.resolve(FILES)).files().entrySet()) {
@@ -67,7 +67,7 @@ public record SavedState(TestedLog subject, RecordScript script, long neededLsn,
     }
     RecoveryFinding again = ScriptedLog.inspect(() -> subject.open(scratch), script);
     return again.reaching(
-        neededLsn, () -> "it ends at lsn=%s, but must hold %s".formatted(again.lsn(), neededLsn));
+        neededLsn, () -> "the recovered log ends at lsn=%s, but must reach lsn=%s".formatted(again.lsn(), neededLsn));
   }
 
   /** The bytes of all files of a log after a crash, before recovery. Immutable. */

@@ -11,8 +11,9 @@ import org.ackmark.wal.Level;
 import org.ackmark.wal.spi.ForeignLog;
 
 /**
- * A third-party log. It holds the plain records of the script, numbered from 1, and has no
- * snapshots. One thread waits for all callbacks, because such logs only have blocking calls.
+ * Adapts a third-party log for crash tests. The log stores the generated records directly, numbered
+ * from 1, and has no snapshots. Third-party logs only offer blocking calls, so one background
+ * thread waits for commits and runs the callbacks.
  */
 final class ScriptedForeignLog implements ScriptedLog {
   private final ForeignLog log;
@@ -70,7 +71,7 @@ final class ScriptedForeignLog implements ScriptedLog {
 
   @Override
   public void snapshot() {
-    // foreign logs have no snapshots
+    // third-party logs have no snapshots
   }
 
   @Override
@@ -79,7 +80,7 @@ final class ScriptedForeignLog implements ScriptedLog {
     log.replay(check);
     if (check.lastLsn() != lastLsn) {
       throw new FaultException(
-          ContentFault.HOLE, "it held lsn=%s, and now %s".formatted(lastLsn, check.lastLsn()));
+          ContentFault.HOLE, "the log had reached lsn=%s, but replay now ends at lsn=%s".formatted(lastLsn, check.lastLsn()));
     }
   }
 

@@ -17,7 +17,9 @@ import org.ackmark.wal.store.LogOpener;
 import org.ackmark.wal.store.LogStore;
 import org.ackmark.wal.store.StoreOptions;
 
-/** The log of a variant, within a store or alone. */
+/**
+ * Adapts Ackmark's own write-ahead log for crash tests, with or without the key-value store on top.
+ */
 abstract sealed class ScriptedWal implements ScriptedLog {
   private static final Pattern SNAPSHOT = Pattern.compile("snapshot-\\d{20}");
 
@@ -40,8 +42,8 @@ abstract sealed class ScriptedWal implements ScriptedLog {
   }
 
   /**
-   * Opens the log of a store without the store, so that it can be cut, and blocking callers are not
-   * affected by the store's listeners. Never cuts or truncates records that the store's snapshot
+   * Opens the log of a store without the store, so that its tail can be truncated, and blocking callers are not
+   * affected by the store's listeners. Never removes records that the store's snapshot
    * needs, so that the store can be opened again afterwards.
    */
   static ScriptedWal alone(Disk disk, WalOptions options) throws IOException {
@@ -158,7 +160,7 @@ abstract sealed class ScriptedWal implements ScriptedLog {
       requireWorking();
       long lsn = log.append(script.record(lastLsn + 1));
       if (lsn != lastLsn + 1) {
-        throw new IOException("lsn=" + lsn + " was given after " + lastLsn);
+        throw new IOException("append returned non-consecutive lsn=" + lsn + " after lsn=" + lastLsn);
       }
       lastLsn = lsn;
       if (acknowledged != null) {
@@ -168,7 +170,7 @@ abstract sealed class ScriptedWal implements ScriptedLog {
             (done, failure) -> {
               if (failure == null) {
                 acknowledged.accept(done);
-              } else if (cuts.get() == written) { // else the record may have been cut off
+              } else if (cuts.get() == written) { // else the record may have been truncated
                 failed = failure;
               }
             });

@@ -3,15 +3,14 @@ package org.ackmark.bench.crash.lab;
 import java.util.function.LongSupplier;
 
 /**
- * Distinguishes a stuck log from a slow one, or from one on a busy machine: it is stuck if it makes
- * no progress for a long time. For one thread, which calls it repeatedly.
+ * Detects a hung log in a crash test. A log counts as hung only after a long time without any
+ * progress, so a slow log or a busy machine is not reported. Not thread-safe; one thread polls it.
  */
 final class StallTimer {
   static final long MAX_NS = 20_000_000_000L;
 
   /**
-   * The time between two calls. A longer gap counts only this much, because the log had no
-   * processor either.
+   * The time between two calls. A longer gap counts only this much, because the log had no CPU time either.
    */
   static final long POLL_INTERVAL_NS = 20_000_000;
 

@@ -1,9 +1,9 @@
 package org.ackmark.bench.crash.lab;
 
 /**
- * How much to test one log: until a number of distinct states were tested or a time has passed,
- * whichever comes first. On a busy machine the time is extended if there are too few states for a
- * conclusion.
+ * Limits the crash testing of one log to a number of distinct crash states or a duration, whichever
+ * is reached first. The duration is extended if a busy machine has tested too few states for a
+ * verdict.
  *
  * @param byClock whether the time is a fixed wall-clock time, even on a busy machine
  */

@@ -15,11 +15,11 @@ import org.ackmark.wal.io.PosixDisk;
 import org.ackmark.wal.store.StoreOptions;
 
 /**
- * A log to test, as kept crash states store it; its fields must not change. {@link #spec} describes
- * the log. Immutable.
+ * Identifies the log under test in a crash test; {@link #spec} gives its full description. Stored
+ * as JSON in saved crash states, so its fields must not change. Immutable.
  *
- * @param options the variant and its settings; ignored for a foreign log
- * @param foreignLog name of the provider of a foreign log; null for a variant
+ * @param options the variant and its settings; ignored for a third-party log
+ * @param foreignLog name of the provider of a third-party log; null for a variant
  */
 public record TestedLog(WalOptions options, String foreignLog) implements Lab.Subject {
   public static TestedLog of(WalOptions options) {
@@ -33,7 +33,7 @@ public record TestedLog(WalOptions options, String foreignLog) implements Lab.Su
   /**
    * Returns the log.
    *
-   * @throws IllegalArgumentException if no plugin provides the foreign log
+   * @throws IllegalArgumentException if no plugin provides the third-party log
    */
   public LogSpec spec() {
     return foreignLog == null ? LogSpec.of(options) : Logs.required(foreignLog);
@@ -84,7 +84,7 @@ public record TestedLog(WalOptions options, String foreignLog) implements Lab.Su
   /**
    * Opens the log on any disk. Blocks while it recovers.
    *
-   * @throws IllegalStateException for a foreign log, which opens its own files
+   * @throws IllegalStateException for a third-party log, which opens its own files
    */
   public ScriptedLog open(Disk disk) throws IOException {
     return open(disk, StoreOptions.DEFAULTS);

@@ -1,9 +1,10 @@
 /**
- * The parts that all labs share. A lab writes a script to a log, crashes it, and compares the
- * recovered log with the script and with the acknowledgements.
+ * Classes shared by all crash test methods ("labs"). A lab writes a generated sequence of records
+ * (the script) to a log and crashes it. It then compares the recovered log with the written and the
+ * acknowledged records.
  *
  * <pre>
- * RecordScript ── records ──▶ ScriptedLog (a store over a variant, or a foreign log) ── acks ──┐
+ * RecordScript ── records ──▶ ScriptedLog (a built-in variant, or a third-party log) ── acks ──┐
  *                                │ crash                                                       │
  *                                ▼                                                             ▼
  *                             ScriptedLog.inspect ── RecoveryFinding ──▶ AcknowledgedRecords

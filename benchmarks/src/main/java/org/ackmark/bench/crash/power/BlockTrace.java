@@ -9,8 +9,8 @@ import java.util.stream.Collectors;
 import org.ackmark.bench.machine.device.PagedImage;
 
 /**
- * A block trace: the original content of a device, and all its events until its power was cut.
- * Immutable.
+ * The initial content of a block device, and all its writes and flushes up to a simulated power
+ * loss. Immutable.
  *
  * <p>A crash can happen before any event: {@code cut} is always the index of the first event after
  * the crash.
@@ -25,7 +25,7 @@ final class BlockTrace {
    */
   BlockTrace(PagedImage base, List<DeviceEvent> events) {
     if (events.isEmpty() || !(events.getLast() instanceof DeviceEvent.Cut)) {
-      throw new IllegalArgumentException("a block trace ends with a cut: events=" + events.size());
+      throw new IllegalArgumentException("a block trace must end with a power cut event: events=" + events.size());
     }
     this.base = base;
     this.events = List.copyOf(events);

@@ -20,8 +20,8 @@ import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
 
 /**
- * The control experiments on one file system: crashes with a known result. They show that the lab
- * would detect a loss. For one thread.
+ * Runs control experiments on one file system: crashes with a known outcome, which verify that the
+ * power loss test can detect data loss. Not thread-safe.
  */
 record ControlCrashes(PowerHarness harness, SmallestFailures failures, SplittableRandom random) {
   private static final int STATES = 30;
@@ -84,7 +84,7 @@ record ControlCrashes(PowerHarness harness, SmallestFailures failures, Splittabl
   }
 
   /**
-   * Simulates a crash of the kernel with the kernel's own means: shuts down the file system under a
+   * Simulates a kernel crash with the kernel's own means: shuts down the file system under a
    * log, so that data in the page cache is never written. The trace has no events but the cut. This
    * confirms that {@link CrashState.Shape#KEPT} corresponds to such a crash. Not possible on btrfs.
    */
@@ -155,8 +155,8 @@ record ControlCrashes(PowerHarness harness, SmallestFailures failures, Splittabl
         name,
         crashClass,
         harness.testedFs().type().text(),
-        run.subject().label() + (loses ? " loses records, or does not start" : " loses nothing"),
-        "lost records or a refused start in %s of %s states".formatted(losing, states.size()),
+        run.subject().label() + (loses ? " loses records or fails to recover" : " loses nothing"),
+        "data loss or failed recovery in %s of %s crash states".formatted(losing, states.size()),
         loses ? losing.get() > 0 : losing.get() == 0 && !states.isEmpty());
   }
 }

@@ -4,8 +4,8 @@ import java.util.List;
 import org.ackmark.results.crash.CrashClass;
 
 /**
- * A state of the device after a crash of a recorded run: everything except some parts of the
- * unflushed writes. Immutable. Only meaningful with its {@link BlockTrace}.
+ * One possible content of a block device after a crash: all writes recorded before the crash, minus
+ * some unflushed parts. Only meaningful together with its {@link BlockTrace}. Immutable.
  *
  * @param shape rule by which the device lost data
  * @param from number of leading events that are certainly durable

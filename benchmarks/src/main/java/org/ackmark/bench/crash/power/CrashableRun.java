@@ -12,8 +12,8 @@ import org.ackmark.results.crash.CrashedLog;
 import org.ackmark.results.crash.Diagnosis;
 
 /**
- * A run of a subject on a recorded device. It can be crashed at any of the device's events.
- * Thread-safe.
+ * A run of a log or program whose block I/O was recorded, so that a crash can be simulated before
+ * any write or flush. Thread-safe.
  */
 interface CrashableRun {
   CrashedLog log();
@@ -41,11 +41,11 @@ interface CrashableRun {
     return List.of();
   }
 
-  /** Returns why a state broke the promise. {@code lane} must be free meanwhile. */
+  /** Returns why a state broke the guarantee. {@code lane} must be free meanwhile. */
   default Diagnosis diagnose(CrashState state, StateVerdict verdict, RecoveryLane lane)
       throws IOException {
     return CauseAnalysis.withoutCalls(
-        new LaneCrash(this, state, lane), "only the calls of drivers and commands are traced");
+        new LaneCrash(this, state, lane), "system calls are traced only for programs tested with --exec or --run");
   }
 
   /**
@@ -58,17 +58,17 @@ interface CrashableRun {
     } catch (InterruptedIOException e) {
       throw e;
     } catch (IOException | RuntimeException e) {
-      return new Diagnosis(List.of(), List.of(), null, "the analysis failed with " + e);
+      return new Diagnosis(List.of(), List.of(), null, "the cause analysis failed with " + e);
     }
   }
 
-  /** Returns why states that pass may hide a broken promise, here or on another device. */
+  /** Returns why states that pass may hide a broken guarantee, here or on another device. */
   default Optional<String> warning(RecoveryLane lane) throws IOException {
     return Optional.empty();
   }
 
   /**
-   * Stores a state in which the subject broke its promise.
+   * Stores a state in which the subject violated its guarantee.
    *
    * @param file a new file
    * @return the command that repeats its recovery

@@ -14,8 +14,8 @@ import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.crash.power.Recording.Defect;
 
 /**
- * Tests logs on devices that fail while the log writes. The log must fail permanently, and keep all
- * acknowledged records. A repeated sync would succeed, but prove nothing. For one thread.
+ * Injects device errors while a log is writing. The log must fail permanently and retain all
+ * acknowledged records, because a retried sync can succeed even though data was lost. Not thread-safe.
  */
 record Defects(PowerHarness harness, SmallestFailures failures, SplittableRandom random) {
   private static final int STATES = 30;
@@ -35,7 +35,7 @@ record Defects(PowerHarness harness, SmallestFailures failures, SplittableRandom
     failures.kept().forEach(notes::add);
   }
 
-  /** Returns the number of the last states in which a log broke its guarantee. */
+  /** Returns the number of the last states in which a log violated its guarantee. */
   int broken(TestedLog subject, Defect defect) throws IOException, InterruptedException {
     boolean full = defect == Defect.DISK_FULL;
     TestedFileSystem testedFs = harness.testedFs();

@@ -1,8 +1,8 @@
 package org.ackmark.bench.crash.power;
 
 /**
- * An event of a device. Events are in the device's own order, and contain their time by {@link
- * System#nanoTime}, which is the same for all processes on a machine.
+ * A write, flush or power cut in a block device trace, in the order seen by the device. Timestamps
+ * come from {@link System#nanoTime}, which all processes on a machine share.
  */
 sealed interface DeviceEvent {
   /**

@@ -6,9 +6,11 @@ import java.util.List;
 import java.util.Optional;
 import org.ackmark.bench.crash.lab.RunningProgram;
 
-/** One fault of a disk at one moment of a run. For one thread, once. */
+/**
+ * A disk fault (full disk, I/O error or stall) injected at one point of a test run. Not thread-safe; single use.
+ */
 interface DiskFault {
-  /** How far a fault has come. */
+  /** The progress of a fault. */
   enum Phase {
     WAITING,
     STRIKING,
@@ -16,7 +18,7 @@ interface DiskFault {
   }
 
   /**
-   * A fault that has struck.
+   * A fault that has triggered.
    *
    * @param what a clause that says what happened
    * @param acknowledged the number of acknowledgements that were last seen before it
@@ -26,10 +28,10 @@ interface DiskFault {
   /** Sets the fault up, before the program starts on the file system at {@code volume}. */
   void arm(Path volume, Recording device) throws IOException, InterruptedException;
 
-  /** Lets the fault go on beside the program. It is called about once a millisecond. */
+  /** Advances the fault while the program runs. Called about once a millisecond. */
   Phase advance(RunningProgram program) throws IOException, InterruptedException;
 
-  /** Makes the disk sound again, whether the fault has struck or not. */
+  /** Clears the fault, whether or not it has triggered. */
   void mend() throws IOException, InterruptedException;
 
   /** Returns what happened; empty if the moment never came. */
@@ -40,6 +42,6 @@ interface DiskFault {
     return false;
   }
 
-  /** Returns the states to judge, in order. The trace ends after the file system's unmount. */
+  /** Returns the states to check, in order. The trace ends after the file system's unmount. */
   List<CrashState> states(BlockTrace trace);
 }

@@ -17,14 +17,14 @@ import org.ackmark.bench.machine.device.FileSystemLike;
 import org.ackmark.results.crash.CrashClass;
 
 /**
- * Runs logs and drivers on a real file system that becomes full, or whose device fails or stalls.
- * Afterwards the disk is sound, and they must recover what they promise. Needs what {@link
- * PowerLab} needs.
+ * Tests logs and programs on a real file system that fills up, or whose device fails or stalls.
+ * After the fault is cleared, they must recover all data that their guarantee covers. Has the same
+ * system requirements as {@link PowerLab}.
  *
  * @param fault a class for which {@link CrashClass#isFault} holds
  * @param budget budget for each subject
- * @param folder the lab's own folder, which it creates and deletes
- * @param failed folder for states in which a subject broke its promise; need not exist
+ * @param folder the lab's own directory, which it creates and deletes
+ * @param failed directory for states in which a subject violated its guarantee; need not exist
  */
 public record DiskFaultLab(
     CrashClass fault, long seed, StateBudget budget, FileSystemLike spec, Path folder, Path failed)
@@ -65,10 +65,10 @@ public record DiskFaultLab(
     Optional<String> uncounted = trial.uncounted();
     if (trial.mayHaveMissedALoss()) {
       notes.warn(
-          "%s, %s: a loss may be unseen, since %s"
+          "%s, %s: data loss may have gone undetected because %s"
               .formatted(where, fault.label(), uncounted.orElseThrow()));
     } else {
-      uncounted.ifPresent(why -> notes.begin("  not counted for " + where + ": " + why));
+      uncounted.ifPresent(why -> notes.begin("  runs excluded for " + where + ": " + why));
     }
   }
 
@@ -104,7 +104,7 @@ public record DiskFaultLab(
 
   private void control(PowerHarness harness, SplittableRandom random, CrashNotes notes)
       throws IOException, InterruptedException {
-    notes.progress("control on " + spec.type().text());
+    notes.progress("control experiment on " + spec.type().text());
     notes.add(FaultControl.run(harness, fault, STALL_NS, random));
   }
 

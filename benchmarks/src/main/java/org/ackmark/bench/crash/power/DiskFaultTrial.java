@@ -18,27 +18,27 @@ import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashRow;
 
 /**
- * Tests one subject with one class of faults on one file system. Each run has one fault, and is
- * judged on a new mount, because the page cache may still show what the disk has lost. For one
- * thread.
+ * Tests one log or program against one kind of disk fault on one file system. Each run injects one
+ * fault. The data is checked after a remount, because the page cache may still hold data that the
+ * disk has lost. Not thread-safe.
  */
 final class DiskFaultTrial {
-  /** After this many runs in a row that are no evidence, more are not worth their time. */
+  /** The test stops after this many consecutive inconclusive runs. */
   private static final int MAX_UNCOUNTED = 20;
 
-  /** Short ends matter, since a program that goes on overwrites what it has lost. */
+  /** Includes small counts, because further operations overwrite the lost data and hide the loss. */
   private static final int[] OPERATIONS_AFTERWARDS = {1, 1, 3, 10, 40};
 
-  private static final String NEVER_STRUCK = "the fault never struck";
+  private static final String NEVER_STRUCK = "the injected fault never triggered";
 
-  /** A state of a run in which a fault struck, and its verdict. */
+  /** A state of a run in which a fault triggered, and its verdict. */
   record Judged(CrashableRun run, CrashState state, StateVerdict verdict, String story) {
     boolean isBroken() {
       return verdict.breaks(run.log(), state.crashClass());
     }
   }
 
-  /** Receives the states in which a subject broke its promise. */
+  /** Receives the states in which a subject violated its guarantee. */
   @FunctionalInterface
   interface Listener {
     /** Receives a state, and a lane that is free meanwhile. */
@@ -52,7 +52,7 @@ final class DiskFaultTrial {
   private final SplittableRandom random;
   private final Map<String, Integer> uncounted = new TreeMap<>(); // runs by reason
   private int uncountedInARow;
-  private String breach; // the first of the protocol; null if there was none
+  private String breach; // the first protocol violation; null if there was none
 
   DiskFaultTrial(
       PowerHarness harness,
@@ -108,7 +108,7 @@ final class DiskFaultTrial {
       run = runs.through(course);
     } catch (UsageException e) { // its later operations are unknown
       breach = breach == null ? e.getMessage() : breach;
-      return uncounted("the driver broke the protocol");
+      return uncounted("the driver violated the protocol");
     }
     Optional<String> story = course.story();
     if (story.isEmpty()) {
@@ -152,7 +152,7 @@ final class DiskFaultTrial {
                 .collect(Collectors.joining(", ", "", breach == null ? "" : "; " + breach)));
   }
 
-  /** Returns whether runs were left out in which the fault struck, so that a loss may be unseen. */
+  /** Returns whether runs were left out in which the fault triggered, so that a loss may be unseen. */
   boolean mayHaveMissedALoss() {
     return uncounted.keySet().stream().anyMatch(why -> !why.equals(NEVER_STRUCK));
   }
@@ -160,7 +160,7 @@ final class DiskFaultTrial {
   CrashRow row(CrashTally tally) {
     String fileSystem = harness.testedFs().type().text();
     return tally.tried() == 0
-        ? CrashRow.skipped(runs.log(), fault, fileSystem, uncounted().orElse("no run was made"))
+        ? CrashRow.skipped(runs.log(), fault, fileSystem, uncounted().orElse("no test was run"))
         : CrashRow.of(runs.log(), fault, fileSystem, tally.outcome(true));
   }
 }

@@ -16,12 +16,12 @@ import org.ackmark.results.crash.CrashedLog;
 import org.ackmark.results.crash.Diagnosis;
 
 /**
- * The work of a driver on a file system, and all events of its device.
+ * One recorded run of a crash test driver: its operations, system calls and block I/O trace.
  *
  * @param testedFs the file system before the run, with what the driver had prepared
  * @param held values by key that the driver had prepared
  * @param lateNs how late its acknowledgements may have been read on a busy machine
- * @param calls its file calls in the tested directory, which go on for a moment after the cut
+ * @param calls its file calls in the test directory, which go on for a moment after the cut
  */
 record DriverRun(
     Driver driver,
@@ -103,12 +103,12 @@ record DriverRun(
   public Optional<String> warning(RecoveryLane lane) throws IOException {
     if (driver.commands() != null && history.acknowledgements().isEmpty()) {
       return Optional.of(
-          "--run had not ended after %s, so no crash after its end was tried; --cut-after waits longer"
+          "the --run command was still running after %s, so no crash after its completion was tested; increase --cut-after"
               .formatted(Quantity.ofNs(driver.commands().cutAfterNs())));
     }
     if (!calls.missing().isEmpty()) {
       return Optional.of(
-          "a file that is truncated and rewritten may pass unseen: " + calls.missing());
+          "data loss from truncating and rewriting a file may go undetected: " + calls.missing());
     }
     return FuaCrashes.warning(this, lane);
   }
@@ -131,7 +131,7 @@ record DriverRun(
   }
 
   /**
-   * A driver and its output, which a kept state stores as JSON beside the block trace.
+   * A driver and its output, which a saved state stores as JSON beside the block trace.
    *
    * @param calls absent from the states of older versions
    */
@@ -142,7 +142,7 @@ record DriverRun(
       long lateNs,
       RecordedCalls calls) {
     Printed {
-      calls = calls == null ? RecordedCalls.none("this state was kept without its calls") : calls;
+      calls = calls == null ? RecordedCalls.none("this crash state was saved without a system call trace") : calls;
     }
 
     DriverRun on(TestedFileSystem testedFs, BlockTrace trace) {

@@ -17,7 +17,8 @@ import org.ackmark.bench.machine.trace.RecordedCalls;
 import org.ackmark.results.crash.CrashedLog;
 
 /**
- * The runs of a driver. Each begins with the files that it has prepared. For one thread.
+ * Records successive runs of a crash test driver. Each run starts from the files created by the
+ * driver's prepare step. Not thread-safe.
  *
  * @param recorded the number of runs so far
  */
@@ -78,7 +79,7 @@ record DriverRuns(
       long freeBytes = Files.getFileStore(directory).getUsableSpace();
       if (freeBytes < MIN_FREE_BYTES || e.getMessage().contains(DISK_FULL)) {
         throw new UsageException(
-            e.getMessage() + "; its disk is full: --size makes a larger one", e);
+            e.getMessage() + "; the test disk is full, so increase --size", e);
       }
       throw e;
     }

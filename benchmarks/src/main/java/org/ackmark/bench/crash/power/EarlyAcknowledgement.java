@@ -11,9 +11,9 @@ import java.util.Map;
 import org.ackmark.bench.crash.lab.RecordScript;
 
 /**
- * Finds, without mounting, where a log acknowledged a record before all its parts were durable.
- * Recognizes parts by eight bytes that occur in no other record. A crash just before the flush that
- * covers them shows the loss. For one thread, once.
+ * Scans a block I/O trace for records that a log acknowledged before they were fully durable,
+ * without mounting the file system. Each part of a record is recognised by eight bytes unique to
+ * that record. A crash just before the flush of such a part exposes the loss. Not thread-safe; single use.
  */
 final class EarlyAcknowledgement {
   /**

@@ -10,10 +10,10 @@ import org.ackmark.bench.crash.lab.RunningProgram;
 import org.ackmark.bench.crash.power.Recording.Request;
 
 /**
- * The device answers one write or one flush with EIO, and otherwise works.
+ * An injected disk fault that fails a single write or flush with EIO.
  *
  * <p>The kernel may then drop a page that was never synced, or stop the whole file system. So the
- * state is judged like a crash of the kernel.
+ * state is checked like a kernel crash.
  */
 final class FailedRequest implements DiskFault {
   private final Request kind;
@@ -59,7 +59,7 @@ final class FailedRequest implements DiskFault {
         ? Optional.empty()
         : Optional.of(
             new Strike(
-                "%s %s of the device failed"
+                "device %s number %s failed"
                     .formatted(kind.name().toLowerCase(Locale.ROOT), number),
                 acknowledged));
   }

@@ -11,8 +11,9 @@ import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashControl;
 
 /**
- * The control experiment of a class of faults: a program that syncs each record, but acknowledges
- * it whatever the disk answers. It loses only if the fault is real.
+ * The control experiment for disk fault injection. It runs a program that syncs each record but
+ * acknowledges it even if the sync fails or hangs. The program loses data only if the injected
+ * fault takes effect.
  */
 final class FaultControl {
   /** A file system hides many failures: it repeats a write, or has a second copy. */
@@ -63,7 +64,7 @@ final class FaultControl {
         stall ? "a program that does not wait" : "a program that ignores " + error(fault),
         fault,
         harness.testedFs().type().text(),
-        "it loses records",
+        "the program loses records",
         "lost records in %s of %s".formatted(losing, Quantities.count(tally.tried(), "state")),
         losing.get() > 0);
   }

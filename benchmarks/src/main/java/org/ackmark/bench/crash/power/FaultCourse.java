@@ -11,8 +11,8 @@ import org.ackmark.bench.machine.trace.FileCall;
 import org.ackmark.results.Quantities;
 
 /**
- * Takes a program through a fault, and lets it go on for some operations on the sound disk. For one
- * thread, once.
+ * Injects a disk fault while a program runs, clears the fault, and lets the program continue for a
+ * few more operations. Not thread-safe; single use.
  */
 final class FaultCourse {
   private static final long POLL_INTERVAL_MS = 1;
@@ -26,7 +26,7 @@ final class FaultCourse {
   private String reaction = "";
   private String failedCall = "";
 
-  /** Creates a course that ends this many operations after the fault, failed ones included. */
+  /** Creates a fault injection that ends this many operations after the fault, failed ones included. */
   FaultCourse(DiskFault fault, int afterwards) {
     this.fault = fault;
     this.afterwards = afterwards;
@@ -37,7 +37,7 @@ final class FaultCourse {
     fault.arm(directory.getParent(), device);
   }
 
-  /** Blocks until the disk is sound again, and the program may be killed. */
+  /** Blocks until the fault is cleared, and the program may be killed. */
   void accompany(RunningProgram program) throws IOException, InterruptedException {
     try {
       while (program.works() && goesOn(program)) {
@@ -61,14 +61,14 @@ final class FaultCourse {
     return phase == Phase.STRIKING || phase == Phase.WAITING && !program.hasWorkedEnough();
   }
 
-  /** Notes how the program took the fault. Its output must have been read to the end. */
+  /** Records the program's reaction to the fault. Its output must have been read to the end. */
   void ended(RunningProgram program) {
     complained = program.failed() > 0;
     acknowledged = program.acknowledged();
     reaction =
         program
             .lastWords()
-            .map(words -> "said \"" + words + "\"")
+            .map(words -> "printed \"" + words + "\"")
             .orElse(complained ? "reported an error" : "reported no error");
   }
 
@@ -89,14 +89,14 @@ final class FaultCourse {
     return complained || !failedCall.isEmpty();
   }
 
-  /** Returns which fault struck when, and what the program did then; empty if none struck. */
+  /** Returns which fault triggered when, and what the program did then; empty if none triggered. */
   Optional<String> story() {
     return fault.struck().map(this::story);
   }
 
   private String story(DiskFault.Strike strike) {
     long before = strike.acknowledged(); // another may have been on its way
-    return "%s %s%s; the program %s, and had acknowledged %s in the end"
+    return "%s %s%s; the program %s (total acknowledgements: %s)"
         .formatted(
             strike.what(),
             before == 0

@@ -13,8 +13,8 @@ import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.FailingState;
 
 /**
- * Stores the first state of each kind in which a subject broke its promise after a fault of its
- * disk. For one thread.
+ * Saves the disk state when a log or program violates its guarantee after an injected disk fault.
+ * Only the first state of each kind of failure is saved. Not thread-safe.
  */
 final class FaultFailures implements DiskFaultTrial.Listener {
   private final Path folder;
@@ -43,7 +43,7 @@ final class FaultFailures implements DiskFaultTrial.Listener {
         "%s-%s-%s-%s.gz"
             .formatted(fault.label(), label.replaceAll("[^\\w.-]+", "-"), fileSystem, seen.size());
     boolean reset = judged.state().cut() < run.trace().events().size() - 1;
-    String when = reset ? "after a reset at the end of the stall" : "after a new mount";
+    String when = reset ? "after a machine reset at the end of the stall" : "after remounting";
     String sentence = "%s; %s: %s".formatted(judged.story(), when, verdict.text());
     StateVerdict told =
         new StateVerdict(

@@ -5,7 +5,8 @@ import org.ackmark.bench.crash.power.Recording.Request;
 import org.ackmark.results.crash.CrashClass;
 
 /**
- * Chooses when a fault strikes, within what a program did in a run without one. Immutable.
+ * Chooses a random point at which to inject a disk fault, based on the I/O counts of a fault-free
+ * run of the same program. Immutable.
  *
  * <pre>
  * class  moment                                  lasts
@@ -15,7 +16,7 @@ import org.ackmark.results.crash.CrashClass;
  * stall  any write or flush                      some seconds
  * </pre>
  *
- * @param acknowledgements how many it gave in that run
+ * @param acknowledgements number of acknowledgements in the fault-free run
  * @param writtenBytes how much the device received, which is more than the space that it needed
  * @param stallNs the length of a stall
  */

@@ -2,7 +2,9 @@ package org.ackmark.bench.crash.power;
 
 import java.io.IOException;
 
-/** The runs of a subject that can also be taken through a fault of the disk. For one thread. */
+/**
+ * Records runs of a log or program, with or without an injected disk fault. Not thread-safe.
+ */
 interface FaultedRuns extends PowerTrial.Runs {
   /** Records a run without a fault, and returns the moments at which one could strike. */
   FaultMoments moments(long stallNs) throws IOException, InterruptedException;

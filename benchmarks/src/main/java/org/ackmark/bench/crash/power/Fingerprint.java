@@ -8,9 +8,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Computes hashes of the device's content for the crash states of one trace, without building the
- * states: a sum over the sectors, each combined with its position. For one thread, which must ask
- * in the order of the cuts.
+ * Hashes the disk content of each crash state of a block trace without building the disk image. The
+ * hash is a sum of sector hashes, each mixed with the sector's position. States must be requested
+ * in chronological order. Not thread-safe.
  */
 final class Fingerprint {
   static final int SECTOR_BYTES = 512;

@@ -12,8 +12,9 @@ import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 
 /**
- * The interval before one completed flush, at whose end most data is at risk. Yields all states
- * that a crash just before the flush may leave, or a fair sample if there are too many. Immutable.
+ * The writes pending just before a device flush completes, when the most data is at risk. Generates
+ * the disk states that a crash at that point can leave, or a representative sample if there are too
+ * many. Immutable.
  */
 final class FlushEpoch {
   /** Limit for each shape, because a cache with thousands of writes would use up all states. */

@@ -1,7 +1,7 @@
 package org.ackmark.bench.crash.power;
 
 /**
- * A part of a write.
+ * A byte range within one recorded block device write.
  *
  * @param event index of the write on its trace
  * @param from first byte, relative to the start of the write

@@ -12,9 +12,10 @@ import org.ackmark.bench.machine.trace.FileCall;
 import org.ackmark.bench.machine.trace.FileCall.Flag;
 
 /**
- * Finds direct writes that only the lack of FUA (force unit access) has saved. For a direct write
- * with {@code O_DSYNC} that changes no metadata, a device with FUA saves that one write. A loop
- * device has none, so the kernel flushes its whole cache instead. For one thread.
+ * Finds unsynced direct writes that survive on the test device but could be lost on a device with
+ * FUA (force unit access). With FUA, a direct {@code O_DSYNC} write that changes no metadata
+ * persists only its own data. The loop device used for tests lacks FUA, so the kernel flushes its
+ * whole cache instead. Not thread-safe.
  */
 final class FuaCrashes {
   private static final int MAX_STATES = 3;
@@ -31,8 +32,7 @@ final class FuaCrashes {
    */
   record Suspect(CrashState state, FileCall lost, FileCall synced) {
     String sentence() {
-      return ("a device with FUA can lose the direct `%s` at %s of `%s`: it was not synced, and"
-              + " only the flush for the `O_DSYNC` write at %s of `%s` saved it here")
+      return ("a device with FUA (force unit access) can lose the unsynced direct `%s` at offset %s of `%s`; it survived this test only because the `O_DSYNC` write at offset %s of `%s` flushed the whole device cache")
           .formatted(lost.name(), lost.offset(), lost.path(), synced.offset(), synced.path());
     }
   }
@@ -108,7 +108,7 @@ final class FuaCrashes {
   }
 
   /**
-   * Returns a warning if one of these states breaks the promise only because of the lost writes.
+   * Returns a warning if one of these states breaks the guarantee only because of the lost writes.
    */
   static Optional<String> warning(DriverRun run, RecoveryLane lane) throws IOException {
     FuaCrashes crashes = new FuaCrashes(run.trace(), run.calls().list());

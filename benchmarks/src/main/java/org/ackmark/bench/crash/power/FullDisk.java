@@ -10,8 +10,8 @@ import org.ackmark.bench.process.Tool;
 import org.ackmark.results.Quantities;
 
 /**
- * A neighbour fills the file system, so that the file system itself answers ENOSPC. It is another
- * process, because this one serves the device.
+ * An injected disk fault that fills the file system, so that writes fail with a real ENOSPC. A
+ * separate process writes the filler file, because this JVM serves the block device.
  */
 final class FullDisk implements DiskFault {
   /**

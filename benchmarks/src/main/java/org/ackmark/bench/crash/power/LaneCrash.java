@@ -12,8 +12,8 @@ import org.ackmark.bench.machine.device.FileSystemType;
 import org.ackmark.results.crash.CrashClass;
 
 /**
- * A state of a run that the analysis of causes mounts on a lane. It equals those that it derives if
- * their states are equal. For one thread.
+ * Gives the cause analysis access to a crash state by mounting it on a {@link RecoveryLane}. Two
+ * instances from the same run are equal if their crash states are equal. Not thread-safe.
  */
 final class LaneCrash implements Crash {
   private static final int OTHER_CUTS = 3; // before this one, and as many spread over the run

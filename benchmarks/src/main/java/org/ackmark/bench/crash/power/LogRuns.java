@@ -13,9 +13,10 @@ import org.ackmark.results.crash.CrashedLog;
 import org.ackmark.wal.Guarantee;
 
 /**
- * The runs of a log. Every second run continues from a crash state of the one before, and in every
- * third a process is killed. Every second pair of runs has some records that are larger than a
- * segment; its states hold several times as many bytes, and take longer. For one thread.
+ * Records successive runs of a log for power loss tests. Every second run resumes from a crash of
+ * the previous run, and every third run includes a process kill. Half of the runs include records
+ * larger than a segment, which makes their crash states several times larger and slower to check.
+ * Not thread-safe.
  */
 final class LogRuns implements FaultedRuns {
   private static final int VALUE_BYTES = 200;
@@ -78,7 +79,7 @@ final class LogRuns implements FaultedRuns {
     return new RecordScript(random.nextLong(), VALUE_BYTES, largeBytes);
   }
 
-  /** Records a run that continues after a loss of power, with the same content of the device. */
+  /** Records a run that continues after a power loss, with the same content of the device. */
   private RecordedRun resumed(RecordedRun before) throws IOException, InterruptedException {
     BlockTrace trace = before.trace();
     List<CrashState> states =

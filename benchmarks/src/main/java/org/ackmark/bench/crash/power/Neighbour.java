@@ -11,10 +11,9 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Another program on the tested file system, which syncs a file of its own, as on every real
- * machine. This commits the journal, so that the names and sizes of all files reach the device, but
- * not their data. That reveals some mistakes and hides others, so only some runs have a neighbour.
- * For one thread.
+ * A background process that syncs an unrelated file on the tested file system, as happens on any
+ * real machine. Each sync commits the journal, which persists the names and sizes of all files but
+ * not their data. This exposes some bugs and hides others, so only some runs use it. Not thread-safe.
  *
  * <p>It is a process, because a thread that waits for the recorded device could never be ended if
  * this JVM, which serves the device, were killed.
@@ -50,7 +49,7 @@ final class Neighbour implements AutoCloseable {
   private final CountDownLatch ending = new CountDownLatch(1);
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
-  /** Starts a neighbour beside the tested directory. */
+  /** Starts a neighbour beside the test directory. */
   Neighbour(Habit habit, Path directory) {
     this.habit = habit;
     this.file = directory.resolveSibling(FILE);
@@ -95,7 +94,7 @@ final class Neighbour implements AutoCloseable {
     orders.flush();
     String answer = answers.readLine();
     if (!"".equals(answer)) {
-      throw new IOException(answer == null ? "it has ended" : answer);
+      throw new IOException(answer == null ? "the process has exited" : answer);
     }
   }
 
@@ -113,7 +112,7 @@ final class Neighbour implements AutoCloseable {
       ended.join();
     } catch (CompletionException e) {
       throw new IOException(
-          "the neighbour of the program can't sync its file: " + e.getCause().getMessage(), e);
+          "the background process on the test file system could not sync its file: " + e.getCause().getMessage(), e);
     }
   }
 }

@@ -6,10 +6,10 @@ import org.ackmark.bench.machine.device.FileSystemLike;
 import org.ackmark.bench.machine.trace.CallTracer;
 
 /**
- * A file system to test, the recorders for its device and for the calls on it, and the devices on
- * which its crash states are recovered. For one thread.
+ * The resources of a power loss test: the file system, the block I/O recorder, the system call
+ * tracer, and the devices used for recovery. Not thread-safe.
  *
- * @param folder folder for all mounts
+ * @param folder directory for all mounts
  */
 record PowerHarness(
     Recorder recorder,

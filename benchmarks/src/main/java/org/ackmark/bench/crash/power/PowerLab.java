@@ -19,15 +19,15 @@ import org.ackmark.bench.machine.device.FileSystemLike;
 import org.ackmark.bench.process.Folders;
 
 /**
- * Runs logs on a real file system, on a device that loses unflushed data, and recovers the states
- * after kernel crashes and power failures. Needs what {@link
- * org.ackmark.bench.machine.device.LabRequirements} lists.
+ * Tests how logs recover from kernel crashes and power loss on a real file system, using a virtual
+ * device that discards unflushed writes. See {@link
+ * org.ackmark.bench.machine.device.LabRequirements} for the system requirements.
  *
  * @param seed seed for the records and the selection of states; threads may run in another order
  * @param budget budget for each log
  * @param spec the file system to create
- * @param folder the lab's own folder, which it creates and deletes
- * @param failed folder for states in which a log broke its guarantee; need not exist
+ * @param folder the lab's own directory, which it creates and deletes
+ * @param failed directory for states in which a log violated its guarantee; need not exist
  */
 public record PowerLab(long seed, StateBudget budget, FileSystemLike spec, Path folder, Path failed)
     implements Lab<TestedLog> {
@@ -72,7 +72,7 @@ public record PowerLab(long seed, StateBudget budget, FileSystemLike spec, Path 
     };
   }
 
-  /** Decides which subject is run next. For one thread. */
+  /** Decides which subject is run next. Not thread-safe. */
   public interface Schedule {
     /** Returns the subject of the next run; empty to end. The rows of the last one are complete. */
     Optional<Lab.Subject> next();

@@ -17,8 +17,8 @@ import org.ackmark.results.crash.CrashRow;
 import org.ackmark.results.crash.CrashedLog;
 
 /**
- * Tests one subject on one file system: records runs, and examines crash states of each. For one
- * thread.
+ * Runs the power loss test for one log or program on one file system. Records several runs, and
+ * checks recovery from simulated crashes in each. Not thread-safe.
  */
 final class PowerTrial {
   private static final int RUNS = 4; // the minimum, however few states are wanted
@@ -35,7 +35,7 @@ final class PowerTrial {
   private final AtomicBoolean broken = new AtomicBoolean();
   private final AtomicInteger hangs = new AtomicInteger(); // states whose recovery timed out
 
-  /** Records one run of a subject after another, all on one file system. For one thread. */
+  /** Records one run of a subject after another, all on one file system. Not thread-safe. */
   interface Runs {
     CrashedLog log();
 
@@ -80,7 +80,7 @@ final class PowerTrial {
         notes,
         () -> {
           do {
-            String failed = broken.get() ? ", and it has failed" : "";
+            String failed = broken.get() ? ", guarantee violated" : "";
             notes.progress(where + ": " + power.distinct() + " states" + failed);
             judge(runs.next(), states, hopeless, enough);
           } while (!enough.getAsBoolean()
@@ -127,7 +127,7 @@ final class PowerTrial {
     }
   }
 
-  /** Judges the suspicious states until it is {@code hopeless}, and others until {@code enough}. */
+  /** Checks the suspicious states until it is {@code hopeless}, and others until {@code enough}. */
   private void judge(CrashableRun run, int states, BooleanSupplier hopeless, BooleanSupplier enough)
       throws IOException, InterruptedException {
     if (!run.reachedTheDevice()) {
@@ -149,7 +149,7 @@ final class PowerTrial {
   }
 
   /**
-   * Judges a run whose states all hold the files from before it. They show what the subject loses,
+   * Checks a run whose states all hold the files from before it. They show what the subject loses,
    * but not that it recovers from anything.
    */
   private void judgeUncounted(CrashableRun run) throws IOException, InterruptedException {
@@ -195,7 +195,7 @@ final class PowerTrial {
   private CrashRow row(CrashedLog log, CrashClass crashClass, CrashTally tally) {
     String fileSystem = harness.testedFs().type().text();
     return tally.tried() == 0
-        ? CrashRow.skipped(log, crashClass, fileSystem, "too few states: none was of this kind")
+        ? CrashRow.skipped(log, crashClass, fileSystem, "the sample was too small to include this kind of crash")
         : CrashRow.of(log, crashClass, fileSystem, tally.outcome(true));
   }
 }

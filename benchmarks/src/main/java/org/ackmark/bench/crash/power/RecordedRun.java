@@ -13,7 +13,7 @@ import org.ackmark.results.crash.CrashedLog;
 import org.ackmark.wal.Guarantee;
 
 /**
- * The work of a log on a file system, and all events of its device.
+ * One recorded run of a log on a real file system: its acknowledgements and its block I/O trace.
  *
  * @param testedFs the file system before the run
  */
@@ -66,10 +66,10 @@ record RecordedRun(
         found.reaching(
             servedLsn,
             () ->
-                "it ends at lsn=%s, but an earlier recovery had shown lsn=%s"
+                "the recovered log ends at lsn=%s, but an earlier recovery had reached lsn=%s"
                     .formatted(found.lsn(), servedLsn));
     long ackedLsn = acks.ackedLsn(atNs);
-    if (!subject.isOurs()) { // Ackmark's logs promise a prefix without gaps
+    if (!subject.isOurs()) { // Ackmark's logs guarantee a prefix without gaps
       judged = judged.withGapAfter(Math.max(ackedLsn, servedLsn));
     }
     return acks.verdict(judged.after(ackedLsn), atNs);

@@ -12,7 +12,7 @@ import org.ackmark.bench.machine.device.MountedFileSystem;
 
 /**
  * Records the block trace of a device while other processes write to it, and then cuts the power.
- * For one thread.
+ * Not thread-safe.
  */
 final class Recorder implements AutoCloseable {
   private static final long TIMEOUT_NS = 60_000_000_000L;
@@ -107,7 +107,7 @@ final class Recorder implements AutoCloseable {
   /** The work of other processes in a directory until the power is cut. */
   @FunctionalInterface
   interface Work {
-    /** Ends the processes. Unless it cuts the recording, that includes the unmount. */
+    /** Ends the processes. The recording includes the unmount unless this method stops it first. */
     void in(Path directory, Recording recording) throws IOException, InterruptedException;
   }
 

@@ -12,7 +12,7 @@ import org.ackmark.bench.machine.device.BlockImage;
 import org.ackmark.bench.machine.device.PagedImage;
 
 /**
- * A device with a volatile cache that records all events in order.
+ * A virtual block device with a volatile write cache that records all writes and flushes in order.
  *
  * <p>The time of each event is taken before the kernel gets its answer, so anything that was
  * acknowledged earlier must survive a crash before that event. A flush takes time, as on a real
@@ -20,7 +20,7 @@ import org.ackmark.bench.machine.device.PagedImage;
  * begins or a {@link Gate} interferes. Thread-safe.
  */
 final class Recording implements BlockImage {
-  /** What the kernel asks of a device, apart from reads. */
+  /** The block request types other than reads. */
   enum Request {
     WRITE,
     FLUSH

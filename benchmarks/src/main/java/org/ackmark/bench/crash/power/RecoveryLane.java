@@ -18,8 +18,8 @@ import org.ackmark.bench.machine.device.PagedImage;
 import org.ackmark.wal.Variant;
 
 /**
- * A device on which crash states are mounted one after another, and recovered. For one thread;
- * several lanes work in parallel.
+ * An in-memory block device on which post-crash disk images are mounted and recovered, one at a
+ * time. Not thread-safe; use one instance per thread.
  */
 final class RecoveryLane implements AutoCloseable {
   private final TestedFileSystem testedFs;
@@ -48,7 +48,7 @@ final class RecoveryLane implements AutoCloseable {
   }
 
   /**
-   * Mounts a crash state of a run, recovers its files, and judges the result. Empty if a torn block
+   * Mounts a crash state of a run, recovers its files, and checks the result. Empty if a torn block
    * made the file system itself unusable: ext4, xfs and btrfs can't repair that, because they rely
    * on devices that write 4 KiB completely or not at all.
    */

@@ -15,17 +15,19 @@ import java.util.function.Supplier;
 import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.bench.machine.device.PagedImage;
 
-/** Several lanes that work in parallel. For one thread. */
+/**
+ * Recovers post-crash disk images in parallel on a pool of {@link RecoveryLane} devices. Not thread-safe.
+ */
 final class RecoveryLanes implements AutoCloseable {
   /**
-   * The number of lanes. It exceeds the processors, because a mount mostly waits for the kernel.
+   * The number of lanes. It exceeds the CPU count, because a mount mostly waits for the kernel.
    */
   private static final int COUNT = 2 * Runtime.getRuntime().availableProcessors();
 
   private final List<RecoveryLane> lanes = new ArrayList<>();
   private final ExecutorService threads = Executors.newFixedThreadPool(COUNT);
 
-  /** Creates lanes that mount in new folders in {@code folder}. */
+  /** Creates lanes that mount in new directories in {@code folder}. */
   RecoveryLanes(TestedFileSystem testedFs, Path folder) throws IOException {
     try {
       for (int i = 0; i < COUNT; i++) {
@@ -85,7 +87,7 @@ final class RecoveryLanes implements AutoCloseable {
       if (e.getCause() instanceof IOException io) {
         throw io;
       }
-      throw new IllegalStateException("a lane failed: " + e.getCause(), e);
+      throw new IllegalStateException("a recovery thread failed: " + e.getCause(), e);
     }
   }
 

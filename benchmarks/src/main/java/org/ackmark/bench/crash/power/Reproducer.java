@@ -26,9 +26,9 @@ import org.ackmark.bench.machine.device.PagedImage;
 import org.ackmark.results.crash.FailingState;
 
 /**
- * A crash state in one compressed file: the durable content of the device, the later writes, and
- * which of them were lost. Because the kernel's threads never run in the same order twice, a seed
- * can't reproduce a failure, but this file can. Immutable.
+ * A compressed file that reproduces a failed crash test. It contains the durable device content,
+ * the later writes, and which of them were lost. A seed alone cannot reproduce a failure, because
+ * kernel thread scheduling is not deterministic. Immutable.
  */
 public record Reproducer(Note note, BlockTrace trace) {
   private static final long MAGIC = 0x41434b_504f574552L; // "ACKPOWER", shortened
@@ -184,7 +184,7 @@ public record Reproducer(Note note, BlockTrace trace) {
 
   /**
    * Mounts the state of a driver at {@code folder}, which must not exist, and explains its failure.
-   * Returns nothing if it keeps the promise.
+   * Returns nothing if it keeps the guarantee.
    */
   public Optional<FailingState> explained(Path folder) throws IOException {
     DriverRun run = note.printed().on(testedFs(), trace);
@@ -215,7 +215,7 @@ public record Reproducer(Note note, BlockTrace trace) {
     return found.reaching(
         note.neededLsn(),
         () ->
-            "it ends at lsn=%s, but had acknowledged %s".formatted(found.lsn(), note.neededLsn()));
+            "the recovered log ends at lsn=%s, but lsn=%s was acknowledged".formatted(found.lsn(), note.neededLsn()));
   }
 
   private RecoveryFinding checked(RecoveryLane lane) throws IOException {
@@ -231,7 +231,7 @@ public record Reproducer(Note note, BlockTrace trace) {
         ? new RecoveryFinding(
             found.lsn(),
             found.fault(),
-            "all %s acknowledged operations are there".formatted(verdict.ackedLsn()),
+            "all %s acknowledged operations are present".formatted(verdict.ackedLsn()),
             found.recoveryNs())
         : found;
   }
@@ -262,15 +262,15 @@ public record Reproducer(Note note, BlockTrace trace) {
   public static Reproducer read(Path file) throws IOException {
     try (DataInputStream in = open(file)) {
       if (in.readLong() != MAGIC) {
-        throw new IOException("it has another format");
+        throw new IOException("unrecognised file format");
       }
       Note note = JSON.readValue(in.readNBytes(in.readInt()), Note.class);
       PagedImage base = readImage(in);
       return new Reproducer(note, new BlockTrace(base, readEvents(in)));
     } catch (JacksonException e) {
-      throw new IOException(file + " holds no crash state: " + e.getOriginalMessage(), e);
+      throw new IOException(file + " is not a valid crash state file: " + e.getOriginalMessage(), e);
     } catch (IOException e) {
-      throw new IOException(file + " holds no crash state: " + e.getMessage(), e);
+      throw new IOException(file + " is not a valid crash state file: " + e.getMessage(), e);
     }
   }
 

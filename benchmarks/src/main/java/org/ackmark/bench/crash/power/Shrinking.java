@@ -6,7 +6,7 @@ import java.util.List;
 
 /**
  * Finds a smallest set of items that causes a failure, by delta debugging (Zeller and Hildebrandt,
- * 2002). Pure except for the trials.
+ * 2002). Has no side effects apart from running the trials.
  */
 final class Shrinking {
   private Shrinking() {}

@@ -17,9 +17,9 @@ import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.FailingState;
 
 /**
- * Stores the first states in which a log broke its guarantee. Shrinks each to the smallest set of
- * lost writes that causes the failure, and stores what is needed to reproduce it. Thread-safe, but
- * works on one state at a time.
+ * Saves reproducers for the first few crashes in which a log violated its guarantee. Each crash is
+ * first reduced to a minimal set of lost writes that still causes the failure. Thread-safe, but
+ * processes one crash at a time.
  */
 final class SmallestFailures {
   /**
@@ -151,11 +151,11 @@ final class SmallestFailures {
         verdict.found().valid() ? verdict.found().lsn() + 1 : null,
         String.format(
             Locale.ROOT,
-            "before event %d of %d of the device, %d records acknowledged",
+            "before device event %d of %d, %d records acknowledged",
             state.cut(),
             trace.events().size(),
             verdict.ackedLsn()),
-        "%s of %s unflushed writes whole".formatted(pending - hit, pending),
+        "%s of %s unflushed writes intact".formatted(pending - hit, pending),
         dropped(trace, state),
         replay);
   }
@@ -168,7 +168,7 @@ final class SmallestFailures {
         state.dropped().stream()
             .limit(SHOWN_PARTS)
             .map(p ->
-                "%s bytes at %s"
+                "%s bytes at offset %s"
                     .formatted(p.to() - p.from(), trace.write(p.event()).offset() + p.from()))
             .toList();
     int more = state.dropped().size() - parts.size();

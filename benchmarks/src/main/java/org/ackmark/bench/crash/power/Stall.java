@@ -8,10 +8,9 @@ import org.ackmark.bench.crash.lab.RunningProgram;
 import org.ackmark.results.Quantities;
 
 /**
- * The device takes no write and no flush for a while, and then does all that waited.
+ * An injected disk fault that blocks all writes and flushes for a while, and then completes them.
  *
- * <p>A program that gives up waiting and acknowledges would be saved by that. So one state is the
- * last moment of the stall, as if the machine had been reset then.
+ * <p>Completing them would hide the bug of a program that times out and acknowledges anyway. The test therefore also simulates a machine reset at the last moment of the stall.
  */
 final class Stall implements DiskFault {
   private final long number;
@@ -75,7 +74,7 @@ final class Stall implements DiskFault {
   public Optional<Strike> struck() {
     return hasBegun()
         ? Optional.of(
-            new Strike("the device stood still for " + Quantities.exactTime(lastsNs), acknowledged))
+            new Strike("the device stalled for " + Quantities.exactTime(lastsNs), acknowledged))
         : Optional.empty();
   }
 

@@ -14,14 +14,16 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.ackmark.bench.dump.Dump;
 
-/** Describes the files of a crash state before its recovery, for a person who looks for a cause. */
+/**
+ * Lists the files on disk after a crash and before recovery, as an aid to debugging.
+ */
 final class StateFiles {
   private static final int MAX_OF_A_FOLDER = 10;
 
   private StateFiles() {}
 
   /**
-   * Dumps all segments, and names the other files with their folders and sizes. Of a folder with
+   * Dumps all segments, and names the other files with their directories and sizes. Of a directory with
    * many it names those that changed last. What can't be read is described as such, because that
    * may be why the state has failed.
    */

@@ -9,10 +9,9 @@ import java.util.stream.IntStream;
 import org.ackmark.results.crash.CrashClass;
 
 /**
- * Selects the crash states of a trace that are worth mounting. All have different contents. They
- * cover the whole run, with more states where much data is at risk at a time: when segments change,
- * snapshots are written and the log is truncated, because then the file system writes its journal.
- * Pure.
+ * Selects which crash states of a block trace to test. The selected states have distinct contents
+ * and cover the whole run. Sampling is denser where many writes are unflushed, as when a segment
+ * switch, snapshot or log truncation causes file system journal writes. Has no side effects.
  */
 final class StateSelection {
   private static final int MAX_SUSPICIOUS = 8; // of each kind

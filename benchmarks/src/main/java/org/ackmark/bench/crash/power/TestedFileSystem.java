@@ -13,7 +13,7 @@ import org.ackmark.bench.machine.device.MountedFileSystem;
 import org.ackmark.bench.machine.device.PagedImage;
 
 /**
- * A file system for logs.
+ * The file system on which a crash test runs: its type, mount options and initial disk image.
  *
  * @param mountOptions options as after {@code mount -o}
  * @param empty image of a device with the file system, which contains only an empty directory

@@ -4,8 +4,8 @@ import java.nio.ByteBuffer;
 import org.ackmark.bench.machine.device.PagedImage;
 
 /**
- * Builds crash states from a trace. This is cheap if they are requested in the order of their cuts.
- * Thread-safe.
+ * Builds post-crash disk images by replaying a block I/O trace. This is cheap if the crashes are
+ * requested in chronological order. Thread-safe.
  */
 final class TracePlayer {
   private final BlockTrace trace;

@@ -23,10 +23,10 @@ import org.ackmark.results.crash.Timeline.Event;
 import org.ackmark.results.crash.Timeline.Kind;
 
 /**
- * The crashes right after a file was truncated to nothing. If the journal is committed before the
- * file is written again, it stays empty. That gap lasts microseconds, so hardly any recorded run
- * has a commit in it. Such a state is therefore made from the device as it was before the call, by
- * truncating the file. Immutable.
+ * Simulates crashes immediately after a file is truncated to zero length. The file stays empty if
+ * the file system journal commits before the file is rewritten. That window lasts microseconds and
+ * is rarely recorded, so this class takes the disk image from before the call and truncates the
+ * file itself. Immutable.
  */
 final class Truncations {
   private static final int MAX_STATES = 2;
@@ -109,7 +109,7 @@ final class Truncations {
   Diagnosis diagnosis(CrashState state) {
     FileCall call = byCut.get(state.cut());
     String sentence =
-        "`%s` was truncated by `%s`, and stays empty if the journal is committed just then: write a"
+        "`%s` was truncated by `%s`, and a crash leaves it empty if the journal commits before it is rewritten; write a"
                 .formatted(call.path(), call.name())
             + " new file, sync it, and rename it";
     long tookNs = call.endNs() - call.startNs();

@@ -1,8 +1,9 @@
 package org.ackmark.bench.crash.power;
 
 /**
- * Measures how late threads get a processor while a log is recorded: a thread sleeps repeatedly and
- * measures the delay. Callers may receive an acknowledgement this late. Thread-safe.
+ * Measures scheduling latency during a crash test, using a thread that sleeps repeatedly and
+ * records how late it wakes. Writers may receive their acknowledgements this much later.
+ * Thread-safe.
  */
 final class WakeUpDelay implements AutoCloseable {
   private static final long SLEEP_MS = 1;

@@ -14,8 +14,8 @@
  * data. Acknowledgements carry the time at which they were given, by the same clock as the device's
  * events, so they are always counted correctly.
  *
- * <p>A state in which the device kept everything corresponds to a crash of the kernel, and any
- * other to a loss of power. {@code ControlCrashes} are crashes with a known result, which show that
+ * <p>A state in which the device kept everything corresponds to a kernel crash, and any
+ * other to a power loss. {@code ControlCrashes} are crashes with a known result, which show that
  * this lab would detect a loss.
  *
  * <p>{@code DiskFaultLab} uses the same devices for faults that a program meets while it runs. Each

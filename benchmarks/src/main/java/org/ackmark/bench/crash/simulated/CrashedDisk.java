@@ -6,7 +6,7 @@ import org.ackmark.wal.sim.CrashClass;
 import org.ackmark.wal.sim.SimDisk;
 
 /**
- * A disk after a crash, and the records that it must hold.
+ * A simulated disk after a crash, and the log records that recovery must find on it.
  *
  * @param ackedLsn last record acknowledged before the crash
  * @param safeLsn last record that must exist whatever the log guarantees, because the log had

@@ -13,9 +13,9 @@ import org.ackmark.wal.sim.CrashClass;
 import org.ackmark.wal.sim.SimDisk;
 
 /**
- * Tracks what was written to a log and what the log has acknowledged; every crash is checked
- * against that. It also simulates the crashes that reveal violations soonest: just after each
- * acknowledgement, with the loss of all unsynced data. Thread-safe.
+ * Tracks a log's written and acknowledged records, against which every simulated crash is checked.
+ * Also simulates the loss of all unsynced data just after each acknowledgement, because such
+ * crashes expose violations soonest. Thread-safe.
  */
 final class ExpectedRecords implements CrashWorkload.Ledger {
   private static final int CLAIMS_CHECKED_IN = 4; // one in this many crashes
@@ -34,7 +34,7 @@ final class ExpectedRecords implements CrashWorkload.Ledger {
   private long safeLsn; // was reported as durable, or returned by a recovery
   private long writtenLsn; // was reported as written to the operating system
   private long checkedLsn; // the last acknowledgement that was tested
-  private long maxLsn = Long.MAX_VALUE; // later records are being cut off
+  private long maxLsn = Long.MAX_VALUE; // later records are being truncated
   private boolean failing;
 
   ExpectedRecords(
@@ -58,7 +58,7 @@ final class ExpectedRecords implements CrashWorkload.Ledger {
   synchronized void opened(ScriptedLog open) throws IOException {
     long lsn = open.lastLsn();
     if (lsn < safeLsn) {
-      throw new IOException("it opens at lsn=" + lsn + ", but had lsn=" + safeLsn);
+      throw new IOException("the reopened log ends at lsn=" + lsn + ", but was durable up to lsn=" + safeLsn);
     }
     open.compare(script);
     log = open;
@@ -131,7 +131,7 @@ final class ExpectedRecords implements CrashWorkload.Ledger {
     long knownLsn = 0;
     synchronized (this) {
       if (written.generation(lsn) != script.generation(lsn)) {
-        return; // the record has been cut off since
+        return; // the record has been truncated since
       }
       writtenLsn = Math.max(writtenLsn, lsn);
       if (level == Level.SYNCED) {

@@ -9,10 +9,11 @@ import org.ackmark.wal.sim.Operation;
 import org.ackmark.wal.sim.SimDisk;
 
 /**
- * Lets the device fail at each place where a log or its store changes the disk, while other threads
- * write. A place is an operation with its nearest callers, because the same sync can have several
- * callers that react differently to its failure. The lab learns the places from the logs that it
- * tests. In each round every place fails once; the first round has only syncs. Thread-safe.
+ * Injects an I/O error at each call site ("place") where a log or its store modifies the disk,
+ * while other threads write. A call site is identified by the operation and its top stack frames,
+ * because different callers may handle the same failed sync differently. Call sites are discovered
+ * at run time. Each round fails every call site once; the first round covers only syncs.
+ * Thread-safe.
  */
 final class FailurePlaces {
   private static final StackWalker STACK = StackWalker.getInstance();

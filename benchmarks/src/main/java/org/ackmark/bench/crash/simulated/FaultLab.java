@@ -20,8 +20,8 @@ import org.ackmark.wal.sim.Operation;
 import org.ackmark.wal.sim.SimDisk;
 
 /**
- * Tests every log with every fault of a simulated disk, which loses unsynced data in a crash, and
- * reports the logs that reacted incorrectly.
+ * Injects each kind of disk fault into each log variant on a simulated disk, and reports the
+ * variants that react incorrectly. The disk loses unsynced data in a crash.
  *
  * @param seed determines when each fault begins
  */
@@ -46,7 +46,7 @@ record FaultLab(long seed) implements Lab<TestedLog> {
               CrashClass.SIMULATED,
               SimulatedLab.FILE_SYSTEM,
               "every log that syncs loses records",
-              "%s of %s did".formatted(lost, lied.size()),
+              "%s of %s logs lost records".formatted(lost, lied.size()),
               lost == lied.size()));
     }
   }

@@ -2,7 +2,9 @@ package org.ackmark.bench.crash.simulated;
 
 import java.util.Locale;
 
-/** A fault during the work of a log. */
+/**
+ * The faults that can be injected while a log writes to a simulated disk.
+ */
 enum FaultScenario {
   /** One write fails; the next would succeed. */
   WRITE_FAILS_ONCE,

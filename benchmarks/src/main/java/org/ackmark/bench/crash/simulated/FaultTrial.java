@@ -78,12 +78,12 @@ final class FaultTrial {
         return "%s: %s".formatted(found.fault(), found.detail());
       }
       if (!verdict.isIntact()) {
-        return "%s of %s lost".formatted(verdict.loss().records(), verdict.ackedLsn());
+        return "%s of %s acknowledged records lost".formatted(verdict.loss().records(), verdict.ackedLsn());
       }
       if (acknowledgedAfter > 0) {
-        return "acknowledged %s more".formatted(acknowledgedAfter);
+        return "the log acknowledged %s more records after failing".formatted(acknowledgedAfter);
       }
-      return failed ? "failed, kept all" : "went on, kept all";
+      return failed ? "the log failed without losing records" : "the log continued without losing records";
     }
   }
 

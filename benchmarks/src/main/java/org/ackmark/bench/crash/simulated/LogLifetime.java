@@ -16,9 +16,9 @@ import org.ackmark.wal.sim.Strictness;
 import org.ackmark.wal.store.StoreOptions;
 
 /**
- * Tests one log, starting from an empty disk. In each incarnation the log is opened and used, and
- * then closed, killed, or stopped by a fault of its device. Crashes are simulated at any time in
- * between. For one thread.
+ * One randomised crash test of a log, starting from an empty simulated disk. In each cycle
+ * ("incarnation") the log is opened, written to, and then closed, killed or stopped by a disk
+ * fault. Crashes are also simulated at random points in between. Not thread-safe.
  */
 final class LogLifetime {
   private static final int DAMAGED_BITS = 3; // for each closed log
@@ -168,8 +168,7 @@ final class LogLifetime {
   }
 
   /**
-   * Simulates crashes before operations, more often before rare ones, and always after a fault of
-   * the device.
+   * Simulates crashes before operations, more often before rare ones, and always after a device fault.
    */
   private void before(Operation operation, FailurePlaces.Failure injected, SimDisk own) {
     if (!operation.kind().changes()) {

@@ -5,9 +5,9 @@ import org.ackmark.bench.crash.lab.RecordScript;
 import org.ackmark.bench.crash.lab.TestedLog;
 
 /**
- * The sizes and counts of one test: usually small records. Some tests have a few huge records,
- * which logs and snapshots write, sync and copy in parts, or very many tiny ones that are in flight
- * at the same time. Immutable.
+ * The record sizes and counts for one simulated crash test. Most tests use small records. Some use
+ * a few huge records, which must be written, synced and copied in parts. Others keep many tiny
+ * records in flight. Immutable.
  *
  * @param valueBytes largest size of most values
  * @param largeBytes largest size of the few large values; 0 for none

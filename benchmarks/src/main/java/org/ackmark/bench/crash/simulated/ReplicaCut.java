@@ -18,8 +18,9 @@ import org.ackmark.wal.sim.CrashClass;
 import org.ackmark.wal.sim.SimDisk;
 
 /**
- * The replicas of a log at the moment of a power cut. Each has two disks, one for either outcome,
- * so that one cut serves for any set of failing replicas. For one thread.
+ * The disks of a replicated log at the moment of a simulated power loss. Each replica has one disk
+ * image with power lost and one with power retained, so any combination of failed replicas can be
+ * evaluated. Not thread-safe.
  */
 final class ReplicaCut {
   private final Quorum quorum;

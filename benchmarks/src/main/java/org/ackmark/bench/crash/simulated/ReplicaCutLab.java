@@ -25,13 +25,13 @@ import org.ackmark.wal.WalOptions;
 
 /**
  * Measures what replicated logs lose when some of their replicas lose power. The real log runs
- * under load on simulated disks, which lose all that is not synced.
+ * under load on simulated disks, which discard all unsynced data.
  *
- * @param seed gives the same moments and speeds, but threads may run in another order
+ * @param seed determines the crash points and the disk and network delays, but threads may run in another order
  * @param timeNs the time for all cases together; each gets a few cuts even if that takes longer
  */
 public record ReplicaCutLab(long seed, long timeNs) {
-  /** More than the processors, because a cut mostly waits for syncs and messages. */
+  /** More than the CPU count, because a cut mostly waits for syncs and messages. */
   private static final int THREADS = 2 * Runtime.getRuntime().availableProcessors();
 
   private static final int MIN_CUTS = 4;
@@ -47,7 +47,7 @@ public record ReplicaCutLab(long seed, long timeNs) {
     public Case {
       failing = Set.copyOf(failing);
       if (!covers(log)) {
-        throw new IllegalArgumentException("log=" + log.label() + " is no replicated log on disk");
+        throw new IllegalArgumentException("log=" + log.label() + " is not a disk-based replicated log");
       }
     }
   }
@@ -67,7 +67,7 @@ public record ReplicaCutLab(long seed, long timeNs) {
   public ReplicaLosses measure(List<Case> cases) throws IOException, InterruptedException {
     long endNs = System.nanoTime() + timeNs;
     if (control().broken().isEmpty()) {
-      throw new IllegalStateException("the control has failed: disks that never sync lost nothing");
+      throw new IllegalStateException("control experiment failed: no data loss was detected on disks that ignore syncs");
     }
     return measure(cases, endNs);
   }
@@ -127,7 +127,7 @@ public record ReplicaCutLab(long seed, long timeNs) {
       if (e.getCause() instanceof IOException failure) {
         throw failure;
       }
-      throw new IllegalStateException("the lab itself has failed: " + e.getCause(), e);
+      throw new IllegalStateException("internal error in the crash test: " + e.getCause(), e);
     }
   }
 }

@@ -7,7 +7,8 @@ import org.ackmark.quorum.Quorum;
 import org.ackmark.results.crash.ReplicaLoss.Fate;
 
 /**
- * Some replicas of a log lose power at once, and what the rules of the log say about it. Immutable.
+ * A scenario in which some replicas of a log lose power simultaneously. Determines from the quorum
+ * rules whether a leader can start and whether acknowledged records must survive. Immutable.
  *
  * @param failing the numbers of those replicas; 0 is the leader
  */
@@ -46,7 +47,7 @@ record ReplicaFailure(Quorum quorum, Set<Integer> failing, Fate fate) {
     return available().size() >= neededForStart();
   }
 
-  /** Returns whether the rules promise that no acknowledged record is lost. */
+  /** Returns whether the rules guarantee that no acknowledged record is lost. */
   boolean promised() {
     if (!hits(LEADER)) {
       return true; // it has every record

@@ -19,11 +19,11 @@ import org.ackmark.wal.sim.CrashClass;
 import org.ackmark.wal.sim.SimDisk;
 
 /**
- * Writes to a new replicated log until the power is cut. The seed chooses the records, the speed of
- * each disk and link, and the acknowledgement right after which the cut comes. Used once.
+ * Writes to a new replicated log until a simulated power loss. The seed determines the records, the
+ * latency of each disk and network link, and the acknowledgement that triggers the power loss.
+ * Single use.
  *
- * <p>A leader needs only W replicas, and the others may be any distance behind. Chance seldom shows
- * that in a short load, so in a <em>lagging</em> one they hear nothing for the last few records.
+ * <p>A leader needs only W replicas, and the others may be any distance behind. This rarely happens by chance in a short run, so a <em>lagging</em> run disconnects them for the last few records.
  */
 final class ReplicaLoad {
   private static final int IN_FLIGHT = 64;
@@ -94,7 +94,7 @@ final class ReplicaLoad {
     long endNs = System.nanoTime() + SimulatedReplicas.TIMEOUT.toNanos();
     while (!replicas.allHave(lsn)) {
       if (System.nanoTime() - endNs > 0) {
-        throw new IOException("a replica does not follow the leader");
+        throw new IOException("timed out waiting for a replica to catch up with the leader");
       }
       Thread.sleep(1);
     }
@@ -141,7 +141,7 @@ final class ReplicaLoad {
     try {
       return powerless.get(SimulatedReplicas.TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
     } catch (ExecutionException e) {
-      throw new IOException("the log failed before the cut: " + e.getCause().getMessage(), e);
+      throw new IOException("the log failed before the simulated power loss: " + e.getCause().getMessage(), e);
     } catch (TimeoutException e) {
       throw new IOException("the log did not acknowledge lsn=" + cutLsn, e);
     }

@@ -13,7 +13,10 @@ import org.ackmark.results.crash.ReplicaLoss.Fate;
 import org.ackmark.results.crash.Spread;
 import org.ackmark.wal.WalOptions;
 
-/** The records that one log has lost in each cut, by failure. Cuts may run at the same time. */
+/**
+ * Counts the records that a replicated log loses in simulated power cuts, per failure scenario.
+ * Power cuts may be simulated concurrently.
+ */
 final class ReplicaTally {
   /** Holds all records of a cut, unless each is padded to a block. */
   private static final int SMALL_BYTES = 64 << 10;
@@ -47,7 +50,7 @@ final class ReplicaTally {
       }
     } catch (IOException e) {
       throw new IOException(
-          "a power cut of %s n=%s w=%s level=%s seed=%s has failed: %s"
+          "power loss simulation failed for %s n=%s w=%s level=%s seed=%s: %s"
               .formatted(log.variant(), quorum.n(), quorum.w(), log.level(), seed, e.getMessage()),
           e);
     }

@@ -19,10 +19,9 @@ import org.ackmark.wal.segment.EntryCursor;
 import org.ackmark.wal.segment.Recovery;
 
 /**
- * The entries in the segments of a log, read in a twentieth of the time of a recovery. They show
- * which of many crashes are worth a recovery, and what the log reports as durable. Each record and
- * each mark contains the durable LSN at its time. Recovery relies on it, so it must never be too
- * high. Immutable.
+ * Scans a log's segment files about twenty times faster than recovery, to select the simulated
+ * crashes that need a full recovery. Also extracts the durable LSN stored in each record and mark
+ * entry. Recovery relies on that LSN, so it must never be too high. Immutable.
  */
 final class SegmentEntries {
   private final Set<Long> records = new HashSet<>();
@@ -41,11 +40,11 @@ final class SegmentEntries {
     try {
       return disk.list();
     } catch (IOException e) {
-      throw new UncheckedIOException("a disk that was just copied is listed", e);
+      throw new UncheckedIOException("could not list the files of the simulated disk", e);
     }
   }
 
-  /** Returns the header of a readable segment. Recovery will judge the others. */
+  /** Returns the header of a readable segment. Recovery will check the others. */
   private static Optional<SegmentHeader> header(Disk disk, String name) {
     OptionalLong number = SegmentName.segmentNumber(name);
     if (number.isEmpty()) {

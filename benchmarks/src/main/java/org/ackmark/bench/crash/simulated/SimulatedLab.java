@@ -27,11 +27,11 @@ import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
 
 /**
- * Tests logs on simulated disks, with twice as many threads as there are processors.
+ * Crash-tests logs on simulated disks, using two threads per CPU.
  *
  * @param seed gives the same tests at first, but threads may run in another order
  * @param budget budget for each log
- * @param failed folder for states in which a log broke its guarantee; need not exist
+ * @param failed directory for states in which a log violated its guarantee; need not exist
  */
 public record SimulatedLab(long seed, StateBudget budget, Path failed) implements Lab<TestedLog> {
   /** The name of the disk model in results. The model allows any order of writes. */
@@ -39,7 +39,7 @@ public record SimulatedLab(long seed, StateBudget budget, Path failed) implement
 
   private static final int PROCESSORS = Runtime.getRuntime().availableProcessors();
 
-  /** Twice the processors, because a test waits for slow syncs about as long as it computes. */
+  /** Twice the CPUs, because a test waits for slow syncs about as long as it computes. */
   private static final int THREADS = 2 * PROCESSORS;
 
   private static final long CONTROL_STATES = 100;
@@ -73,7 +73,7 @@ public record SimulatedLab(long seed, StateBudget budget, Path failed) implement
   @Override
   public void run(List<TestedLog> subjects, CrashNotes notes)
       throws IOException, InterruptedException {
-    notes.progress("on disks that lie");
+    notes.progress("control experiment on disks that ignore syncs");
     notes.add(control());
     for (TestedLog subject : subjects) {
       notes.progress(subject.label() + " on simulated disks");
@@ -90,7 +90,7 @@ public record SimulatedLab(long seed, StateBudget budget, Path failed) implement
     if (!subject.isOurs()) {
       notes.add(
           CrashRow.skipped(
-              subject.log(), CrashClass.SIMULATED, FILE_SYSTEM, "it opens its files itself"));
+              subject.log(), CrashClass.SIMULATED, FILE_SYSTEM, "third-party logs cannot use a simulated disk"));
       return;
     }
     Failures failures = new Failures(failed);
@@ -125,10 +125,10 @@ public record SimulatedLab(long seed, StateBudget budget, Path failed) implement
         "lying sync",
         CrashClass.SIMULATED,
         FILE_SYSTEM,
-        "group loses records, or does not start",
+        "group loses records or fails to recover",
         seen == 0
             ? "nothing was lost"
-            : "it did in %s of %s states".formatted(seen, outcome.statesTried()),
+            : "data loss or failed recovery in %s of %s crash states".formatted(seen, outcome.statesTried()),
         seen > 0);
   }
 
@@ -175,12 +175,12 @@ public record SimulatedLab(long seed, StateBudget budget, Path failed) implement
       }
       return tally;
     } catch (ExecutionException e) {
-      throw new IllegalStateException("the lab itself has failed: " + e.getCause(), e);
+      throw new IllegalStateException("internal error in the crash test: " + e.getCause(), e);
     }
   }
 
   /**
-   * Measures the processor time of this process, divided by the number of processors. On a busy
+   * Measures the CPU time of this process, divided by the number of CPUs. On a busy
    * machine a log is thus tested about as much as on an idle one. Immutable.
    */
   private static final class ComputingTime {

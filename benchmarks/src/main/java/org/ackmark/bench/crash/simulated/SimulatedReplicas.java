@@ -29,8 +29,8 @@ import org.ackmark.wal.sim.SimDisk;
 import org.ackmark.wal.store.LogOpener;
 
 /**
- * Replicas of the real replicated log, in this process and on simulated disks. They are known by
- * their numbers. For one thread, except to disconnect them.
+ * Runs the numbered replicas of a replicated log in this process, using the production code on
+ * simulated disks. Not thread-safe, except for {@code disconnect}.
  */
 final class SimulatedReplicas implements Closeable {
   /** Only a defect takes this long, even on a busy machine. */

@@ -11,9 +11,9 @@ import org.ackmark.wal.sim.SimDisk;
 import org.ackmark.wal.store.SnapshotCopies;
 
 /**
- * A replica that has fallen behind, and receives a store's newest snapshot in place of the missing
- * records. Once it has the whole copy, it must keep it in any crash, because the sender deletes
- * those records. For one thread, once.
+ * Crash-tests snapshot transfer to a lagging replica, which receives the store's newest snapshot
+ * instead of the missing records. A completely received snapshot must survive any crash, because
+ * the sender then deletes those records. Not thread-safe; single use.
  *
  * @param script the records of the store
  * @param random guarded by this

@@ -25,8 +25,8 @@ import org.ackmark.wal.format.EntryHeader;
 import org.ackmark.wal.sim.CrashClass;
 
 /**
- * Recovers the states of one log after crashes and checks them. Crashes some of them again during
- * or after the recovery. Thread-safe.
+ * Recovers a log after each simulated crash and verifies its records. Sometimes simulates a further
+ * crash during or after recovery. Thread-safe.
  */
 final class StateChecker {
   private static final int MAX_DEPTH = 2; // number of crashes after the first
@@ -78,7 +78,7 @@ final class StateChecker {
         new RecoveryFinding(
             0,
             ContentFault.REFUSED,
-            "failed without a fault of the disk: " + failure.getMessage(),
+            "the log failed although no disk fault was injected: " + failure.getMessage(),
             0);
     addFault(state, found);
   }
@@ -107,7 +107,7 @@ final class StateChecker {
         && (!found.valid() || found.lsn() < state.safeLsn())) {
       RecoveryFinding cut =
           found.withHole(
-              "%s was damaged at offset=%s; it opens all the same, and ends at lsn=%s of %s %s"
+              "%s was damaged at offset=%s, but the log opened without an error and ends at lsn=%s of %s %s"
                   .formatted(name, offset, found.lsn(), state.safeLsn(), found.detail()));
       addFault(state, cut);
     }
@@ -117,7 +117,7 @@ final class StateChecker {
     try {
       state.disk().corrupt(name, offset, bit);
     } catch (IOException e) {
-      throw new UncheckedIOException("a file that was just listed is damaged", e);
+      throw new UncheckedIOException("could not inject corruption into a simulated file", e);
     }
   }
 
@@ -137,7 +137,7 @@ final class StateChecker {
     try {
       return Contents.of(state.disk());
     } catch (IOException e) {
-      throw new UncheckedIOException("a disk that was just made is read", e);
+      throw new UncheckedIOException("could not read the simulated disk", e);
     }
   }
 
@@ -174,7 +174,7 @@ final class StateChecker {
   private RecoveryFinding openedAgain(CrashedDisk state, RecoveryFinding first, Closed closed) {
     RecoveryFinding again = ScriptedLog.inspect(() -> recovering.open(state.disk()), closed.script);
     String detail =
-        "it was closed at lsn=%s after a recovery, and opens again at lsn=%s: %s"
+        "the recovered log was closed at lsn=%s and reopened at lsn=%s: %s"
             .formatted(closed.lastLsn, again.lsn(), again.detail());
     if (!again.valid()) {
       return new RecoveryFinding(first.lsn(), again.fault(), detail, first.recoveryNs());
@@ -183,8 +183,7 @@ final class StateChecker {
   }
 
   /**
-   * Continues to write. Records that were returned once must remain, and cut records must not
-   * return.
+   * Continues to write. Records that were returned once must remain, and truncated records must not reappear.
    */
   private Closed continueWriting(CrashedDisk state, ScriptedLog log, SplittableRandom random)
       throws IOException {
@@ -231,7 +230,7 @@ final class StateChecker {
     }
     if (found.lsn() < neededLsn) {
       return found.withHole(
-          "it ends at lsn=%s; up to %s was on the device, or had been served, or only the %s died"
+          "the recovered log ends at lsn=%s, but records up to lsn=%s were synced, previously recovered, or guaranteed to survive this %s crash"
               .formatted(found.lsn(), neededLsn, state.died()));
     }
     // checked here, because the limit is scaled down with the log, while results contain the real
@@ -239,7 +238,7 @@ final class StateChecker {
     long logBytes = loss.bytes() + loss.records() * EntryHeader.BYTES;
     return logBytes <= window.bytes()
         ? found
-        : found.withHole("lost bytes=%s, at most %s".formatted(logBytes, window.bytes()));
+        : found.withHole("the log lost %s bytes, more than its limit of %s".formatted(logBytes, window.bytes()));
   }
 
   /**

@@ -31,12 +31,12 @@ class CauseAnalysisTest {
       textBlock =
           """
           write wal 9, ack 1, cut | `ack 1` came before any sync of `wal`
-          write wal 9, fsync other, ack 1, cut | `ack 1` came before any sync of `wal`; the `fsync` went to `other`
-          write wal 9, sync_file_range wal, ack 1, cut | `ack 1` came before any sync of `wal`; `sync_file_range` makes nothing durable
+          write wal 9, fsync other, ack 1, cut | `ack 1` came before any sync of `wal`; the `fsync` was called on `other`
+          write wal 9, sync_file_range wal, ack 1, cut | `ack 1` came before any sync of `wal`; `sync_file_range` does not make data durable
           write wal 9, eio wal, ack 1, cut | `ack 1` came although the `fsync` of `wal` had failed
           fsync wal, write wal 9, ack 1, cut | `ack 1` came before the last `write` of `wal` was synced: the `fsync` came before that write
           ack 1, cut, write wal 9, fsync wal | `ack 1` came before `wal` was written
-          fsync wal, ack 1, cut | `ack 1` came before `wal` was written; its `fsync` came while the data were still in the program
+          fsync wal, ack 1, cut | `ack 1` came before `wal` was written; its `fsync` ran while the data was still buffered in the program
           """)
   void shouldNameTheSyncThatAnAcknowledgementLacked(String steps, String cause) throws Exception {
     Diagnosis found = new Story(folder, EMPTY).does("begin 1, " + steps).explain("1", EMPTY);
@@ -92,13 +92,11 @@ class CauseAnalysisTest {
   void shouldNameTheFolderThatWasNotSyncedAfterARename() throws Exception {
     Diagnosis found =
         replacing(
-                "create dir/tmp, write dir/tmp 9, fsync dir/tmp, rename dir/tmp dir/config, fsync"
-                    + " ., ack 1, cut")
+                "create dir/tmp, write dir/tmp 9, fsync dir/tmp, rename dir/tmp dir/config, fsync ., ack 1, cut")
             .explain("1", Map.of("dir/config", 7, "dir/tmp", 9));
 
     String sentence =
-        "the folder `dir` was not synced after the rename of `dir/tmp` to `dir/config`; only the"
-            + " tested folder was";
+        "the directory `dir` was not synced after the rename of `dir/tmp` to `dir/config`; only the test directory was synced";
     assertEquals(List.of(new Cause("dir/config", "rename", sentence, true)), found.causes());
   }
 
@@ -113,7 +111,7 @@ class CauseAnalysisTest {
 
     Cause first = story.does("cut").explainUnchanged("1").proved().getFirst();
 
-    assertTrue(first.sentence().startsWith("the folder `dir` was not synced"), first::toString);
+    assertTrue(first.sentence().startsWith("the directory `dir` was not synced"), first::toString);
     assertEquals(
         List.of(),
         story.explainUnchanged("1").timeline().events().stream()
@@ -150,8 +148,7 @@ class CauseAnalysisTest {
 
     assertEquals(
         List.of(
-            "no sync came between the `write` of 9 bytes at 0 of `wal` and the `write` of 1 byte at"
-                + " 0 of `other`, and only the second reached the disk"),
+            "no sync came between the `write` of 9 bytes at offset 0 of `wal` and the `write` of 1 byte at offset 0 of `other`, and only the second reached the disk"),
         proved(found));
   }
 

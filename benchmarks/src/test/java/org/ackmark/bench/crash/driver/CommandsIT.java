@@ -41,13 +41,13 @@ class CommandsIT {
   @Test
   void shouldRefuseCommandsThatFailWithoutACrash() {
     assertEquals(
-        "--check fails without any crash, after a complete --run: it ended with exit code 3: no",
+        "--check fails even when --run completes without a crash: it exited with code 3: no",
         refusal("true", "echo no; exit 3"));
     String early = refusal("touch f", "test -e f");
     assertTrue(early.contains("before --run has done anything"), early);
     String missing = refusal("./mine", "true");
-    assertTrue(missing.startsWith("--run ended with exit code 127"), missing);
-    assertTrue(missing.endsWith("yours is $ACKMARK_CWD"), missing);
+    assertTrue(missing.startsWith("--run exited with code 127"), missing);
+    assertTrue(missing.endsWith("your working directory is $ACKMARK_CWD"), missing);
   }
 
   @Test
@@ -57,7 +57,7 @@ class CommandsIT {
             .with(new Commands("", "echo waiting; sleep 86400", MINUTE_NS));
     String found = hanging.judge(folder, new OperationHistory(Map.of()), 0).text();
     // On a busy machine it may not have said anything yet.
-    assertTrue(found.matches(".* took longer than 1 s(; it said: waiting)?"), found);
+    assertTrue(found.matches(".* took longer than 1 s(; error output: waiting)?"), found);
   }
 
   @Test
@@ -92,11 +92,10 @@ class CommandsIT {
     new DriverKills(folder.resolve("killed"), "any", 1, StateBudget.ofStates(100))
         .run(List.of(inPlace), notes);
     assertEquals(
-        "after a crash during the command, the check ended with exit code 1",
+        "after a crash during the command, the check exited with code 1",
         notes.failures().getFirst().found());
     assertEquals(
-        "ackmark crash --class kill --prepare 'echo old >f' --run ': >f; sleep 86400' --check 'test"
-            + " -s f' --cut-after 200ms",
+        "ackmark crash --class kill --prepare 'echo old >f' --run ': >f; sleep 86400' --check 'test -s f' --cut-after 200ms",
         inPlace.again(CrashClass.KILL));
   }
 }

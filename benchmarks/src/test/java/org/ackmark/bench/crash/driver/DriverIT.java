@@ -57,27 +57,27 @@ class DriverIT {
   @Test
   void shouldSayWhyADriverFailed() throws Exception {
     assertEquals(
-        "the driver's run ended with exit code 3: no space",
+        "the driver's run step exited with code 3: no space",
         refused("echo no space >&2; exit 3").getMessage());
     assertEquals(
-        "the driver's prepare ended with exit code 4",
+        "the driver's prepare step exited with code 4",
         assertThrows(UsageException.class, () -> driver("exit 4").prepare(folder)).getMessage());
   }
 
   @Test
   void shouldRefuseARunThatAcknowledgedNothing() throws Exception {
     String why = refused("echo begin 1 put k v").getMessage();
-    assertTrue(why.contains("acknowledged nothing: it must stay in the foreground"), why);
+    assertTrue(why.contains("without acknowledging an operation; it must stay in the foreground"), why);
     assertEquals(
-        "every operation of the driver's run failed: no table",
+        "the driver reported every operation as failed: no table",
         refused("echo begin 1 put k v; echo no table >&2; echo fail 1").getMessage());
   }
 
   @Test
   void shouldSayWhyAScriptThatIsThereIsNotFound() throws Exception {
     assertTrue(flaw("#!/bin/sh\r\nexit 0\r\n").contains("first line ends with a carriage return"));
-    assertTrue(flaw("#!/no/python\n").contains("names /no/python, which is not there"));
-    assertEquals("the driver's prepare ended with exit code 127", flaw("#!/bin/sh\nexit 127\n"));
+    assertTrue(flaw("#!/no/python\n").contains("its interpreter /no/python does not exist"));
+    assertEquals("the driver's prepare step exited with code 127", flaw("#!/bin/sh\nexit 127\n"));
   }
 
   private String flaw(String script) throws Exception {
@@ -94,7 +94,7 @@ class DriverIT {
     assertEquals(0, outcome(strict).refusedStarts());
     Files.createFile(folder.resolve("damaged"));
     assertEquals(
-        "recovery failed: check ended with exit code 1: bad index",
+        "recovery failed: check exited with code 1: bad index",
         strict.judge(folder, new OperationHistory(Map.of()), 0).text());
     Driver careless = driver(check + "exit 1").prepare(folder).driver();
     assertEquals(0, outcome(careless).refusedStarts());

@@ -125,11 +125,10 @@ class OperationHistoryTest {
     StateVerdict emptied = history.judge(content(), START_NS + 9, process);
     assertEquals(ContentFault.HOLE, emptied.found().fault());
     assertEquals(
-        "key host is gone: it held db before the run, and no operation touched it; 1 more key is"
-            + " missing",
+        "key host is missing: it held db before the run, and no operation touched it; 1 more key is missing",
         emptied.text());
     assertEquals(
-        "key a is gone: it held 0 before the run, and no operation deleted it",
+        "key a is missing: it held 0 before the run, and no operation deleted it",
         history.judge(content("have host db"), START_NS + 9, process).text());
     CheckedContent before = content("have a 0", "have host db", "have old x");
     assertTrue(history.judge(before, START_NS + 9, process).found().valid());
@@ -207,14 +206,14 @@ class OperationHistoryTest {
 
   @ParameterizedTest
   @CsvSource({
-    "hello, which is none of",
-    "begin 2, which is none of",
-    "begin 2 put k, which is none of",
-    "begin 2 putt k v, which is none of",
-    "ack, which is none of",
+    "hello, printed an invalid line",
+    "begin 2, printed an invalid line",
+    "begin 2 put k, printed an invalid line",
+    "begin 2 putt k v, printed an invalid line",
+    "ack, printed an invalid line",
     "ack 7, which had not begun",
     "begin 1 put other v, twice",
-    "begin 2 put k v, a key has one writer at a time"
+    "begin 2 put k v, use one writer per key at a time"
   })
   void shouldNameALineThatBreaksTheProtocol(String line, String why) {
     OperationHistory history = run(Map.of(), "begin 1 put k a");

@@ -33,7 +33,7 @@ class InspectionTest {
     RecoveryFinding found = inspected(records);
 
     assertEquals(ContentFault.PHANTOM, found.fault(), found.detail());
-    assertTrue(found.detail().contains("lsn=8 holds the record of 3"), found.detail());
+    assertTrue(found.detail().contains("lsn=8 contains the record written at lsn=3"), found.detail());
   }
 
   @Test
@@ -44,7 +44,7 @@ class InspectionTest {
         ScriptedLog.inspect(() -> TestedLog.of(OPTIONS).open(disk), SCRIPT.resumedAfter(15));
 
     assertEquals(ContentFault.PHANTOM, found.fault(), found.detail());
-    assertTrue(found.detail().contains("lsn=16 is a record that had been cut off"), found.detail());
+    assertTrue(found.detail().contains("lsn=16 contains a record that had been removed by truncation"), found.detail());
   }
 
   @Test

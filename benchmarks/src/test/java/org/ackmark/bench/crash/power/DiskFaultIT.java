@@ -87,7 +87,7 @@ class DiskFaultIT {
     assertTrue(
         failure
             .found()
-            .matches("(the disk|write|flush) .*; the program said .*after a new mount.*"),
+            .matches("(the disk|device write|device flush) .*; the program printed .*after remounting.*"),
         failure.found());
     Path kept = Path.of(failure.replay().replace("ackmark crash --replay ", ""));
     assertFalse(Reproducer.read(kept).again(folder.resolve("again")).valid());
@@ -176,7 +176,7 @@ class DiskFaultIT {
         };
 
     assertEquals(
-        "the driver broke the protocol in 20 runs; it printed 'I/O error'",
+        "the driver violated the protocol in 20 runs; it printed 'I/O error'",
         row(talkative, CrashClass.EIO, 1).reason());
     DiskFaultTrial trial =
         new DiskFaultTrial(

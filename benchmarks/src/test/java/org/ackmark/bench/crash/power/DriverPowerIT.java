@@ -219,7 +219,7 @@ class DriverPowerIT {
   @EnumSource
   void shouldCatchADriverThatForgetsToSyncTheDirectory(Language language) throws Exception {
     assertCaught(
-        crash(language, Mistake.FORGETS_DIRECTORY), "folder was not synced after the rename");
+        crash(language, Mistake.FORGETS_DIRECTORY), "directory was not synced after the rename");
   }
 
   @ParameterizedTest
@@ -270,7 +270,7 @@ class DriverPowerIT {
     DriverRun untraced =
         new DriverRun.Printed(run.driver(), run.held(), run.history().lines(), run.lateNs(), null)
             .on(run.testedFs(), run.trace());
-    assertTrue(untraced.warning(harness.lanes().first()).orElseThrow().contains("pass unseen"));
+    assertTrue(untraced.warning(harness.lanes().first()).orElseThrow().contains("may go undetected"));
   }
 
   @ParameterizedTest
@@ -311,7 +311,7 @@ class DriverPowerIT {
     assertFalse(stored.again(folder.resolve("again")).valid());
     RecoveryFinding first = stored.at(0).again(folder.resolve("first"));
     assertTrue(first.valid(), first.detail());
-    assertEquals("all 0 acknowledged operations are there", first.detail());
+    assertEquals("all 0 acknowledged operations are present", first.detail());
     assertThrows(IllegalArgumentException.class, () -> stored.at(Integer.MAX_VALUE));
     List<String> names = new ArrayList<>();
     stored.mount(
