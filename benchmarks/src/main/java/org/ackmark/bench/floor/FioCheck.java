@@ -20,8 +20,8 @@ import org.ackmark.wal.io.FileMethod;
 import org.ackmark.wal.io.PosixDisk;
 
 /**
- * Compares the probe with fio, if fio is installed: the same writes to the same kind of file, in
- * alternating slices. Blocks while they write.
+ * Validates Ackmark's disk probe against fio, if fio is installed. Both issue the same writes to
+ * the same kind of file, in alternating time slices. Blocks until the comparison is complete.
  */
 final class FioCheck {
   private static final String FILE_NAME = "fio-overwritten";
@@ -54,7 +54,7 @@ final class FioCheck {
   static ProbeEstimate estimate(long sliceMs) {
     long timeNs = 2L * PAIRS * JOBS.size() * sliceMs * 1_000_000;
     return new ProbeEstimate(
-        "the probe against fio, if it is installed", timeNs, null, 2 * FILE_BYTES);
+        "the disk with both the probe and fio (if installed)", timeNs, null, 2 * FILE_BYTES);
   }
 
   /** Measures nine pairs of slices for two jobs of 4 KiB; throws if a write of the probe fails. */
@@ -116,7 +116,7 @@ final class FioCheck {
     return opsPerSecond(fio(command, TIMEOUT.plusMillis(sliceMs)));
   }
 
-  /** Returns the words that all jobs share. */
+  /** Returns the arguments common to all fio jobs. */
   static List<String> command(Path file, long sliceMs) {
     return List.of(
         "fio",
@@ -139,7 +139,7 @@ final class FioCheck {
     int start = output.indexOf('{');
     JsonNode job = start < 0 ? null : JSON.readTree(output.substring(start)).at("/jobs/0");
     if (job == null || job.path("error").asInt(-1) != 0) {
-      String reason = output.strip().lines().findFirst().orElse("it printed nothing");
+      String reason = output.strip().lines().findFirst().orElse("no output");
       throw new FioException("fio reported an error: " + reason);
     }
     double opsPerSecond = job.at("/write/iops").asDouble();
@@ -157,9 +157,8 @@ final class FioCheck {
       throw new FioException(
           switch (e.reason()) {
             case NOT_STARTED ->
-                "fio is not installed (Debian and Ubuntu: apt-get install fio; Fedora: dnf install"
-                    + " fio)";
-            case EXIT_CODE -> "fio failed: " + e.firstLine().orElse("it printed nothing");
+                "fio is not installed (Debian and Ubuntu: apt-get install fio; Fedora: dnf install fio)";
+            case EXIT_CODE -> "fio failed: " + e.firstLine().orElse("no output");
             case KILLED -> e.getMessage();
           });
     }

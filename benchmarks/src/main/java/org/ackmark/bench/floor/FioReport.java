@@ -8,7 +8,7 @@ import org.ackmark.results.text.Columns;
 import org.ackmark.results.text.TableStyle;
 
 /**
- * The comparison of the probe with fio.
+ * The result of comparing the write throughput measured by Ackmark's disk probe and by fio.
  *
  * @param unavailable why fio was not run; null if it was
  */
@@ -50,14 +50,14 @@ record FioReport(String unavailable, List<FioComparison> comparisons) {
     }
     return comparisons.stream().anyMatch(c -> c.differs(AGREEMENT_PERCENT))
         ? "NOT verified: the probe and fio differ by more than %.0f %%%n"
-        : "inconclusive: the disk's speed changed by more than %.0f %%; retry when it is quiet%n";
+        : "inconclusive: the disk's speed changed by more than %.0f %%; retry when it is idle%n";
   }
 
   /**
    * The results of the probe and of fio for the same job.
    *
    * @param fioOpsPerSecond median of fio's slices, which alternated with the probe's
-   * @param differencePercent by how much the probe exceeded fio in each pair
+   * @param differencePercent the probe's throughput relative to fio's, over all pairs of slices
    */
   record FioComparison(
       String method,

@@ -8,6 +8,9 @@ import org.ackmark.results.text.Columns;
 import org.ackmark.results.text.Paragraphs;
 import org.ackmark.results.text.TableStyle;
 
+/**
+ * Formats the network probe's round-trip times and bandwidth for the terminal.
+ */
 final class NicText {
   private NicText() {}
 
@@ -40,7 +43,7 @@ final class NicText {
     return point.queueDepth() > 1
         ? "bandwidth of one connection: %s/s"
             .formatted(Quantities.size(point.opsPerSecond() * point.sizeBytes()))
-        : "T, the round trip of a group of %s to a replica, beside its sync: %s (median, idle)"
+        : "round-trip time T for a %s batch to a replica, excluding sync: %s (median, idle)"
             .formatted(
                 Quantities.size(point.sizeBytes()), Quantities.time(point.latency().p50Ns()));
   }

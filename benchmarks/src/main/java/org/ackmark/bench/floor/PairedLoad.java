@@ -9,7 +9,8 @@ import org.ackmark.wal.Variant;
 import org.ackmark.wal.io.FileMethod;
 
 /**
- * The log that is compared with the floor. Immutable.
+ * The write-ahead log and workload that {@code ackmark probe --variant} compares with raw writes
+ * and syncs (the floor). Immutable.
  *
  * @param log a built-in log
  * @param writers number of commits in flight at the same time

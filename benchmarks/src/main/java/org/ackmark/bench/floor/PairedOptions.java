@@ -27,7 +27,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
 
-/** The options for measuring a variant against the device floor, in alternating slices. */
+/**
+ * The options of {@code ackmark probe --variant}, which compares a log variant with raw writes and
+ * syncs on the same disk.
+ */
 final class PairedOptions {
   private static final long SLICE_NS = 300_000_000;
   private static final Set<Placement> FLOORED =
@@ -38,7 +41,7 @@ final class PairedOptions {
 
   @Option(
       names = "--variant",
-      description = "Measure this variant against the device floor, in alternating slices.")
+      description = "Compare this log variant with raw writes and syncs (the floor), in alternating time slices.")
   @Formerly("--against")
   private Variant variant;
 
@@ -46,7 +49,7 @@ final class PairedOptions {
       names = "--writers",
       defaultValue = "1",
       description =
-          "With --variant: commits in flight at the same time (default: ${DEFAULT-VALUE}).")
+          "With --variant: number of concurrent commits (default: ${DEFAULT-VALUE}).")
   private int writers;
 
   @Option(
@@ -54,14 +57,13 @@ final class PairedOptions {
       paramLabel = "KIND",
       defaultValue = "callbacks",
       description =
-          "With --variant: how writers wait: platform, virtual (threads), callbacks or"
-              + " event-loop (default: ${DEFAULT-VALUE}).")
+          "With --variant: threading model of the writers: platform, virtual (threads), callbacks or event-loop (default: ${DEFAULT-VALUE}).")
   private ThreadKind threads;
 
   @Option(
       names = "--pairs",
       defaultValue = "20",
-      description = "With --variant: number of pairs of slices (default: ${DEFAULT-VALUE}).")
+      description = "With --variant: number of times to alternate between the log and raw writes (default: ${DEFAULT-VALUE}).")
   private int pairs;
 
   @Option(
@@ -75,9 +77,7 @@ final class PairedOptions {
   @Option(
       names = "--replication",
       description =
-          "With --variant: replicate the log, such as log-3-2-2-synced-processes. The floor is then"
-              + " a round trip and a sync on all replicas at once, and the time of a commit is"
-              + " split into network, sync and queue.")
+          "With --variant: replication setup, such as log-3-2-2-synced-processes. The log is then compared with one round trip plus a parallel sync on all replicas, and commit latency is split into network, sync and queueing time.")
   private String replication;
 
   @Spec(Spec.Target.MIXEE)
@@ -89,12 +89,12 @@ final class PairedOptions {
     for (String option :
         List.of("--writers", "--threads", "--pairs", "--record-bytes", "--replication")) {
       if (variant == null && parsed.hasMatchedOption(option)) {
-        throw new UsageException(option + " needs --variant NAME: a plain probe measures no log");
+        throw new UsageException(option + " needs --variant NAME, because it applies only when a log is measured");
       }
     }
     for (String option : List.of("--time", "--verify")) {
       if (variant != null && parsed.hasMatchedOption(option)) {
-        throw new UsageException(option + " can't be combined with --variant; leave one of them");
+        throw new UsageException(option + " can't be combined with --variant; remove one of the options");
       }
     }
     return variant != null;
@@ -106,9 +106,9 @@ final class PairedOptions {
     long recordBytes = OptionValues.read("--record-bytes", record, Quantity::bytes);
     if (recordBytes < 1 || recordBytes > MAX_GROUP_BYTES / writers) {
       throw new UsageException(
-          "--record-bytes is %s, times --writers must be from 1B to 16MiB: the floor is one write of a"
+          "--record-bytes is %s, but --record-bytes times --writers must be from 1B to 16MiB,"
                   .formatted(record)
-              + " record of each writer");
+              + " because each raw write holds one record per writer");
     }
     Optional<Replication> floored =
         Optional.ofNullable(replication)
@@ -124,14 +124,13 @@ final class PairedOptions {
         .orElseThrow(() ->
             new IllegalArgumentException(
                 label
-                    + ": a floor exists only for logs on processes or namespaces, such as"
-                    + " log-3-2-2-synced-processes"));
+                    + ": probe supports only protocol log with several replicas in processes or namespaces, such as log-3-2-2-synced-processes"));
   }
 
   ProbeEstimate estimate(PairedLoad load) {
 
     return new ProbeEstimate(
-        "%s against the floor, in %s pairs".formatted(load.variant().label(), pairs),
+        "%s against raw writes and syncs, in %s pairs of time slices".formatted(load.variant().label(), pairs),
         PairedRun.durationNs(load, pairs, SLICE_NS),
         null,
         Sides.occupiedBytes(load));
@@ -144,7 +143,7 @@ final class PairedOptions {
     Path folder = work.folder("against");
     requireDirect(load.variant(), folder);
     long seconds = estimate.timeNs() / 1_000_000_000 + 1;
-    terminal.err().println("warming up, then " + pairs + " pairs: about " + seconds + " s");
+    terminal.err().println("warming up, then " + pairs + " pairs of time slices: about " + seconds + " s");
     Pairing pairing;
     try (Sides sides = Sides.open(folder, load, WarmUp.AUTO, PosixDisk::new)) {
       pairing =
@@ -167,7 +166,7 @@ final class PairedOptions {
     Optional<String> refusal = DirectTrial.refusal(folder);
     if (refusal.isPresent()) {
       throw new UsageException(
-          "%s needs O_DIRECT, which is refused here (%s); choose another variant or --dir"
+          "%s needs O_DIRECT, which is not supported here (%s); choose another variant or --dir"
               .formatted(variant.label(), refusal.get()));
     }
   }

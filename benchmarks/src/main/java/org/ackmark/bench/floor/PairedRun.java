@@ -12,11 +12,12 @@ import org.ackmark.bench.measure.WarmUp;
 import org.ackmark.results.latency.Timing;
 
 /**
- * Alternates slices of a log and of its floor in one process. For a replicated log, adds slices of
- * the same log without syncs.
+ * Measures a write-ahead log and raw writes and syncs (the floor) in alternating time slices within
+ * one process. A replicated log is also measured with syncs disabled, to break down its commit
+ * latency.
  */
 final class PairedRun {
-  /** These are the warm-up's last iteration, and warm the code of the floor. */
+  /** Discarded pairs that complete the log's warm-up and also warm up the raw-write code. */
   private static final int UNCOUNTED_PAIRS = 3;
 
   private static final long SLICES_OF_PAIR = 2;
@@ -53,7 +54,7 @@ final class PairedRun {
     List<Pairing.CommitParts> parts = new ArrayList<>();
     for (int i = -UNCOUNTED_PAIRS; i < pairs; i++) {
       if (Thread.interrupted()) {
-        throw new InterruptedException("the pairs were interrupted");
+        throw new InterruptedException("the measurement was interrupted");
       }
       if (i == 0) {
         measured.clear();
@@ -95,7 +96,7 @@ final class PairedRun {
       throws IOException, InterruptedException {
     Sample sample = of.measure(writers, sliceNs, false);
     if (sample.counters() == null || sample.warmth().compilerCores() == null) {
-      throw new IOException("a replica has stopped answering");
+      throw new IOException("a replica has stopped responding");
     }
     return sample;
   }

@@ -12,6 +12,9 @@ import org.ackmark.results.text.Paragraphs;
 import org.ackmark.results.text.TableStyle;
 import org.ackmark.wal.io.FileMethod;
 
+/**
+ * Formats the result of {@code ackmark probe --variant} for the terminal.
+ */
 final class PairedText {
   private PairedText() {}
 
@@ -33,10 +36,10 @@ final class PairedText {
   static String render(PairedLoad load, Pairing pairing, TableStyle style) {
     Paragraphs text = new Paragraphs(style);
     text.paragraph(
-        "%s against %s: %s (%s), records of %s, %s of slices"
+        "%s against %s: %s (%s), records of %s, %s of time slices"
             .formatted(
                 load.log().label(),
-                load.log().replication().isPresent() ? "its floor" : "the device floor",
+                load.log().replication().isPresent() ? "raw replicated writes" : "raw disk writes",
                 Quantities.count(load.writers(), "writer"),
                 load.kind().label(),
                 Quantities.size(load.recordBytes()),
@@ -56,7 +59,7 @@ final class PairedText {
     double compilerCores = pairing.compilerCores().median();
     if (compilerCores > Warmth.MAX_COMPILER_CORES) {
       text.paragraph(
-          "~ The JIT compiler used %s of a core beside the log; more --pairs outlast it."
+          "~ The JIT compiler used %s of a core during the measurement; increase --pairs to reduce its effect."
               .formatted(Quantities.percent(100 * compilerCores)));
     }
     return text.shown();
@@ -103,19 +106,18 @@ final class PairedText {
   private static List<String> notes(PairedLoad load, Pairing pairing) {
     List<String> notes = new ArrayList<>();
     notes.add(
-        "floor: a record of each writer in one write; %s: commits/s × floor ÷ writers, pair by pair"
+        "floor: time for one synced write holding one record per writer; %s: commits/s × floor ÷ writers, computed for each pair of time slices"
             .formatted(load.fair() ? "efficiency" : "ratio"));
     if (!load.fair()) {
       notes.add(
-          "the floor syncs each write, %s acknowledges before a sync: it promises less"
+          "each raw write is synced, but %s acknowledges before a sync, so its guarantee is weaker"
               .formatted(load.log().label()));
     }
     if (!pairing.parts().isEmpty()) {
       notes.add(
-          "network: p50 of a commit alone where W replicas write it and none syncs: messages,"
-              + " threads, writes");
-      notes.add("sync: the time added when they sync; queue: the time added by all writers");
-      notes.add("each part is from the slices of one pair; noise can make a part negative");
+          "network: p50 of a single commit that W replicas write without syncing (messages, threads, writes)");
+      notes.add("sync: latency added when the replicas sync; queue: latency added by concurrent writers");
+      notes.add("latency components are derived from adjacent time slices, so noise can make a component negative");
     }
     return notes;
   }

@@ -5,7 +5,8 @@ import java.util.function.ToDoubleFunction;
 import org.ackmark.results.Quartiles;
 
 /**
- * The results of all pairs of slices: the log's commits compared with the floor.
+ * The result of comparing a log's commit throughput with raw writes and syncs (the floor), measured
+ * in pairs of adjacent time slices.
  *
  * @param pairs one pair for each slice of the log
  * @param parts parts of a commit's time, pair by pair; empty if it can't be split
@@ -82,7 +83,7 @@ record Pairing(List<Pair> pairs, List<CommitParts> parts) {
   }
 
   /**
-   * The parts of the time of a replicated log's commit. All values are medians of the time from
+   * A replicated log's commit latency, broken down into network, sync and queueing time. All values are medians of the time from
    * submit to acknowledgement, from neighbouring slices. The three parts add up to the time with
    * all writers. A negative part is smaller than the difference between slices.
    *

@@ -27,9 +27,8 @@ import picocli.CommandLine.Option;
 @Command(
     name = "probe",
     description =
-        "Measure what one write and its sync cost here by each method, and what a network round"
-            + " trip costs. Takes about 25 s.",
-    exitCodeList = {"0:measured", "3:with --verify, fio does not confirm the probe"},
+        "Measure the disk's write-and-sync latency for each I/O method, and the network round-trip time. Takes about 25 s.",
+    exitCodeList = {"0:measured", "3:with --verify, fio did not confirm the results"},
     footer = {
       "",
       "Example: ackmark probe --dir /mnt/disk/ackmark-data --verify",
@@ -49,13 +48,13 @@ public final class ProbeCommand extends ResultCommand {
   @Option(
       names = "--time",
       paramLabel = "TIME",
-      description = "Time for the whole disk probe, such as 5s.")
+      description = "Total duration of the disk probe, such as 5s.")
   private String time;
 
   @Option(names = "--no-network", description = "Do not probe the network; saves about 4 s.")
   private boolean noNetwork;
 
-  @Option(names = "--verify", description = "Compare the probe with fio, if fio is installed.")
+  @Option(names = "--verify", description = "Compare the results with fio, if fio is installed.")
   private boolean verify;
 
   @Option(
@@ -110,7 +109,7 @@ public final class ProbeCommand extends ResultCommand {
     long ns = Quantity.ns(time);
     if (ns < MIN_NS) {
       throw new IllegalArgumentException(
-          "must be at least 1s, to leave some time for each method and size");
+          "must be at least 1s, so that every I/O method and write size can be measured");
     }
     return ProbePlan.standard().lasting(ns);
   }

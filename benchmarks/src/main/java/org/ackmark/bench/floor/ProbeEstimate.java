@@ -3,11 +3,12 @@ package org.ackmark.bench.floor;
 import org.ackmark.results.Quantities;
 
 /**
- * What a probe would take. Preparing its files takes additional time. Immutable.
+ * The estimated duration, write volume and disk space of a disk probe, as shown by {@code
+ * --dry-run}. The duration excludes file preparation. Immutable.
  *
- * @param what what it measures, in a few words
- * @param maxBytes the most bytes that it writes; null if only its time limits them
- * @param neededBytes the size of all files that exist at the same time
+ * @param what short description of the measurement
+ * @param maxBytes upper bound on the bytes written; null if only the duration is limited
+ * @param neededBytes peak disk space
  */
 record ProbeEstimate(String what, long timeNs, Long maxBytes, long neededBytes) {
   String text() {

@@ -16,8 +16,8 @@ import org.ackmark.results.text.Paragraphs;
 import org.ackmark.results.text.TableStyle;
 
 /**
- * Renders the device floor on one screen. Below 100 columns it omits the descriptions of the
- * methods.
+ * Formats the disk probe's write-and-sync latencies to fit one terminal screen. The descriptions of
+ * the I/O methods are omitted below 100 columns.
  */
 final class ProbeText {
   private static final int FULL_WIDTH = 100;
@@ -82,8 +82,7 @@ final class ProbeText {
         .filter(p -> p.skipped() != null)
         .forEach(p -> text.paragraph(p.method() + " skipped: " + p.skipped()));
     text.paragraph(
-        "device flushes: for each write, as the kernel counts them; n/a: unknown, or too few"
-            + " writes");
+        "device flushes: per write, from the kernel's counter; n/a: unknown, or too few writes");
   }
 
   private static String mean(ProbePoint point) {

@@ -13,7 +13,10 @@ import org.ackmark.bench.machine.probe.ProbeResult;
 import org.ackmark.results.ProbePoint;
 import org.ackmark.results.Quantities;
 
-/** The conclusions from a probe's results, in sentences. */
+/**
+ * Summarises a disk probe in sentences: whether syncs reach the device, which I/O method is
+ * fastest, and whether the results were stable.
+ */
 final class ProbeVerdict {
   /** With fewer flushes per sync, some syncs did not flush the device. */
   private static final double MIN_FLUSHES_PER_SYNC = 0.9;
@@ -48,10 +51,10 @@ final class ProbeVerdict {
     Double flushes = sync.deviceFlushesPerSync();
     if (directory.isImplausiblyFast(1e9 / sync.opsPerSecond())) {
       String time = Quantities.time(1e9 / sync.opsPerSecond());
-      return "NOT TO BE TRUSTED: " + time + " a sync is faster than any device";
+      return "NOT TO BE TRUSTED: " + time + " per sync is faster than any device";
     }
     if (flushes == null) {
-      return "the kernel counts no flushes here: no proof that syncs reach the device";
+      return "flush counter unavailable: no proof that syncs reach the device";
     }
     String each = Quantities.ratio(flushes) + " device flushes per " + sync.method();
     if (flushes >= MIN_FLUSHES_PER_SYNC) {
@@ -59,7 +62,7 @@ final class ProbeVerdict {
     }
     return directory.isWriteThrough()
         ? each + "; the device reports that it has no volatile cache"
-        : "NOT TO BE TRUSTED: " + each + ", some syncs did not reach it";
+        : "NOT TO BE TRUSTED: " + each + "; some syncs did not reach the device";
   }
 
   private static String fastest(ProbeResult result, int sizeBytes) {
@@ -86,8 +89,8 @@ final class ProbeVerdict {
     return String.format(
         Locale.ROOT,
         percent <= STEADY_PERCENT
-            ? "steady: rounds differ by %.0f %%"
-            : "UNSTEADY: rounds differ by %.0f %%; is something else using the disk?",
+            ? "steady: repeated measurements differ by %.0f %%"
+            : "UNSTEADY: repeated measurements differ by %.0f %%; is something else using the disk?",
         percent);
   }
 }

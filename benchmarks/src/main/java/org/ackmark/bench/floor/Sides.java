@@ -21,9 +21,10 @@ import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.io.Disk;
 
 /**
- * A warm log and the floor with which it is compared. The floor of a single log writes a group of
- * all writers to the same disk with the same calls. That of a replicated log is a sync on all
- * replicas at the same time, and a round trip. For one thread.
+ * Holds the two sides of a comparison: a warmed-up write-ahead log and its raw I/O baseline (the
+ * floor). For a local log, the baseline writes one record per writer as a single batch, using the
+ * same disk and system calls. For a replicated log, the baseline is one round trip plus a parallel
+ * sync on all replicas. Not thread-safe.
  */
 final class Sides implements AutoCloseable {
   private static final long FLOOR_FILE_BYTES = 64L << 20;
@@ -40,7 +41,7 @@ final class Sides implements AutoCloseable {
     this.trial = trial;
   }
 
-  /** Opens both in an empty directory, and blocks while the log warms up. */
+  /** Opens the log and the baseline in an empty directory, and blocks while the log warms up. */
   static Sides open(Path folder, PairedLoad load, WarmUp warmUp, Disks disks)
       throws IOException, InterruptedException {
     LogFiles files = new LogFiles(load.log());

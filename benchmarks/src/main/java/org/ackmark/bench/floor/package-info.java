@@ -1,8 +1,9 @@
 /**
- * The command {@code ackmark probe}. By itself it prints the device floor. With {@code --variant}
- * it compares a log with the floor of its device in one process. Slices of the log's closed loop
- * alternate with slices of plain writes and syncs, so that a drift of the device affects both, and
- * the result is the median of the pairs' ratios. For a replicated log, slices with one commit at a
- * time, with and without syncs, show which part of a commit is network, sync and queue.
+ * Implements {@code ackmark probe}, which measures a disk's raw write-and-sync latency (the device
+ * floor). With {@code --variant}, the command compares a write-ahead log under closed-loop load
+ * with raw writes and syncs in the same process. The two run in alternating time slices, so that
+ * changes in disk speed affect both equally. The result is the median ratio over all pairs of
+ * slices. For a replicated log, additional slices with one commit in flight, with and without
+ * syncs, split commit latency into network, sync and queueing time.
  */
 package org.ackmark.bench.floor;

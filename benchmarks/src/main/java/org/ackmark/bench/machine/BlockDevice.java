@@ -8,15 +8,14 @@ import java.util.stream.Stream;
 import org.ackmark.results.environment.Device;
 
 /**
- * A block device and the devices below it, as sysfs describes them.
+ * A block device and its underlying devices, as described by sysfs.
  *
  * @param recorded the description that a run records
  * @param kind type such as {@code virtio}, {@code scsi}, {@code partition}, {@code dm} or {@code
  *     loop}; {@code other} if not known here
  * @param detail function of a stacked device, such as {@code crypt} or {@code raid1}
  * @param below the devices below it; none for a disk
- * @param counting folders in {@code /sys} that count its requests and flushes: its own or, for an
- *     NVMe drive with several paths, those of the hidden devices that lead to it
+ * @param counting the {@code /sys} directories with the request and flush counters: the device's own directory or, for a multipath NVMe drive, one directory per hidden path device
  */
 public record BlockDevice(
     Device recorded,
@@ -36,7 +35,7 @@ public record BlockDevice(
     return Stream.concat(Stream.of(this), below.stream().flatMap(BlockDevice::chain));
   }
 
-  /** Returns the disks at the bottom. */
+  /** Returns the disks at the bottom of the device stack. */
   public Stream<BlockDevice> disks() {
     return below.isEmpty() ? Stream.of(this) : below.stream().flatMap(BlockDevice::disks);
   }

@@ -15,7 +15,10 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** The calls posix_fadvise(2) and mincore(2) of 64-bit Linux, for whole files. Thread-safe. */
+/**
+ * Wraps posix_fadvise(2) and mincore(2) on 64-bit Linux, to evict a whole file from the page cache
+ * and verify the eviction. Thread-safe.
+ */
 final class CacheCalls {
   private static final int O_RDONLY_CLOEXEC = 0x80000;
   private static final int POSIX_FADV_DONTNEED = 4;
@@ -56,7 +59,7 @@ final class CacheCalls {
     }
   }
 
-  /** Returns whether a page of the file is cached, or the kernel does not tell. Reads none. */
+  /** Returns whether a page of the file is cached, or true if that is unknown. Reads no pages. */
   boolean mayBeCached(Path file) {
     try (FileChannel channel = FileChannel.open(file);
         Arena arena = Arena.ofConfined()) {

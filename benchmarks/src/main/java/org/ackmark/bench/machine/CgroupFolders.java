@@ -11,9 +11,9 @@ import java.util.stream.Stream;
 import org.ackmark.results.environment.Cgroup;
 
 /**
- * The folders of this process's control groups, by controller: its own folder first, then its
- * ancestors (cgroups(7)). Reads their limits in version 2 (kernel:
- * Documentation/admin-guide/cgroup-v2.rst) and version 1 (admin-guide/cgroup-v1).
+ * Locates this process's cgroup directories and reads their resource limits. For each controller,
+ * the process's own cgroup comes first, followed by its ancestors (cgroups(7)). Supports cgroup v2
+ * (kernel: Documentation/admin-guide/cgroup-v2.rst) and v1 (admin-guide/cgroup-v1).
  */
 record CgroupFolders(Map<String, List<Path>> byController) {
   private static final String UNIFIED = "";
@@ -84,7 +84,7 @@ record CgroupFolders(Map<String, List<Path>> byController) {
     return Stream.concat(unified, older).flatMap(t -> cpus(t).stream()).min(Double::compare);
   }
 
-  /** {@code 150000 100000} stands for 1.5 processors; {@code max} and {@code -1} for no limit. */
+  /** {@code 150000 100000} stands for 1.5 CPUs; {@code max} and {@code -1} for no limit. */
   private static Optional<Double> cpus(String text) {
     String[] parts = text.split("\\s+", -1);
     long quota = KernelFiles.parse(parts[0]).orElse(-1L);

@@ -13,17 +13,17 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The time of the JIT compiler's threads: a reading, or the sum or difference of readings.
+ * The CPU time and run-queue time of the JIT compiler threads. An instance is either a counter
+ * reading, or a sum or difference of readings.
  *
- * @param runningNs time on a processor
- * @param waitingNs time in which they had work but no processor
+ * @param runningNs CPU time
+ * @param waitingNs time spent runnable but waiting for a CPU
  */
 public record CompilerTime(long runningNs, long waitingNs) {
   public static final CompilerTime NONE = new CompilerTime(0, 0);
 
   /**
-   * Returns the time of this JVM's compiler so far, as the kernel's scheduler counts it. Where the
-   * kernel does not tell, it is the JVM's own count, which includes waits for a processor and grows
+   * Returns the time of this JVM's compiler so far, as the kernel's scheduler counts it. Without scheduler statistics, falls back to the JVM's own counter, which includes waits for a CPU and grows
    * only when a compilation ends. Thread-safe.
    */
   public static CompilerTime ofThisJvm() {

@@ -6,7 +6,9 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.ackmark.results.environment.Cpu;
 
-/** {@code /proc/cpuinfo}: lines of {@code key : value}, one group for each processor. */
+/**
+ * Parses {@code /proc/cpuinfo}, which has one group of {@code key : value} lines per CPU.
+ */
 record CpuInfo(List<String> lines) {
   private static final Path GOVERNOR = Path.of("devices/system/cpu/cpu0/cpufreq/scaling_governor");
 
@@ -14,7 +16,7 @@ record CpuInfo(List<String> lines) {
     return new CpuInfo(KernelFiles.lines(files.proc().resolve("cpuinfo")));
   }
 
-  /** Returns the processor. The governor is absent if the kernel does not choose the frequency. */
+  /** Returns the CPU. The governor is absent if the kernel does not choose the frequency. */
   Cpu cpu(KernelFiles files) {
     int threads = values("processor").size();
     return new Cpu(
@@ -29,7 +31,7 @@ record CpuInfo(List<String> lines) {
   }
 
   /**
-   * Returns whether the processor reports a hypervisor; absent on architectures without such a
+   * Returns whether the CPU reports a hypervisor; absent on architectures without such a
    * flag.
    */
   Optional<Boolean> hypervisor() {

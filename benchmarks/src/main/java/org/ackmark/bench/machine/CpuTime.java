@@ -5,14 +5,14 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * Processor time since boot in ticks (proc(5), {@code /proc/stat}).
+ * CPU time since boot in ticks (proc(5), {@code /proc/stat}).
  *
  * @param stealTicks time that the hypervisor gave to other machines
  * @param idleTicks time in which no thread was ready to run
  */
 record CpuTime(long totalTicks, long stealTicks, long idleTicks) {
   private static final int IDLE = 4;
-  private static final int WAITING = 5; // for a device; the processor is idle too
+  private static final int WAITING = 5; // for a device; the CPU is idle too
   private static final int STEAL = 8; // after "cpu", user, nice, system, idle, iowait, irq, softirq
 
   static Optional<CpuTime> read(KernelFiles files) {

@@ -5,7 +5,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A device's counters since boot, from its {@code stat} (kernel: Documentation/block/stat.rst).
+ * A block device's I/O counters since boot, read from its sysfs {@code stat} file (kernel:
+ * Documentation/block/stat.rst).
  *
  * @param busyMs time in which requests were in flight
  * @param flushes number of completed flush requests; counted since Linux 5.5

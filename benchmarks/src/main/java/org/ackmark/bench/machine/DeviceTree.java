@@ -12,17 +12,16 @@ import java.util.stream.Stream;
 import org.ackmark.results.environment.Device;
 
 /**
- * Finds the devices below a mount: from partition to disk, from dm and md to members, from loop to
- * its file.
+ * Resolves the stack of block devices under a mount. Follows a partition to its disk, a
+ * device-mapper or RAID device to its members, and a loop device to its backing file.
  */
 record DeviceTree(KernelFiles files, MountTable mounts) {
-  /** Stacks have two to four levels. The bound ends a tree that contains itself. */
+  /** Stacks have two to four levels. The limit guards against cycles. */
   private static final int MAX_DEPTH = 10;
 
   /** Prefixes of device names, and the kind of device for each. */
   private static final String KINDS =
-      "nvme=nvme vd=virtio sd=scsi xvd=xen dm-=dm md=md loop=loop mmcblk=mmc pmem=pmem nbd=nbd"
-          + " rbd=rbd zram=zram ram=ram bcache=bcache";
+      "nvme=nvme vd=virtio sd=scsi xvd=xen dm-=dm md=md loop=loop mmcblk=mmc pmem=pmem nbd=nbd rbd=rbd zram=zram ram=ram bcache=bcache";
 
   private static final Pattern NVME = Pattern.compile("(nvme\\d+)(n\\d+)");
 

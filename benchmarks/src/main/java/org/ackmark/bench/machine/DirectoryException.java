@@ -2,7 +2,10 @@ package org.ackmark.bench.machine;
 
 import java.io.IOException;
 
-/** A directory can't be measured. The message says in one sentence which, why, and what to do. */
+/**
+ * Thrown when a directory can't be used for a benchmark. The one-sentence message names the
+ * directory, the problem and the remedy.
+ */
 public class DirectoryException extends IOException {
   private static final long serialVersionUID = 1L;
 

@@ -3,9 +3,10 @@ package org.ackmark.bench.machine;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Bounds how long a run watches its disk, or waits for it to become idle. The build sets {@code
- * -Dackmark.longestDiskWaitMs} for its tests: they share a disk that is never idle, and would wait
- * seconds in every run. A real measurement must not set it.
+ * Caps the time that a benchmark run spends monitoring the disk or waiting for it to become idle.
+ * The build sets the cap with {@code -Dackmark.longestDiskWaitMs}, because tests share a disk that
+ * is never idle and would otherwise wait for seconds in every run. Do not set the property for real
+ * measurements.
  */
 final class DiskWait {
   private static final long MAX_NS =

@@ -5,11 +5,11 @@ import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * The activity of disks and processors while this process was idle.
+ * Background disk, CPU and network activity, sampled while this process was idle.
  *
  * @param busyPercent share of the time in which the busiest disk had requests in flight
  * @param requests reads and writes that all disks completed
- * @param stealPercent share of the processor time that the hypervisor gave to other machines
+ * @param stealPercent share of the CPU time that the hypervisor gave to other machines
  * @param networkErrors number of damaged packets on physical network interfaces
  */
 public record IdleWatch(

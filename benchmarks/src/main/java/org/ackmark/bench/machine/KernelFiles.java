@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Reads facts from the kernel's files in {@code /proc} and {@code /sys}. A file that is missing,
- * unreadable or empty is an absent fact, never an error. Thread-safe.
+ * Reads values from files in {@code /proc} and {@code /sys}. A missing, unreadable or empty file
+ * yields an empty result, never an exception. Thread-safe.
  */
 public record KernelFiles(Path proc, Path sys) {
   private static final int PAGE_BYTES = 4096;
@@ -74,7 +74,7 @@ public record KernelFiles(Path proc, Path sys) {
     return number(file).map(value -> value == 1);
   }
 
-  /** Returns the sorted names of a folder's entries; none if it is absent. */
+  /** Returns the sorted names of a directory's entries; none if it is absent. */
   public static List<String> names(Path folder) {
     try (Stream<Path> entries = Files.list(folder)) {
       return entries.map(p -> p.getFileName().toString()).sorted().toList();

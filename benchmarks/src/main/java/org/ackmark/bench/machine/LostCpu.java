@@ -9,8 +9,8 @@ import java.util.OptionalDouble;
 import java.util.stream.Stream;
 
 /**
- * Measures processor time that was requested but not given: stolen by the hypervisor, or withheld
- * by the limit of a control group. Thread-safe. Reads small files of the kernel.
+ * Measures CPU time lost to hypervisor steal or cgroup throttling, by reading small kernel counter
+ * files. Thread-safe.
  */
 public final class LostCpu {
   private static final long NS_PER_TICK = 10_000_000; // proc(5): 100 ticks a second
@@ -25,7 +25,7 @@ public final class LostCpu {
   }
 
   /**
-   * The processor time that some processes have used so far, and the time that they were denied.
+   * The CPU time that some processes have used so far, and the time that they were denied.
    */
   public record Times(long usedNs, long lostNs) {
     private OptionalDouble percentSince(Times earlier) {
@@ -38,13 +38,12 @@ public final class LostCpu {
   /**
    * The counters at one moment.
    *
-   * @param machine all processes, and what the hypervisor took from them
-   * @param groups this process's control groups by folder, and what its own limit took from each
+   * @param machine machine-wide used time and steal time
+   * @param groups used and throttled time of each of this process's cgroups, by directory
    */
   public record Reading(Times machine, Map<Path, Times> groups) {
     /**
-     * Returns the lost share of the time requested since {@code earlier}: that of the most
-     * throttled group, and the stolen share of the rest. Empty if none was requested.
+     * Returns the percentage of requested CPU time lost since {@code earlier}: the throttled share of the most throttled cgroup, plus the stolen share of the remainder. Empty if no CPU time was requested.
      */
     public OptionalDouble percentSince(Reading earlier) {
       double throttled =
@@ -103,12 +102,12 @@ public final class LostCpu {
     return percent.isPresent() ? percent.getAsDouble() : null;
   }
 
-  /** Returns the processors that the control groups allow; empty if they set no limit. */
+  /** Returns the cgroup quota as a number of CPUs; empty if there is no quota. */
   public Optional<Double> quota() {
     return groups.cpus();
   }
 
-  /** Returns the time since boot that limits took from this process's groups. */
+  /** Returns the total throttled time of this process's cgroups since boot. */
   public long withheldNs() {
     // Groups are nested, so the longest time includes the others.
     Stream<Long> unified = values(groups.unified(), "throttled_usec ").map(us -> us * NS_PER_US);

@@ -12,12 +12,11 @@ import java.util.stream.Stream;
 import org.ackmark.results.environment.Device;
 
 /**
- * The directory to measure, its file system and the devices below.
+ * Describes the benchmark's data directory, its file system and the underlying block devices.
  *
  * @param mount the mount that holds it; absent if the kernel does not report it
  * @param device the device below; absent in containers and on file systems without a block device
- * @param options the options in force: those of the mount and, for ext4, those that its superblock
- *     sets and the table of mounts omits
+ * @param options the effective mount options, including ext4 superblock defaults that the mount table omits
  * @param journal whether ext4 keeps a journal; absent for other file systems
  */
 public record MeasuredDirectory(
@@ -79,7 +78,7 @@ public record MeasuredDirectory(
     return mount.map(Mount::type).orElse("unknown");
   }
 
-  /** Returns the disks at the bottom; none if unknown. */
+  /** Returns the disks at the bottom of the device stack; none if unknown. */
   public List<BlockDevice> disks() {
     return device.map(d -> d.disks().toList()).orElse(List.of());
   }
@@ -159,15 +158,14 @@ public record MeasuredDirectory(
   }
 
   /**
-   * Returns whether a write and its sync can't have taken so little time here, so that some layer
-   * only pretends to sync.
+   * Returns whether a write-and-sync latency is too low for this hardware, which means that some layer ignores syncs.
    */
   public boolean isImplausiblyFast(double syncNs) {
     return syncNs < MIN_SYNC_NS && disks().stream().noneMatch(disk -> disk.kind().equals("pmem"));
   }
 
   /**
-   * Syncs every file in the folders, then waits until the disks have finished earlier writes, for
+   * Syncs every file in the directories, then waits until the disks have finished earlier writes, for
    * at most a second.
    */
   public void settle(Collection<Path> folders) throws IOException, InterruptedException {

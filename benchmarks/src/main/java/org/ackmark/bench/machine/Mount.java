@@ -6,13 +6,13 @@ import java.util.Set;
 import org.ackmark.wal.io.PosixDisk;
 
 /**
- * One line of {@code /proc/self/mountinfo} (proc(5)).
+ * A mounted file system, parsed from one line of {@code /proc/self/mountinfo} (proc(5)).
  *
  * @param device device number as {@code major:minor}; a major number of 0 is no block device
- * @param root folder within the file system that is mounted
+ * @param root directory within the file system that is mounted
  * @param point path at which it is mounted
  * @param type type of the file system, such as {@code ext4}
- * @param source the mounted device or folder, such as {@code /dev/sda1}
+ * @param source the mounted device or directory, such as {@code /dev/sda1}
  * @param options options of the mount and of the file system, without duplicates
  */
 public record Mount(

@@ -8,7 +8,10 @@ import java.util.Optional;
 import org.ackmark.results.environment.NetworkInterface;
 import org.ackmark.results.environment.NetworkLink;
 
-/** Reads the network interfaces except loopback. Reads no addresses. Stateless. */
+/**
+ * Reads the properties of all non-loopback network interfaces from sysfs. Network addresses are not
+ * read. Stateless.
+ */
 final class NetworkReader {
   private NetworkReader() {}
 

@@ -18,7 +18,7 @@ public final class PageCache {
   private PageCache() {}
 
   /**
-   * Syncs all files in and below a folder, and drops their data from the page cache. Blocks
+   * Syncs all files in and below a directory, and drops their data from the page cache. Blocks
    * meanwhile. Metadata and the caches of a device or hypervisor stay as they are.
    *
    * @return whether no page of them is cached any more; false on tmpfs and ZFS, for pages that a

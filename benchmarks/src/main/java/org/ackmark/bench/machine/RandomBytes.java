@@ -7,9 +7,10 @@ import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The bytes that a measurement writes: successive slices of a shared pool of 16 MiB of random
- * bytes. File systems, devices and logs that compress would be flattered by a repeated record, and
- * drawing new bytes would cost as much as a fast commit. Not thread-safe; each writer has its own.
+ * Supplies incompressible benchmark payloads as successive slices of a shared 16 MiB pool of random
+ * bytes. Repeating one record would favour file systems, devices and logs that compress data.
+ * Generating new random bytes would take as long as a fast commit. Not thread-safe; use one
+ * instance per writer.
  */
 public final class RandomBytes {
   /** The number of bytes after which the slices repeat. */

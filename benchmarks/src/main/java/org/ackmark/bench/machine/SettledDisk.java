@@ -8,7 +8,10 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.ackmark.bench.process.Folders;
 
-/** Waits until earlier writes no longer disturb a measurement. */
+/**
+ * Syncs pending writes and waits for the disk to become idle, so that write-back does not disturb
+ * the next measurement.
+ */
 final class SettledDisk {
   private static final long POLL_INTERVAL_MS = 50;
   private static final long TIMEOUT_MS =

@@ -18,7 +18,10 @@ import org.ackmark.results.environment.Kernel;
 import org.ackmark.results.environment.Memory;
 import org.ackmark.results.environment.Target;
 
-/** Reads the machine, its kernel, this JVM and the directories to measure. Stateless. */
+/**
+ * Collects the environment details stored with a benchmark run: hardware, kernel, JVM and data
+ * directories. Stateless.
+ */
 public final class Surroundings {
   /**
    * The kernel's settings that affect measurements, and their files. {@code dirtyRatioPercent} is
@@ -197,7 +200,7 @@ public final class Surroundings {
     return Parameters.of(facts);
   }
 
-  /** Returns whether the processor's frequency may exceed its nominal value. */
+  /** Returns whether the CPU's frequency may exceed its nominal value. */
   private static Optional<Boolean> turbo(KernelFiles files) {
     return KernelFiles.flag(files.sys().resolve("devices/system/cpu/intel_pstate/no_turbo"))
         .map(off -> !off)

@@ -4,7 +4,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** How late the kernel may wake a sleeping thread (proc(5), {@code timerslack_ns}). */
+/**
+ * Reduces a thread's timer slack, the time by which the kernel may delay waking the thread from
+ * sleep (proc(5), {@code timerslack_ns}).
+ */
 public final class TimerSlack {
   private TimerSlack() {}
 

@@ -10,8 +10,8 @@ import java.util.Locale;
 import org.ackmark.bench.machine.DirectoryException.Reason;
 
 /**
- * Checks whether files can be created in a directory by creating one, because root ignores
- * permissions.
+ * Checks that a directory is writable and has enough free space. Creates a test file instead of
+ * checking permissions, because permissions do not apply to root.
  */
 final class UsableDirectory {
   private static final String NAME_PREFIX = ".ackmark-";
@@ -31,7 +31,7 @@ final class UsableDirectory {
     if (!Files.isDirectory(directory)) {
       throw new DirectoryException(
           Reason.NOT_A_DIRECTORY,
-          directory + " is not a directory; name a folder on the disk to measure");
+          directory + " is not a directory; specify a directory on the disk to measure");
     }
     makeFile(directory);
     checkSpace(directory, bytes);
@@ -49,7 +49,7 @@ final class UsableDirectory {
       DirectoryException refused =
           new DirectoryException(
               Reason.READ_ONLY,
-              "no file can be created in " + directory + " (" + cause(e) + "); choose another");
+              "could not create a file in " + directory + " (" + cause(e) + "); choose another directory");
       refused.initCause(e);
       throw refused;
     }
@@ -58,7 +58,7 @@ final class UsableDirectory {
   private static String cause(IOException e) {
     return switch (e) {
       case AccessDeniedException _ -> "permission denied";
-      case NoSuchFileException _ -> "its file system accepts no files";
+      case NoSuchFileException _ -> "the file system does not support creating files";
       case FileSystemException f when f.getReason() != null -> f.getReason();
       default -> e.getMessage();
     };
@@ -72,7 +72,7 @@ final class UsableDirectory {
           Reason.TOO_SMALL,
           String.format(
               Locale.ROOT,
-              "%s has %d MiB free and %d MiB are needed; free some or choose another",
+              "%s has %d MiB free, but %d MiB are needed; free some space or choose another directory",
               directory,
               free >> 20,
               (bytes >> 20) + 1));

@@ -4,11 +4,12 @@ import java.util.OptionalLong;
 import org.ackmark.results.Cost;
 
 /**
- * A reading of a {@link UsageCounter}, or the difference of two. A part that is absent from one
- * operand is absent from a sum or difference.
+ * Bytes written to the device and CPU time used: either one {@link UsageCounter} reading or the
+ * difference between two readings. A value that is missing from either operand is also missing from
+ * their sum or difference.
  *
  * @param deviceBytes bytes written to the block device
- * @param cpuNs processor time, user and system
+ * @param cpuNs CPU time, user and system
  */
 public record Usage(OptionalLong deviceBytes, OptionalLong cpuNs) {
   /** The start of a sum. */

@@ -7,15 +7,12 @@ import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /**
- * Reads the kernel's counts of bytes written to a directory's device, and of processor time.
- * Thread-safe. A reading opens a few small files, so take it outside of timed code.
+ * Reads the kernel's counters for CPU time and for bytes written to a directory's block device.
+ * Each reading opens a few small files, so call this class outside timed code. Thread-safe.
  *
- * <p>The bytes are the sectors written to the block device that holds the file system. They include
- * its journal and the writes of other processes to it, and count a mirror once. {@code write_bytes}
- * in {@code /proc/self/io} would exclude other processes, but it counts memory when it becomes
- * dirty: a whole large folio of which one block is written, and pages that are never written.
+ * <p>The byte count comes from the sectors written to the file system's block device. It includes journal writes and writes by other processes, and counts mirrored writes once. {@code write_bytes} in {@code /proc/self/io} would exclude other processes, but it overcounts because it counts pages when they become dirty. That includes a whole large folio when only one block is written, and pages that never reach the disk.
  *
- * <p>The processor time advances in steps of 10 ms. It includes the JVM's compiler and collector,
+ * <p>The CPU time advances in steps of 10 ms. It includes the JVM's JIT compiler and garbage collector,
  * but not the kernel's own threads, such as those for write-back and the journal.
  */
 public final class UsageCounter {
@@ -34,7 +31,7 @@ public final class UsageCounter {
   }
 
   /**
-   * Returns a counter that includes the processes which this one has started so far. Its processor
+   * Returns a counter that includes the processes which this one has started so far. Its CPU
    * time is absent once one of them has ended.
    */
   public UsageCounter withDescendants() {
@@ -42,7 +39,7 @@ public final class UsageCounter {
     return new UsageCounter(device, Stream.concat(Stream.of(self), self.descendants()).toList());
   }
 
-  /** Returns a counter of processor time only. */
+  /** Returns a counter of CPU time only. */
   public UsageCounter withoutDevice() {
     return new UsageCounter(Optional.empty(), processes);
   }

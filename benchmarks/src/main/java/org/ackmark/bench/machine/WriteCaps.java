@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The limits that control groups set on this process's writes to a device. Immutable.
+ * The cgroup limits on this process's write IOPS and write bandwidth for a device. Immutable.
  *
  * @param writesPerSecond null if there is no cap
  * @param bytesPerSecond null if there is no cap

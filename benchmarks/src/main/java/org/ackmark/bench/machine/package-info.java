@@ -1,12 +1,12 @@
 /**
- * The environment of a measurement: the machine, the devices below a directory, and their counters.
+ * Reads the environment of a benchmark: the machine, the block devices under the data directory,
+ * and their kernel counters.
  *
  * <pre>
  *   Surroundings ── CpuInfo, CgroupFolders, NetworkReader
  *              └─── MeasuredDirectory  Mount ── BlockDevice ── BlockDevice … (dm, md, loop, disk)
  * </pre>
  *
- * <p>All facts come from {@code /proc} and {@code /sys} through {@link KernelFiles}, whose roots
- * can be replaced. A missing or unreadable file makes a fact absent; nothing throws.
+ * <p>All values are read from {@code /proc} and {@code /sys} through {@link KernelFiles}, whose root directories are configurable. A missing or unreadable file yields an empty value, not an exception.
  */
 package org.ackmark.bench.machine;

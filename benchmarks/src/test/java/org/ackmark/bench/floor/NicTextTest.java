@@ -18,7 +18,7 @@ class NicTextTest {
     String text = NicText.render("loopback", points, TableStyle.plain());
     assertTrue(text.contains("network (loopback)"), text);
     assertTrue(text.contains("64 KiB, 16 at once"), text);
-    assertEquals(1, text.lines().filter(line -> line.startsWith("T, the round trip")).count());
+    assertEquals(1, text.lines().filter(line -> line.startsWith("round-trip time T")).count());
     assertEquals(1, text.lines().filter(line -> line.startsWith("bandwidth of one")).count());
     assertTrue(text.lines().allMatch(line -> line.length() <= 100), text);
   }

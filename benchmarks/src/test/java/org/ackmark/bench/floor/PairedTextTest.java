@@ -33,7 +33,7 @@ class PairedTextTest {
         new PairedLoad(LogSpec.of(WalOptions.of(Variant.GROUP)), ThreadKind.CALLBACKS, 8, 1024);
     assertEquals(
         """
-        group against the device floor: 8 writers (callbacks), records of 1 KiB, 3 pairs of slices
+        group against raw disk writes: 8 writers (callbacks), records of 1 KiB, 3 pairs of time slices
         an acknowledged commit of group survives: power loss
 
                             median  quartiles
@@ -42,7 +42,8 @@ class PairedTextTest {
         syncs per commit     0.126  0.126 to 0.127
         efficiency            0.80  0.79 to 0.81          1 is all that the device can sync
 
-        floor: a record of each writer in one write; efficiency: commits/s × floor ÷ writers, pair by pair
+        floor: time for one synced write holding one record per writer; efficiency: commits/s × floor ÷
+        writers, computed for each pair of time slices
         """,
         PairedText.render(load, PAIRING, TableStyle.plain()));
   }
@@ -93,7 +94,7 @@ class PairedTextTest {
             """),
         text);
     assertTrue(
-        text.contains("network: p50 of a commit alone where W replicas write it and none syncs"),
+        text.contains("network: p50 of a single commit that W replicas write without syncing"),
         text);
     assertTrue(text.lines().skip(7).allMatch(line -> line.length() <= 100), text);
     JsonNode tree = new JsonMapper().readTree(PairedJson.render(load, hasParts));

@@ -123,12 +123,12 @@ class ProbeTextTest {
   @Test
   void shouldNotTrustWhatIsFasterThanAnyDevice() {
     String text = verdict("overlay", null, 900_000, 1);
-    assertTrue(text.contains("NOT TO BE TRUSTED: 1.11 µs a sync"), text);
+    assertTrue(text.contains("NOT TO BE TRUSTED: 1.11 µs per sync"), text);
   }
 
   @Test
   void shouldSayWhenRoundsLieApart() {
-    assertTrue(verdict("ext4-virtio", 1.0, 6250, 35).contains("UNSTEADY: rounds differ by 35 %"));
+    assertTrue(verdict("ext4-virtio", 1.0, 6250, 35).contains("UNSTEADY: repeated measurements differ by 35 %"));
   }
 
   @Test

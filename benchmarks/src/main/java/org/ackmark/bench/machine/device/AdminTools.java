@@ -15,7 +15,7 @@ import org.ackmark.bench.process.Tool;
  * Finds and runs administration tools such as mkfs, in the C locale so that output can be parsed.
  */
 final class AdminTools {
-  /** Folders of the tools for root, which a user's {@code PATH} often lacks. */
+  /** Directories of the tools for root, which a user's {@code PATH} often lacks. */
   private static final String ROOT_FOLDERS = ":/usr/local/sbin:/usr/sbin:/sbin";
 
   private static final Duration TIMEOUT = Duration.ofMinutes(5);

@@ -4,12 +4,11 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * The contents of a block device. A crash test implements it to record writes and flushes, or to
- * inject faults.
+ * The backing store of an emulated block device. Crash tests implement this interface to record
+ * writes and flushes, or to inject faults.
  *
- * <p>Calls come from several threads at once. Offsets and lengths are multiples of 512 and lie
- * within the device. The kernel waits for each answer: an implementation must not touch files that
- * lie on the device, nor wait for a thread that does. An {@link IOException} reaches the file
+ * <p>Methods are called concurrently. Offsets and lengths are multiples of 512 and lie
+ * within the device. The kernel blocks until each call returns, so an implementation must not access files on the device or wait for a thread that does. An {@link IOException} reaches the file
  * system as EIO, a {@link org.ackmark.wal.io.NoSpaceException} as ENOSPC, an {@link
  * java.io.InterruptedIOException} as EINTR.
  */

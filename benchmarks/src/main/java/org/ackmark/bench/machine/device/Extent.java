@@ -11,13 +11,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A range of a file, and where it lies on the device. On btrfs that place is an address of the file
- * system, and not one of the device.
+ * A contiguous byte range of a file and its offset on the block device. On btrfs, the offset is a
+ * logical file system address, not a device address.
  *
  * @param unwritten whether it is only allocated, and reads as zeros
  */
 public record Extent(long fileOffset, long deviceOffset, long lengthBytes, boolean unwritten) {
-  // The request, the structures and the flags are those of linux/fiemap.h, on all processors.
+  // The request, the structures and the flags are those of linux/fiemap.h, on all CPUs.
   private static final long FS_IOC_FIEMAP = 0xC020660BL;
   private static final int HEADER_BYTES = 32;
   private static final int LENGTH = 8;
@@ -37,7 +37,7 @@ public record Extent(long fileOffset, long deviceOffset, long lengthBytes, boole
   /**
    * Returns the extents of a file in order, without those that have no blocks of their own.
    *
-   * @throws IOException if the file can't be opened, or its file system does not tell
+   * @throws IOException if the file can't be opened, or its file system does not report extents
    */
   public static List<Extent> of(Path file) throws IOException {
     int fd = SystemCalls.open(file.toString(), SystemCalls.O_RDONLY);

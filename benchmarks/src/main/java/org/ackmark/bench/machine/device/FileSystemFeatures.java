@@ -12,7 +12,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The features of a file system as reported by its own tool, as options of its mkfs.
+ * The mkfs options that reproduce the features of an existing file system, parsed from the output
+ * of a tool such as {@code dumpe2fs}.
  *
  * @param differences features that a small image on one device can't have
  */
@@ -38,10 +39,10 @@ record FileSystemFeatures(List<String> makeOptions, List<String> differences) {
             .collect(Collectors.toSet());
     List<String> differences = new ArrayList<>();
     if (!features.contains("has_journal")) {
-      differences.add("no journal: the image has one, as a crash can end a file system without");
+      differences.add("the lack of a journal: a crash could destroy a test image that has no journal");
     }
     if (field(output, "Journal device").isPresent()) {
-      differences.add("a journal on a device of its own");
+      differences.add("the external journal device");
     }
     String made =
         Stream.concat(Stream.of("none", "has_journal"), features.stream().sorted())
@@ -63,7 +64,7 @@ record FileSystemFeatures(List<String> makeOptions, List<String> differences) {
     first(output, "data .*bsize=(\\d+)").ifPresent(s -> options.addAll(List.of("-b", "size=" + s)));
     List<String> differences = new ArrayList<>();
     if (first(output, "log +=(external)").isPresent()) {
-      differences.add("a journal on a device of its own");
+      differences.add("the external journal device");
     }
     return new FileSystemFeatures(options, differences);
   }

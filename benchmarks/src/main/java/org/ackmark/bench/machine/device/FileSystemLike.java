@@ -12,8 +12,8 @@ import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.machine.MeasuredDirectory;
 
 /**
- * The options that create and mount a small file system like that of a directory, so that crash
- * tests match the user's setup.
+ * The mkfs and mount options for a small test file system that mimics the file system of a given
+ * directory, so that crash tests match the user's setup.
  *
  * @param makeOptions for {@link FileSystemType#make}
  * @param mountOptions for {@link MountedFileSystem#mount}
@@ -62,7 +62,7 @@ public record FileSystemLike(
     Optional<FileSystemType> same = FileSystemType.named(directory.fileSystem());
     FileSystemType type = same.orElse(FileSystemType.EXT4);
     if (same.isEmpty()) {
-      differences.add(directory.fileSystem() + ": a plain ext4 stands for it");
+      differences.add(directory.fileSystem() + ": default ext4 is used instead");
       return new FileSystemLike(type, List.of(), "", differences);
     }
     LikeOptions mount = LikeOptions.of(type, directory.options());
@@ -103,13 +103,13 @@ public record FileSystemLike(
     return directory.mount().orElseThrow().point().toString();
   }
 
-  /** Names a disk with FUA, which saves single writes where a loop device flushes all. */
+  /** Describes a disk with FUA, which persists single writes, whereas a loop device flushes its whole cache. */
   static Optional<String> fua(BlockDevice device) {
     return device
         .disks()
         .filter(disk -> Boolean.TRUE.equals(disk.recorded().fua()))
         .findFirst()
-        .map(disk -> "the FUA of " + disk.name() + ", which saves one write without the others");
+        .map(disk -> "FUA support on " + disk.name() + ", which persists a write without a full cache flush");
   }
 
   /** Returns the layers that reorder and split writes: encryption, RAID and logical volumes. */
@@ -117,7 +117,7 @@ public record FileSystemLike(
     return device
         .chain()
         .filter(d -> !d.below().isEmpty() && !d.kind().equals("partition"))
-        .map(d -> d.name() + " (" + d.detail().orElse(d.kind()) + ") beneath it")
+        .map(d -> "underlying device " + d.name() + " (" + d.detail().orElse(d.kind()) + ")")
         .toList();
   }
 

@@ -13,10 +13,13 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.ackmark.wal.io.ForeignFunctions;
 import org.ackmark.wal.io.NoSpaceException;
 
-/** Answers the kernel's FUSE requests. Thread-safe. */
+/**
+ * Handles the kernel's FUSE requests for the disk images behind emulated block devices.
+ * Thread-safe.
+ */
 final class FuseAnswers {
   /**
-   * How long the kernel may cache attributes. Only this process changes the folder, and an image
+   * How long the kernel may cache attributes. Only this process changes the directory, and an image
    * keeps its size.
    */
   private static final long VALID_SECONDS = 3600;

@@ -4,14 +4,14 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * Serves {@link BlockImage}s of this process to the kernel as block devices.
+ * Exposes in-process disk images ({@link BlockImage}) to the kernel as block devices, using FUSE
+ * and loop devices.
  *
  * <pre>
  *   file system → /dev/loopN → image file → /dev/fuse → this process → BlockImage
  * </pre>
  *
- * <p>Open one per process. Thread-safe. Only other processes may use files on its devices: a page
- * fault on one in this JVM could deadlock, because a safepoint stops the threads that serve it.
+ * <p>Open one instance per process. Thread-safe. Only other processes may access files on these devices. A page fault on such a file in this JVM could deadlock, because a safepoint stops the FUSE server threads.
  */
 public final class FuseBlockDevices implements AutoCloseable {
   private final String owner = MountOwner.self().text();
@@ -24,7 +24,7 @@ public final class FuseBlockDevices implements AutoCloseable {
     server = FuseServer.mount(owner, folder, images);
   }
 
-  /** A block device that is backed by an image. For one thread at a time. */
+  /** A block device that is backed by an image. Not thread-safe. */
   public final class Device implements AutoCloseable {
     private final LoopDevice loop;
     private final String file;
@@ -50,7 +50,7 @@ public final class FuseBlockDevices implements AutoCloseable {
   }
 
   /**
-   * Mounts an empty folder of images under {@code workFolder}. First removes the mounts that killed
+   * Mounts an empty directory of images under {@code workFolder}. First removes the mounts that killed
    * processes have left anywhere.
    *
    * @throws IOException if a requirement is missing: {@link LabRequirements#missing} says which
@@ -60,7 +60,7 @@ public final class FuseBlockDevices implements AutoCloseable {
     return new FuseBlockDevices(workFolder);
   }
 
-  /** Removes the mounts of killed processes, which would prevent the deletion of their folders. */
+  /** Removes the mounts of killed processes, which would prevent the deletion of their directories. */
   public static void removeLeftovers() throws IOException {
     LeftoverMounts.remove(MountOwner::dead);
   }

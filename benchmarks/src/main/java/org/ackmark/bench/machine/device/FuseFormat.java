@@ -1,7 +1,7 @@
 package org.ackmark.bench.machine.device;
 
 /**
- * Numbers of the protocol between the kernel and a FUSE server: linux/fuse.h, version 7.
+ * Constants and field offsets of the FUSE kernel protocol, version 7 (linux/fuse.h).
  *
  * <pre>
  *   request:  length(4) opcode(4) unique(8) node(8) uid gid pid …   40 bytes, then the body

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Answers the kernel's requests for one mounted folder of images, by threads that each take one
+ * A FUSE server for one mounted directory of disk images. Each server thread reads and handles one
  * request at a time from {@code /dev/fuse} (fuse(4)).
  *
  * <p>When this process dies, the kernel ends the connection, and each access fails.
@@ -46,7 +46,7 @@ final class FuseServer implements AutoCloseable {
   }
 
   /**
-   * Mounts {@code images} at a new folder. The table of mounts shows {@code source} as its source.
+   * Mounts {@code images} at a new directory. The mount table shows {@code source} as its source.
    */
   static FuseServer mount(String source, Path folder, Images images) throws IOException {
     int fd = SystemCalls.open("/dev/fuse", SystemCalls.O_RDWR);
@@ -58,7 +58,7 @@ final class FuseServer implements AutoCloseable {
       UnmountAtExit.orMount(() ->
           SystemCalls.checked(
               SystemCalls.mount(source, folder.toString(), "fuse", 0, options),
-              "mount images at " + folder));
+              "mount the FUSE disk images at " + folder));
     } catch (IOException e) {
       SystemCalls.close(fd);
       LeftoverMounts.removeFolder(folder);
@@ -94,7 +94,7 @@ final class FuseServer implements AutoCloseable {
     }
   }
 
-  /** Unmounts the folder. Throws if an image failed with anything but an I/O error. */
+  /** Unmounts the directory. Throws if an image failed with anything but an I/O error. */
   @Override
   public void close() throws IOException {
     int result = SystemCalls.unmount(folder.toString(), BY_FORCE);
@@ -106,7 +106,7 @@ final class FuseServer implements AutoCloseable {
   }
 
   private static void fail(Throwable cause) {
-    throw new IllegalStateException("an image failed: " + cause, cause);
+    throw new IllegalStateException("unexpected error in an emulated block device: " + cause, cause);
   }
 
   private static void join(Thread thread) {

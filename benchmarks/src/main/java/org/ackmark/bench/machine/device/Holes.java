@@ -2,7 +2,10 @@ package org.ackmark.bench.machine.device;
 
 import java.nio.file.Path;
 
-/** Finds the blocks of a file that were never written, which no API of Java tells. */
+/**
+ * Detects holes and unwritten preallocated blocks in a file with {@code lseek(SEEK_DATA)}, for
+ * which Java has no API.
+ */
 public final class Holes {
   private static final int O_NONBLOCK = 0x800; // so that nothing makes it wait
   private static final int ENXIO = 6;
@@ -10,9 +13,7 @@ public final class Holes {
   private Holes() {}
 
   /**
-   * Returns whether all blocks from an offset on are missing or only reserved; false if the file
-   * can't tell. Opens the file, but reads nothing. That breaks a lease on it, with a signal to its
-   * holder.
+   * Returns whether all blocks from an offset on are holes or only preallocated; false if that can't be determined. Opens the file, but reads nothing. Opening breaks any lease on the file and signals the lease holder.
    */
   public static boolean from(Path file, long offset) {
     int fd = SystemCalls.open(file.toString(), SystemCalls.O_RDONLY | O_NONBLOCK);

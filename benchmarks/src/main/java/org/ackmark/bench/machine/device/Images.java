@@ -6,7 +6,9 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** The images of a FUSE folder, by name and by node ID. */
+/**
+ * A registry of the disk images served through a FUSE mount, indexed by file name and node ID.
+ */
 final class Images {
   private final Map<String, Long> nodes = new ConcurrentHashMap<>();
   private final Map<Long, BlockImage> images = new ConcurrentHashMap<>();
@@ -19,7 +21,7 @@ final class Images {
     images.put(node, image);
     if (nodes.putIfAbsent(name, node) != null) {
       images.remove(node);
-      throw new IllegalArgumentException("there is a device of name=" + name);
+      throw new IllegalArgumentException("device already exists: name=" + name);
     }
     return node;
   }

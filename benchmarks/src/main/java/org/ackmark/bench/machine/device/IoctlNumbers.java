@@ -1,8 +1,9 @@
 package org.ackmark.bench.machine.device;
 
 /**
- * The numbers of ioctl(2) requests that Linux builds with {@code _IO} and {@code _IOR}. PowerPC has
- * other bits for the direction than x86, ARM, RISC-V and s390: see its {@code asm/ioctl.h}.
+ * Computes architecture-specific ioctl(2) request numbers, as the Linux macros {@code _IO} and
+ * {@code _IOR} do. PowerPC encodes the direction bits differently from x86, ARM, RISC-V and s390
+ * (see its {@code asm/ioctl.h}).
  *
  * @param architecture a value of the system property {@code os.arch}
  */

@@ -12,9 +12,12 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
-/** Checks whether this machine can test real file systems. */
+/**
+ * Checks the prerequisites for crash tests on real file systems: Linux, root, loop devices, FUSE,
+ * kernel support and mkfs.
+ */
 public final class LabRequirements {
-  private static final String PREFIX = "real file systems need ";
+  private static final String PREFIX = "crash tests on real file systems need ";
   private static final Path LOOP_CONTROL = Path.of("/dev/loop-control");
   private static final Path FUSE = Path.of("/dev/fuse");
 

@@ -11,10 +11,9 @@ import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.machine.Mount;
 
 /**
- * Removes mounts that have outlived their process, and their devices.
+ * Cleans up the mounts and loop devices left behind by terminated Ackmark processes.
  *
- * <p>The name of each device's backing file and of each folder of images contains its {@link
- * MountOwner}. Mounts without an owner, or whose owner may be alive, are left alone.
+ * <p>The owning process ({@link MountOwner}) is encoded in the name of each backing file and FUSE image directory. Mounts without an owner, or whose owner may be alive, are left alone.
  */
 final class LeftoverMounts {
   private static final int MNT_FORCE = 1;
@@ -29,7 +28,7 @@ final class LeftoverMounts {
   /**
    * Removes the mounts of the owners that {@code choice} accepts, which frees their devices.
    *
-   * <p>Folders of images are unmounted first, by force. Each access to their devices then fails,
+   * <p>Directories of images are unmounted first, by force. Each access to their devices then fails,
    * instead of waiting for a process that is ending. A process that was killed while it waited for
    * its own answer can exit only then.
    */

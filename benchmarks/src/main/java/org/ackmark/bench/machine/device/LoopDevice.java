@@ -12,11 +12,10 @@ import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.machine.Mount;
 
 /**
- * A loop device (loop(4)) that this process owns: the kernel detaches it when this process ends,
- * unless something is mounted on it.
+ * A loop device (loop(4)) owned by this process. The kernel detaches the device when the process
+ * exits, unless the device is still mounted.
  *
- * <p>This process keeps it open for that, so the kernel keeps its pages between mounts: after a
- * change beneath it, {@link #dropCache} is needed.
+ * <p>Automatic detachment requires this process to keep the device open, so the device's page cache persists between mounts. Call {@link #dropCache} after changing the backing file.
  */
 record LoopDevice(Path path, int fd) implements AutoCloseable {
   /** The flag that passes writes to the backing file unchanged, without the page cache. */
@@ -79,7 +78,7 @@ record LoopDevice(Path path, int fd) implements AutoCloseable {
           SystemCalls.checked(result, "configure " + path);
         }
       }
-      throw new IOException("others took each free loop device: tries=" + TRIES);
+      throw new IOException("could not attach a loop device because other processes kept claiming the free devices: tries=" + TRIES);
     } finally {
       SystemCalls.close(control);
     }
@@ -98,9 +97,9 @@ record LoopDevice(Path path, int fd) implements AutoCloseable {
       LockSupport.parkNanos(POLL_INTERVAL_NS); // another process may look at it for a moment
       exclusive = openExclusively();
     }
-    SystemCalls.checked(exclusive, "use " + path + " while nothing is mounted on it");
+    SystemCalls.checked(exclusive, "open " + path + " exclusively (it must be unmounted)");
     SystemCalls.close(exclusive);
-    SystemCalls.checked(SystemCalls.ioctl(fd, BLKFLSBUF, 0), "drop the pages of " + path);
+    SystemCalls.checked(SystemCalls.ioctl(fd, BLKFLSBUF, 0), "drop the page cache of " + path);
   }
 
   private boolean isMounted() throws IOException {
@@ -119,7 +118,7 @@ record LoopDevice(Path path, int fd) implements AutoCloseable {
     long deadline = System.nanoTime() + DETACH_TIMEOUT_MS * 1_000_000L;
     while (!backing.isEmpty() && backing.equals(backing(path))) {
       if (System.nanoTime() > deadline) {
-        throw new IOException(path + " is still in use: it detaches when that ends");
+        throw new IOException(path + " is still in use and will be detached when released");
       }
       LockSupport.parkNanos(POLL_INTERVAL_NS);
     }

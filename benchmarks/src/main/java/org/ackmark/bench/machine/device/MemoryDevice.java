@@ -10,11 +10,10 @@ import java.nio.file.StandardOpenOption;
 import java.util.BitSet;
 
 /**
- * A block device backed by this process's memory, for mounting thousands of crash states.
+ * A RAM-backed block device, used to mount thousands of post-crash disk images quickly.
  *
- * <p>The kernel serves it without FUSE, so it is far faster than a {@link FuseBlockDevices.Device},
- * and any process may use its files, including this one. Its writes are neither recorded nor lost.
- * For one thread at a time.
+ * <p>The device does not use FUSE, so it is far faster than a {@link FuseBlockDevices.Device}, and its files may be accessed from this process too. It neither records nor drops writes.
+ * Not thread-safe.
  */
 public final class MemoryDevice implements AutoCloseable {
   private static final int PAGE_BYTES = PagedImage.PAGE_BYTES;
@@ -40,7 +39,7 @@ public final class MemoryDevice implements AutoCloseable {
    */
   public static MemoryDevice open(String name, long sizeBytes) throws IOException {
     int file = SystemCalls.memoryFile(MountOwner.self().text() + "." + name);
-    SystemCalls.checked(file, "make a file in memory");
+    SystemCalls.checked(file, "create an in-memory file");
     try {
       return new MemoryDevice(file, sizeBytes);
     } catch (IOException e) {
@@ -54,8 +53,7 @@ public final class MemoryDevice implements AutoCloseable {
   }
 
   /**
-   * Makes the device, which must not be mounted, hold exactly {@code image}, of its own size. Only
-   * what differs is copied, so it also undoes cheaply what the last mount wrote.
+   * Replaces the device's contents with {@code image}, which must have the same size. The device must be unmounted. Only differing pages are copied, so undoing the previous mount's writes is cheap.
    */
   public void load(PagedImage image) throws IOException {
     if (image.sizeBytes() != memory.byteSize()) {

@@ -8,8 +8,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The process that created a device, a mount or a trace, as encoded in its name. It distinguishes
- * the leftovers of a killed process from those that are in use, or are not Ackmark's.
+ * Identifies the Ackmark process that created a loop device, mount or kernel trace. The identifier
+ * is embedded in the resource's name. This lets cleanup distinguish a killed process's leftovers
+ * from resources that are still in use or belong to other programs.
  *
  * @param pidNamespace the PID namespace of {@code pid}; the processes of a container are invisible
  *     from another

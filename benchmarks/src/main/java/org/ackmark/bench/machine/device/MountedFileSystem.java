@@ -15,10 +15,9 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntSupplier;
 
 /**
- * A mounted file system. Uses mount(2) and umount2(2) directly. For one thread at a time.
+ * A mounted file system. Uses mount(2) and umount2(2) directly. Not thread-safe.
  *
- * <p>A mount replays the journal, and reads and writes the device for it. It therefore blocks while
- * the device does, and throws an {@link IOException} if the kernel rejects the file system.
+ * <p>Mounting replays the journal, which reads and writes the device. Mounting therefore blocks if the device blocks, and throws an {@link IOException} if the kernel rejects the file system.
  */
 public final class MountedFileSystem implements AutoCloseable {
   private static final int MNT_DETACH = 2;
@@ -42,12 +41,10 @@ public final class MountedFileSystem implements AutoCloseable {
   }
 
   /**
-   * Mounts {@code device} at {@code folder}, which is made if it isn't there, and removed with the
-   * mount.
+   * Mounts {@code device} at {@code folder}, which is created if necessary and removed on unmount.
    *
-   * @param options as after {@code mount -o}, or empty: {@code barrier=0} makes ext4 lose on power
-   *     loss. Those that a crash image needs, such as xfs's {@code nouuid}, are added.
-   * @throws FileSystemException if the device stays busy or the folder can't be made, which says
+   * @param options as after {@code mount -o}, or empty: {@code barrier=0} makes ext4 lose data on power loss. Options that a crash image needs, such as xfs's {@code nouuid}, are added.
+   * @throws FileSystemException if the device stays busy or the directory can't be made, which says
    *     nothing about the file system
    */
   public static MountedFileSystem mount(
@@ -112,7 +109,7 @@ public final class MountedFileSystem implements AutoCloseable {
   /**
    * Unmounts the file system, which writes dirty data.
    *
-   * @throws IOException if its files are still in use; then it is no longer visible in the folder,
+   * @throws IOException if its files are still in use; then it is no longer visible in the directory,
    *     but stays mounted on its device until they are closed
    */
   @Override

@@ -5,11 +5,10 @@ import java.util.Arrays;
 import java.util.BitSet;
 
 /**
- * The contents of a device as pages. Pages that were never written take no memory.
+ * A sparse in-memory disk image, stored as an array of pages. Pages that were never written use no
+ * memory.
  *
- * <p>Copies share their pages until one is written, so a crash state takes memory only for its
- * differences. Thread-safe. {@link FuseBlockDevices} can serve it as a device that loses nothing,
- * and a {@link MemoryDevice} can load it as the state after a crash.
+ * <p>Copies are copy-on-write, so each post-crash image uses memory only for the pages that differ. {@link FuseBlockDevices} can expose an image as a device that never loses writes, and {@link MemoryDevice} can load an image as the disk contents after a crash. Thread-safe.
  */
 public final class PagedImage implements BlockImage {
   /** The kernel's page, and a file system's usual block. */
@@ -28,7 +27,7 @@ public final class PagedImage implements BlockImage {
 
   public static PagedImage ofSize(long sizeBytes) {
     if (sizeBytes <= 0 || sizeBytes % PAGE_BYTES != 0) {
-      throw new IllegalArgumentException("not whole pages: sizeBytes=" + sizeBytes);
+      throw new IllegalArgumentException("size must be a positive multiple of the page size: sizeBytes=" + sizeBytes);
     }
     return new PagedImage(new byte[Math.toIntExact(sizeBytes / PAGE_BYTES)][]);
   }

@@ -18,11 +18,9 @@ import java.util.List;
 import org.ackmark.wal.io.NoSpaceException;
 
 /**
- * The system calls that make devices and mounts.
+ * Native bindings for the Linux system calls that create block devices and mount file systems.
  *
- * <p>Each returns what the kernel returns: a result, or the negated number of an error, which
- * {@link #checked} turns into an exception. Thread-safe; those that do I/O block for it. Semantics:
- * the man pages of section 2.
+ * <p>Each method returns the call's result or a negated errno, which {@link #checked} converts to an exception. Calls that perform I/O block. See section 2 of the man pages for their semantics. Thread-safe.
  */
 @SuppressWarnings("restricted") // links native code
 final class SystemCalls {
@@ -180,7 +178,7 @@ final class SystemCalls {
     return Linker.nativeLinker()
         .defaultLookup()
         .find(name)
-        .orElseThrow(() -> new UnsupportedOperationException("the C library has no " + name));
+        .orElseThrow(() -> new UnsupportedOperationException("the C library has no function " + name));
   }
 
   private static MethodHandle link(String name, FunctionDescriptor descriptor) {

@@ -7,7 +7,8 @@ import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 
 /**
- * Unmounts everything when this process ends, also by Ctrl-C, and prevents new mounts from then on.
+ * A shutdown hook that unmounts all file systems mounted by this process and rejects further
+ * mounts. The hook also runs on Ctrl-C.
  */
 final class UnmountAtExit {
   /** Limits how long a mount that hangs can delay the end of the process. */
@@ -32,7 +33,7 @@ final class UnmountAtExit {
    */
   static void orMount(Mounting mounting) throws IOException {
     if (!RUNNING.readLock().tryLock()) {
-      throw new InterruptedIOException("not mounted, because this process is ending");
+      throw new InterruptedIOException("can't mount a file system while Ackmark is shutting down");
     }
     try {
       mounting.run();
@@ -47,10 +48,10 @@ final class UnmountAtExit {
       boolean alone = RUNNING.writeLock().tryLock(TIMEOUT_S, TimeUnit.SECONDS);
       LeftoverMounts.remove(self::equals);
       if (!alone) {
-        System.err.println("a mount was still in progress; the next crash test will remove it");
+        System.err.println("a file system was still being mounted at exit; the next crash test will unmount it");
       }
     } catch (IOException | InterruptedException e) {
-      System.err.println("could not unmount: " + e.getMessage());
+      System.err.println("could not unmount the test file systems: " + e.getMessage());
     }
   }
 }

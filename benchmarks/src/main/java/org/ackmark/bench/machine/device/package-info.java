@@ -1,5 +1,6 @@
 /**
- * Block devices whose writes can be lost, and real file systems on them.
+ * Provides emulated block devices that can drop writes, and mounts real file systems on them for
+ * crash tests.
  *
  * <pre>
  *                    recording, faults                        crash states by the thousand
@@ -8,18 +9,14 @@
  *        FuseBlockDevices ── /dev/fuse ── BlockImage               MemoryDevice ── PagedImage
  * </pre>
  *
- * <p>{@link FuseBlockDevices} shows every write and flush to a {@link BlockImage} of this process,
- * in the order in which the kernel sent them: use its files from other processes only. {@link
- * MemoryDevice} records nothing and is far faster: crash states that are built from a recording are
- * mounted on it, and recovered in this process.
+ * <p>{@link FuseBlockDevices} passes every write and flush to an in-process {@link BlockImage}, in the order issued by the kernel. Only other processes may access files on such a device. {@link MemoryDevice} records nothing and is far faster. It is used to mount the post-crash disk images built from a recording, so that recovery can run in this process.
  *
  * <p>Mounting a clean image in memory, opening four files, writing and syncing one, and unmounting
  * takes 1.5 ms on ext4, 3.1 ms on btrfs and 4.4 ms on xfs, on two idle cores with Linux 6.18. Most
  * of that time is spent waiting for kernel threads, so more threads than cores help. {@link
  * MountedFileSystem#shutDown} makes the unmount slower, not faster. Replacing 12 MiB of contents
- * takes 4 ms of processor time for the comparison.
+ * takes 4 ms of CPU time for the comparison.
  *
- * <p>Nothing is left behind. Devices and mounts end with their process. Those of a killed process
- * carry its {@link MountOwner}'s name, and are removed at the next start.
+ * <p>Devices and mounts are removed when their process exits. If the process is killed, the next run identifies the leftovers by their {@link MountOwner} name and removes them.
  */
 package org.ackmark.bench.machine.device;

@@ -8,8 +8,9 @@ import org.ackmark.results.Finding.Severity;
 import org.ackmark.results.text.Wrapping;
 
 /**
- * Renders a diagnosis with a line for each warning, and one line for all that is usual in a virtual
- * machine. A refusal is rendered in full, because the user must act on it.
+ * Formats the results of the {@code ackmark doctor} checks briefly, with one line per warning.
+ * Findings that are normal for a virtual machine are merged into one line. If a check blocks the
+ * benchmark, the full report is shown, because the user must fix the problem.
  */
 final class BriefDiagnosis {
   private static final String SYNC_TIME = "D15";

@@ -9,7 +9,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ackmark.bench.machine.BlockDevice;
 
-/** Checks the devices below the file system, and how they are configured. */
+/**
+ * The {@code ackmark doctor} checks for block devices: loop devices, flush counters, write cache,
+ * I/O scheduler and I/O limits.
+ */
 final class DeviceChecks {
   private static final String WRITE_CACHE = "write cache of the device";
   private static final Set<String> FAIR_SCHEDULERS = Set.of("bfq", "cfq");
@@ -34,35 +37,34 @@ final class DeviceChecks {
     String evidence = s.directory().device().map(BlockDevice::describe).orElse("device unknown");
     return chain(s).anyMatch(d -> d.kind().equals("loop"))
         ? Symptom.warning(
-            "a file takes the place of the disk",
+            "the file system is on a loop device",
             evidence,
-            "choose a file system on the disk itself: the one that holds the file adds its own"
-                + " work")
+            "use a file system directly on the disk, because the backing file adds overhead")
         : Symptom.fine("no loop device", evidence);
   }
 
   private static Symptom known(ExaminedMachine s) {
     return s.directory()
         .device()
-        .map(d -> Symptom.fine("the device is known", d.describe()))
+        .map(d -> Symptom.fine("block device identified", d.describe()))
         .orElseGet(() ->
             Symptom.warning(
-                "the device below the directory is unknown",
+                "could not identify the directory's block device",
                 "no block device for file system type " + s.directory().fileSystem(),
-                "choose a directory on a block device that /sys shows"));
+                "choose a directory on a block device that is listed in /sys"));
   }
 
   private static Symptom flushCounter(ExaminedMachine s) {
     List<BlockDevice> counting = s.directory().countingFlushes();
     return s.directory().flushes().isPresent()
         ? Symptom.fine(
-            "flushes are counted",
+            "the kernel counts device flushes",
             "/sys/block/*/stat of "
                 + counting.stream().map(BlockDevice::name).collect(Collectors.joining(", ")))
         : Symptom.warning(
-            "the kernel counts no flushes: no proof that syncs reach the device",
+            "flush counter unavailable: no proof that syncs reach the device",
             "no field 16 in /sys/block/*/stat",
-            "use Linux 5.5 or later, outside a container that hides the device");
+            "use Linux 5.5 or later, and avoid containers that hide the device");
   }
 
   private static Symptom writeCache(ExaminedMachine s) {
@@ -71,8 +73,7 @@ final class DeviceChecks {
       return Symptom.warning(
           WRITE_CACHE + ": unknown",
           "no queue/write_cache",
-          "ask its maker whether it has a volatile cache, and whether the cache survives a power"
-              + " loss");
+          "ask the vendor whether the device has a volatile cache, and whether the cache survives a power loss");
     }
     String evidence =
         s.disks().stream()
@@ -87,12 +88,11 @@ final class DeviceChecks {
         ? Symptom.note(
             "the device reports that it has no volatile cache",
             evidence,
-            "no flush will be counted")
+            "expect a flush count of zero")
         : Symptom.warning(
-            "the kernel sends no flush to the device, because of its write_cache setting",
+            "the kernel sends no flushes to the device because write_cache is set to write through",
             evidence,
-            "make sure that queue/write_cache was not set by hand, or that the cache survives a"
-                + " power loss");
+            "make sure that queue/write_cache was not set by hand, or that the cache survives a power loss");
   }
 
   private static Symptom scheduler(ExaminedMachine s) {
@@ -118,8 +118,8 @@ final class DeviceChecks {
     return limits.isEmpty()
         ? Symptom.fine("no limit on I/O", "none in io.max or blkio.throttle")
         : Symptom.warning(
-            "the control group limits I/O",
+            "a cgroup limits disk I/O",
             String.join("; ", limits),
-            "run outside it, unless you want to measure with this limit");
+            "run outside the cgroup, unless you want to measure with this limit");
   }
 }

@@ -6,11 +6,11 @@ import org.ackmark.results.Finding;
 import org.ackmark.results.Finding.Severity;
 
 /**
- * The doctor's findings.
+ * The results of the {@code ackmark doctor} checks, which determine whether a machine is suitable
+ * for benchmarking.
  *
- * @param findings one for each check, by id; only those of the decisive checks if one of them
- *     refuses
- * @param strict whether to refuse if there are warnings
+ * @param findings one finding per check, ordered by ID; only the prerequisite checks are included if any of them fails
+ * @param strict whether warnings also block the benchmark
  */
 public record Diagnosis(List<Finding> findings, boolean strict) {
   public List<Finding> of(Severity severity) {

@@ -7,7 +7,10 @@ import org.ackmark.bench.machine.DirectoryException;
 import org.ackmark.bench.machine.DirectoryException.Reason;
 import org.ackmark.results.Quantities;
 
-/** Checks whether the directory is writable, has enough space, and is not used by others. */
+/**
+ * Checks that the benchmark directory is writable, has enough free space, and is not in use by
+ * another run.
+ */
 final class DirectoryChecks {
   private static final double MIN_FREE_PERCENT = 10;
   private static final String TITLE_FREE = "space on the file system";
@@ -33,17 +36,17 @@ final class DirectoryChecks {
     Optional<DirectoryException> unusable =
         s.unusable().filter(e -> isDecisive(e) && e.reason() != Reason.TOO_SMALL);
     return unusable
-        .map(e -> refusal("the directory can't be measured", e))
-        .orElseGet(() -> Symptom.fine("files can be made in the directory", "one was made"));
+        .map(e -> refusal("the directory can't be used for a benchmark", e))
+        .orElseGet(() -> Symptom.fine("the directory is writable", "a test file was created"));
   }
 
   private static Symptom room(ExaminedMachine s) {
     Optional<DirectoryException> small = s.unusable().filter(e -> e.reason() == Reason.TOO_SMALL);
     return small
-        .map(e -> refusal("too little room for the run", e))
+        .map(e -> refusal("not enough disk space for the run", e))
         .orElseGet(() -> {
           String needed = Quantities.size(s.options().requiredBytes()) + " needed";
-          return Symptom.fine("room for the run", needed);
+          return Symptom.fine("enough disk space for the run", needed);
         });
   }
 
@@ -52,7 +55,7 @@ final class DirectoryChecks {
     String sentence = e.getMessage();
     int end = sentence.lastIndexOf("; ");
     return end < 0
-        ? Symptom.refusal(title, sentence, "choose another with --dir")
+        ? Symptom.refusal(title, sentence, "choose another directory with --dir")
         : Symptom.refusal(title, sentence.substring(0, end), sentence.substring(end + 2));
   }
 
@@ -73,13 +76,13 @@ final class DirectoryChecks {
   private static Symptom alone(ExaminedMachine s) {
     Optional<DirectoryException> shared = s.unusable().filter(e -> !isDecisive(e));
     if (shared.isPresent()) {
-      return refusal("the directory is not free for a run", shared.get());
+      return refusal("the directory is in use or contains other files", shared.get());
     }
     return s.otherRuns().isEmpty()
-        ? Symptom.fine("no other run", "no lock of another ackmark or JMH is held")
+        ? Symptom.fine("no other benchmark is running", "no other ackmark or JMH process holds a lock")
         : Symptom.warning(
-            "another run is in progress",
+            "another benchmark is running",
             String.join("; ", s.otherRuns()),
-            "let it end first: both would be disturbed");
+            "wait for the other benchmark to finish, or both results will be distorted");
   }
 }

@@ -10,7 +10,8 @@ import org.ackmark.bench.machine.limit.MachineUse;
 import org.ackmark.bench.machine.probe.DirectTrial;
 
 /**
- * The results of tests in the directory; absent if they are not possible.
+ * The results of the short I/O tests that {@code ackmark doctor} runs in the benchmark directory. A
+ * result is empty if its test could not run.
  *
  * @param underLoad the machine's pauses under load; absent if it was not watched
  * @param directRefusal why {@code O_DIRECT} is refused; absent if it is accepted

@@ -20,7 +20,10 @@ import org.ackmark.bench.machine.Surroundings;
 import org.ackmark.results.Finding;
 import org.ackmark.results.environment.Environment;
 
-/** Examines whether a machine and a directory are fit to measure on. Blocks for some seconds. */
+/**
+ * Checks whether a machine and a directory are suitable for benchmarking. The checks block for a
+ * few seconds.
+ */
 public final class Doctor {
   private static final Map<String, Function<ExaminedMachine, Symptom>> CHECKS =
       Stream.of(
@@ -45,7 +48,7 @@ public final class Doctor {
    * yet, its parent is examined.
    *
    * @param bytes space that the run needs in the directory
-   * @param strict whether to refuse if there are warnings
+   * @param strict whether warnings also block the benchmark
    * @param allowBusy whether a busy disk only causes a warning
    */
   public static Diagnosis examine(Path path, long bytes, boolean strict, boolean allowBusy) {
@@ -104,7 +107,7 @@ public final class Doctor {
     } catch (DirectoryException e) {
       return Optional.of(e);
     } catch (IOException e) {
-      String why = path + " can't be read (" + e.getMessage() + "); choose another";
+      String why = path + " can't be read (" + e.getMessage() + "); choose another directory";
       return Optional.of(new DirectoryException(DirectoryException.Reason.READ_ONLY, why));
     }
   }

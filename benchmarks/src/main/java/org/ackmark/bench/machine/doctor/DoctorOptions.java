@@ -1,12 +1,11 @@
 package org.ackmark.bench.machine.doctor;
 
 /**
- * Options of an examination.
+ * Options for the {@code ackmark doctor} checks that run before a benchmark.
  *
- * @param strict whether to refuse if there are warnings
+ * @param strict whether warnings also block the benchmark
  * @param allowBusy whether a busy disk only causes a warning
  * @param requiredBytes space that the run needs in the directory, in bytes
- * @param watchNs how long to watch the disk for the work of others, up to five times; 0 for not at
- *     all
+ * @param watchNs duration of each of up to five samples of background disk activity; 0 disables sampling
  */
 record DoctorOptions(boolean strict, boolean allowBusy, long requiredBytes, long watchNs) {}

@@ -6,7 +6,10 @@ import org.ackmark.results.Finding;
 import org.ackmark.results.Finding.Severity;
 import org.ackmark.results.text.Wrapping;
 
-/** Renders a diagnosis for a terminal: problems first, and the rest as a count. */
+/**
+ * Formats the results of {@code ackmark doctor} for the terminal. Problems are listed first, and
+ * passed checks are only counted.
+ */
 final class DoctorText {
   private DoctorText() {}
 
@@ -39,7 +42,7 @@ final class DoctorText {
     }
     return "verdict: not fit to measure on ("
         + counts
-        + (refusals == 0 ? "; strict: warnings refuse" : "")
+        + (refusals == 0 ? "; strict mode allows no warnings" : "")
         + ")";
   }
 

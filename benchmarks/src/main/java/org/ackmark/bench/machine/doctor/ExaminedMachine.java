@@ -8,9 +8,10 @@ import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.results.environment.Environment;
 
 /**
- * The facts that the checks judge.
+ * The input to the {@code ackmark doctor} checks: machine details, directory details and I/O test
+ * results.
  *
- * @param unusable why no file can be created in the directory; absent if files can
+ * @param unusable the reason why the directory can't be used; empty if it is usable
  */
 record ExaminedMachine(
     Environment machine,

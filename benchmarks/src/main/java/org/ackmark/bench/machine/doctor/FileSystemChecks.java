@@ -5,7 +5,10 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.ackmark.bench.machine.Mount;
 
-/** Checks whether the file system keeps synced data, and is one that storage systems run on. */
+/**
+ * Checks that the benchmark directory's file system makes synced data durable, and that its type
+ * and mount options are typical for a database server.
+ */
 final class FileSystemChecks {
   private FileSystemChecks() {}
 
@@ -33,8 +36,8 @@ final class FileSystemChecks {
         ? Symptom.refusal(
             "the directory is in memory: no write reaches a disk",
             evidence,
-            "choose a directory on the disk to measure with --dir")
-        : Symptom.fine("not in memory", evidence);
+            "use --dir to choose a directory on the disk that you want to measure")
+        : Symptom.fine("not an in-memory file system", evidence);
   }
 
   private static Symptom overlay(ExaminedMachine s) {
@@ -42,19 +45,19 @@ final class FileSystemChecks {
     String evidence = "file system type " + s.directory().fileSystem();
     return overlay
         ? Symptom.warning(
-            "an overlay file system, as containers have, lies above the disk",
+            "the directory is on an overlay file system, as is common in containers",
             evidence,
-            "mount a volume of the host and give it with --dir")
-        : Symptom.fine("no overlay", evidence);
+            "mount a host volume and pass its path to --dir")
+        : Symptom.fine("not an overlay file system", evidence);
   }
 
   private static Symptom remote(ExaminedMachine s) {
     String evidence = "file system type " + s.directory().fileSystem();
     return s.directory().mount().map(Mount::remote).orElse(false)
         ? Symptom.warning(
-            "the files are on a network, or served by a user process",
+            "the directory is on a network or FUSE file system",
             evidence,
-            "choose a local disk, unless you want to measure this one")
+            "choose a local disk, unless you want to measure this file system")
         : Symptom.fine("a local file system", evidence);
   }
 
@@ -62,69 +65,67 @@ final class FileSystemChecks {
     Optional<Boolean> journal = s.directory().journal();
     if (journal.isEmpty()) {
       return is(s, "ext4")
-          ? Symptom.unknown("journal of ext4")
+          ? Symptom.unknown("ext4 journal")
           : Symptom.fine("not ext4", "file system type " + s.directory().fileSystem());
     }
     return journal.get()
-        ? Symptom.fine("ext4 keeps a journal", "journal_task names a process")
+        ? Symptom.fine("ext4 has a journal", "journal_task names a process")
         : Symptom.warning(
-            "ext4 keeps no journal",
+            "ext4 has no journal",
             "journal_task=<none>",
-            "unmount it and add one with tune2fs -j, unless the servers that you measure for have"
-                + " none either");
+            "unmount the file system and add a journal with tune2fs -j, unless your production servers also run without a journal");
   }
 
   private static Symptom dataJournal(ExaminedMachine s) {
     return s.mountedWith("data=journal")
         ? Symptom.warning(
             "all data goes through the journal",
-            "data=journal is in force",
-            "mount with data=ordered, unless you want to measure this")
-        : Symptom.fine("data is written once", "data=journal is not in force");
+            "data=journal is set",
+            "mount with data=ordered, unless you want to measure data journalling")
+        : Symptom.fine("file data is not journalled", "data=journal is not set");
   }
 
   private static Symptom barriers(ExaminedMachine s) {
     boolean off = s.mountedWith("nobarrier") || s.mountedWith("barrier=0");
     return off
         ? Symptom.warning(
-            "syncs send no flush: a power failure loses what was acknowledged",
-            "nobarrier or barrier=0 is in force",
-            "mount with barrier=1; tune2fs -l shows whether the superblock says otherwise")
-        : Symptom.fine("barriers are on", "neither nobarrier nor barrier=0 is in force");
+            "syncs do not flush the disk cache: a power loss can lose acknowledged writes",
+            "nobarrier or barrier=0 is set",
+            "mount with barrier=1; tune2fs -l shows whether the superblock disables barriers")
+        : Symptom.fine("write barriers are on", "neither nobarrier nor barrier=0 is set");
   }
 
   private static Symptom discard(ExaminedMachine s) {
     return s.mountedWith("discard")
         ? Symptom.warning(
-            "deleting a file causes work on the device",
-            "discard is in force",
+            "deleting a file sends discard requests to the device",
+            "mount option discard is set",
             "mount with nodiscard and run fstrim between runs")
-        : Symptom.fine("no discard while files are deleted", "discard is not in force");
+        : Symptom.fine("deleting a file sends no discard requests", "mount option discard is not set");
   }
 
   private static Symptom direct(ExaminedMachine s) {
     if (s.trials().directRefusal().isPresent()) {
       return Symptom.warning(
-          "O_DIRECT is refused: direct methods will be skipped",
+          "O_DIRECT is not supported: direct I/O methods will be skipped",
           s.trials().directRefusal().get(),
-          "measure them on Linux, on ext4 or xfs");
+          "use ext4 or xfs on Linux to measure direct I/O");
     }
     return s.trials().directCached()
         ? Symptom.warning(
-            "O_DIRECT is taken, but goes through the page cache: direct methods are buffered ones",
-            "a page stayed in the cache while it was written directly",
-            "choose ext4 (without data=journal) or xfs to measure them")
-        : Symptom.fine("O_DIRECT", "not refused");
+            "O_DIRECT is accepted, but writes still go through the page cache",
+            "a page remained cached after an O_DIRECT write",
+            "choose ext4 (without data=journal) or xfs to measure direct I/O")
+        : Symptom.fine("O_DIRECT", "not rejected by the file system");
   }
 
   private static Symptom preparation(ExaminedMachine s) {
     String evidence = "file system type " + s.directory().fileSystem();
     return s.directory().mount().map(Mount::copiesOnWrite).orElse(false)
         ? Symptom.note(
-            "each write goes to new blocks: filling a file with zeros takes time and brings"
-                + " nothing",
+            "the file system is copy-on-write, so zero-filling log files in advance only wastes time",
             evidence,
-            "the log reserves blocks instead; each sync has to record where they are")
-        : Symptom.fine("blocks can be prepared", evidence);
+            "log files are only preallocated, and each sync must also write block metadata")
+        : Symptom.fine("log files can be zero-filled in advance", evidence);
   }
 }

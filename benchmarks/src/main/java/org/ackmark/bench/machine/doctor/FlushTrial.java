@@ -10,8 +10,8 @@ import org.ackmark.wal.io.FileMethod;
 import org.ackmark.wal.io.PosixDisk;
 
 /**
- * A few writes of 4 KiB, each followed by {@code fdatasync}, and the device flushes that they
- * caused.
+ * Tests whether syncs reach the device. Issues a few 4 KiB writes, each followed by {@code
+ * fdatasync}, and counts the resulting device flushes.
  *
  * @param medianNs median time of one write and its sync
  * @param flushes flushes that the device counted meanwhile, including those of other processes;

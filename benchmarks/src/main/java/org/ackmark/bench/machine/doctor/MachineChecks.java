@@ -11,7 +11,10 @@ import org.ackmark.bench.machine.IdleWatch;
 import org.ackmark.bench.machine.limit.MachineUse;
 import org.ackmark.results.Quantities;
 
-/** Checks whether the machine, its kernel and this JVM run steadily, as in production. */
+/**
+ * Checks for CPU, kernel and JVM conditions that make benchmark results unstable or
+ * unrepresentative of production.
+ */
 final class MachineChecks {
   private static final double STEAL_PERCENT = 1;
   private static final long USUAL_DIRTY_RATIO_PERCENT = 20; // the kernel's default
@@ -50,7 +53,7 @@ final class MachineChecks {
     return percent <= USUAL_DIRTY_RATIO_PERCENT
         ? Symptom.fine("write-back of dirty pages", evidence)
         : Symptom.warning(
-            "much unsynced data may wait in memory: unsynced variants look faster, then stall",
+            "the dirty page limit is high: logs that do not sync look faster at first, then stall",
             evidence,
             "sysctl vm.dirty_ratio=20");
   }
@@ -58,23 +61,23 @@ final class MachineChecks {
   private static Symptom processorLimit(ExaminedMachine s) {
     Double cpus = s.machine().cgroup().cpus();
     if (cpus == null) {
-      return Symptom.fine("no limit on processor time", "none in cpu.max or cpu.cfs_quota_us");
+      return Symptom.fine("no CPU quota", "none in cpu.max or cpu.cfs_quota_us");
     }
     return Symptom.warning(
-        "the control group limits processor time: threads stall at the limit",
-        String.format(Locale.ROOT, "%.2f processors", cpus),
-        "run outside it, unless you want to measure with this limit");
+        "a cgroup CPU quota is set: threads stall when the quota is used up",
+        String.format(Locale.ROOT, "%.2f CPUs", cpus),
+        "run outside the cgroup, unless you want to measure with this limit");
   }
 
   private static Symptom governor(ExaminedMachine s) {
     String governor = s.machine().cpu().governor();
     if (governor == null) {
-      return Symptom.fine("frequency governor", "none: firmware or hypervisor decides");
+      return Symptom.fine("frequency governor", "none: the firmware or hypervisor controls the frequency");
     }
     return governor.equals("performance")
         ? Symptom.fine("frequency governor", governor)
         : Symptom.warning(
-            "the processor slows down while it waits for the disk",
+            "the CPU frequency drops during I/O waits",
             "governor " + governor,
             "cpupower frequency-set -g performance");
   }
@@ -86,25 +89,25 @@ final class MachineChecks {
         .map(on ->
             on.equals(true)
                 ? Symptom.note(
-                    "turbo is on: the frequency depends on temperature and on other cores",
+                    "turbo boost is on: the CPU frequency varies with temperature and the load on other cores",
                     "intel_pstate/no_turbo or cpufreq/boost",
-                    "switch it off to compare differences of a few per cent")
-                : Symptom.fine("turbo is off", "intel_pstate/no_turbo or cpufreq/boost"))
+                    "disable turbo boost to detect differences of a few per cent")
+                : Symptom.fine("turbo boost is off", "intel_pstate/no_turbo or cpufreq/boost"))
         .orElseGet(() -> Symptom.unknown("turbo"));
   }
 
   private static Symptom steal(ExaminedMachine s) {
     Optional<Double> steal = s.trials().watch().flatMap(IdleWatch::stealPercent);
     if (steal.isEmpty()) {
-      return Symptom.unknown("processor time stolen by the hypervisor");
+      return Symptom.unknown("CPU steal time");
     }
     String evidence = "steal " + Quantities.percent(steal.get());
     return steal.get() <= STEAL_PERCENT
-        ? Symptom.fine("no processor time is stolen", evidence)
+        ? Symptom.fine("no significant CPU steal time", evidence)
         : Symptom.warning(
-            "the hypervisor gives processor time to other machines",
+            "the hypervisor gives CPU time to other virtual machines",
             evidence,
-            "use a dedicated machine, or more blocks");
+            "use a dedicated machine, or repeat the measurement more often (more blocks)");
   }
 
   private static Symptom stalls(ExaminedMachine s) {
@@ -115,15 +118,15 @@ final class MachineChecks {
     }
     return use.get().stalls()
         ? Symptom.warning(
-            "the machine stalls under load, which can set the p99 of a log",
+            "the machine stalls under load, which can dominate p99 commit latency",
             evidence,
-            "look for a CPU quota of the container or the host; fewer syncs may stay below it")
+            "check for a CPU quota on the container or host; syncing less often may avoid throttling")
         : Symptom.fine("the machine does not stall under load", evidence);
   }
 
   private static Symptom virtual(ExaminedMachine s) {
     return switch (s.machine().kernel().virtualization()) {
-      case null -> Symptom.unknown("virtual machine or not");
+      case null -> Symptom.unknown("virtualisation");
       case "none" -> Symptom.fine("not a virtual machine", "no hypervisor flag in /proc/cpuinfo");
       case String hypervisor ->
           Symptom.note(
@@ -136,8 +139,8 @@ final class MachineChecks {
   private static Symptom battery(ExaminedMachine s) {
     return s.machine().facts().value("onBattery").equals(Optional.of(true))
         ? Symptom.warning(
-            "the machine runs on its battery", "class/power_supply says Discharging", "plug it in")
-        : Symptom.fine("not on battery", "none is discharging");
+            "the machine runs on its battery", "class/power_supply reports Discharging", "connect the power supply")
+        : Symptom.fine("not on battery", "no battery is discharging");
   }
 
   private static Symptom clock(ExaminedMachine s) {
@@ -147,14 +150,14 @@ final class MachineChecks {
     }
     return SLOW_CLOCKS.contains(clock)
         ? Symptom.warning(
-            "reading the clock is slow", "clock source " + clock, "use tsc, if it is stable here")
+            "reading the clock is slow", "clock source " + clock, "use the tsc clock source if it is stable on this machine")
         : Symptom.fine("clock source", clock);
   }
 
   private static Symptom assertions(ExaminedMachine s) {
     return s.machine().jdk().assertionsEnabled()
-        ? Symptom.warning("assertions are checked", "started with -ea", "start without -ea")
-        : Symptom.fine("assertions are off", "not started with -ea");
+        ? Symptom.warning("Java assertions are enabled", "started with -ea", "start without -ea")
+        : Symptom.fine("Java assertions are disabled", "not started with -ea");
   }
 
   private static Symptom slowing(ExaminedMachine s) {
@@ -164,10 +167,10 @@ final class MachineChecks {
                 argument -> Stream.of(SLOW_ARGUMENTS.split(" ", -1)).anyMatch(argument::startsWith))
             .toList();
     return slowing.isEmpty()
-        ? Symptom.fine("no agent or slow mode in the JVM", "its arguments")
+        ? Symptom.fine("no agent or option slows down the JVM", "JVM arguments checked")
         : Symptom.warning(
-            "the JVM runs with an agent or in a slow mode",
+            "an agent or option slows down the JVM",
             String.join(" ", slowing),
-            "start without it");
+            "remove these JVM options");
   }
 }

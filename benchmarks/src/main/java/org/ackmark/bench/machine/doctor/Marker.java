@@ -11,8 +11,9 @@ import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.process.Folders;
 
 /**
- * The file that marks a directory as ackmark's, and lists the folders in it that may be deleted. A
- * folder is listed before it is created, so that a crash leaves no unlisted folder.
+ * The marker file that identifies an Ackmark work directory and lists the subdirectories that are
+ * safe to delete. Each subdirectory is listed before it is created, so a crash never leaves an
+ * unlisted subdirectory.
  */
 final class Marker {
   static final String NAME = ".ackmark";
@@ -20,7 +21,7 @@ final class Marker {
   private static final String HEAD =
       """
       This directory belongs to ackmark, which measures the disk here.
-      The folders named below are deleted by the next run.
+      The directories listed below are deleted by the next run.
       """;
   private static final String FOLDER = "folder ";
   private static final Pattern FOLDER_NAME = Pattern.compile("[a-z0-9][a-z0-9.-]*");
@@ -42,7 +43,7 @@ final class Marker {
     return marker;
   }
 
-  /** Returns the folders that a directory's marker lists; none without a marker. */
+  /** Returns the directories that a directory's marker lists; none without a marker. */
   static List<String> folders(Path directory) {
     return KernelFiles.lines(directory.resolve(NAME)).stream()
         .filter(line -> line.startsWith(FOLDER))
@@ -51,7 +52,7 @@ final class Marker {
         .toList();
   }
 
-  /** Lists a folder, then creates it empty. */
+  /** Lists a directory, then creates it empty. */
   synchronized Path makeFolder(String name) throws IOException {
     if (!FOLDER_NAME.matcher(name).matches()) {
       throw new IllegalArgumentException("name=" + name + ", must match " + FOLDER_NAME);
@@ -62,7 +63,7 @@ final class Marker {
     return Files.createDirectory(directory.resolve(name));
   }
 
-  /** Deletes the listed folders, and empties the list. */
+  /** Deletes the listed directories, and empties the list. */
   synchronized void deleteFolders() throws IOException {
     for (String name : folders) {
       Folders.delete(directory.resolve(name));

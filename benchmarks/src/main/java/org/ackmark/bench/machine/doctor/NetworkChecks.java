@@ -10,7 +10,9 @@ import java.util.stream.Collectors;
 import org.ackmark.bench.machine.IdleWatch;
 import org.ackmark.results.environment.NetworkInterface;
 
-/** Checks the network to replicas on other machines. */
+/**
+ * Checks the network interfaces and TCP settings that affect replication benchmarks.
+ */
 final class NetworkChecks {
   private static final int MIN_MBPS = 1_000;
   private static final int USUAL_MTU_BYTES = 1_500;
@@ -49,13 +51,13 @@ final class NetworkChecks {
   private static Symptom up(ExaminedMachine s) {
     List<NetworkInterface> all = physical(s);
     if (all.isEmpty()) {
-      return Symptom.fine(LINKS, "none with a device: replicas on this machine only");
+      return Symptom.fine(LINKS, "no physical interface, so replicas must run on this machine");
     }
     return all.stream().allMatch(NetworkChecks::isDown)
         ? Symptom.warning(
             "no network interface is up: other hosts can't be reached",
             names(all) + " down",
-            "connect one, unless all replicas are on this machine")
+            "connect a network interface, unless all replicas are on this machine")
         : Symptom.fine(
             LINKS, all.stream().map(NetworkChecks::described).collect(Collectors.joining("; ")));
   }
@@ -63,7 +65,7 @@ final class NetworkChecks {
   private static String described(NetworkInterface each) {
     return String.format(
         Locale.ROOT,
-        "%s %s, driver %s, %s Mbit/s, MTU %s, queues %s in %s out, %s errors, %s drops",
+        "%s %s, driver %s, %s Mbit/s, MTU %s, %s RX and %s TX queues, %s errors, %s drops",
         each.name(),
         known(each.link().state()),
         known(each.driver()),
@@ -86,15 +88,15 @@ final class NetworkChecks {
       return Symptom.warning(
           "a link is half duplex: requests and replies collide",
           names(half),
-          "let both ends negotiate, or set both to full duplex");
+          "enable auto-negotiation at both ends, or set both to full duplex");
     }
     List<NetworkInterface> slow =
         physical(
             s, each -> !isDown(each) && each.speedMbps() != null && each.speedMbps() < MIN_MBPS);
     return slow.isEmpty()
-        ? Symptom.fine("speed of links", "none known below " + MIN_MBPS + " Mbit/s")
+        ? Symptom.fine("link speed", "no link reports less than " + MIN_MBPS + " Mbit/s")
         : Symptom.warning(
-            "a link is slower than 1 Gbit/s: the network, not the sync, may decide",
+            "a link is slower than 1 Gbit/s: the network may be the bottleneck instead of the disk",
             slow.stream()
                 .map(each -> each.name() + " " + each.speedMbps() + " Mbit/s")
                 .collect(Collectors.joining(", ")),
@@ -105,10 +107,10 @@ final class NetworkChecks {
     long errors = s.trials().watch().map(IdleWatch::networkErrors).orElse(0L);
     return errors > 0
         ? Symptom.warning(
-            "network packets are being damaged: each one costs a retransmission",
-            errors + " errors while the machine was watched",
+            "network packets are being corrupted, which causes retransmissions",
+            errors + " errors during the check",
             "check cable, port and driver")
-        : Symptom.fine("no network errors while the machine was watched", "statistics/*_errors");
+        : Symptom.fine("no network errors during the check", "statistics/*_errors");
   }
 
   private static Symptom packets(ExaminedMachine s) {
@@ -119,16 +121,16 @@ final class NetworkChecks {
     long loopback = s.number("loopbackMtuBytes").orElse(0L);
     if (loopback > 0 && loopback < LOOPBACK_MTU_BYTES) {
       return Symptom.note(
-          "packets between processes of this machine are small: loopback times are too high",
-          "MTU " + loopback + " of lo",
+          "the loopback MTU is small, which inflates latency between local processes",
+          "MTU " + loopback + " on lo",
           "ip link set lo mtu 65536");
     }
     return small.isEmpty()
-        ? Symptom.fine("size of packets", "lo " + loopback + ", others at least 1500")
+        ? Symptom.fine("MTU", "lo " + loopback + ", others at least 1500")
         : Symptom.note(
-            "packets are smaller than usual: a tunnel, or an overlay network",
+            "the MTU is smaller than usual, which suggests a tunnel or overlay network",
             names(small) + " MTU " + small.getFirst().mtuBytes(),
-            "mention it beside results of replicas on other hosts");
+            "state the MTU when you report results for remote replicas");
   }
 
   private static Symptom tcp(ExaminedMachine s) {
@@ -141,10 +143,10 @@ final class NetworkChecks {
                 fact(s, "busyPollMicros"));
     return s.number("busyPollMicros").orElse(0L) > 0
         ? Symptom.note(
-            "the kernel polls for packets: round trips are shorter, but use a processor",
+            "network busy polling is on: round trips are faster but use more CPU",
             evidence,
-            "mention it beside the results, or set sysctl net.core.busy_poll=0")
-        : Symptom.fine("settings of TCP", evidence);
+            "state this setting when you report results, or set sysctl net.core.busy_poll=0")
+        : Symptom.fine("TCP settings", evidence);
   }
 
   private static String fact(ExaminedMachine s, String name) {

@@ -14,8 +14,9 @@ import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.machine.MeasuredDirectory;
 
 /**
- * Finds other measuring processes by the locks that they hold. Reads the kernel's table of locks,
- * because opening and closing a locked file would release this process's own lock.
+ * Detects other running Ackmark or JMH benchmarks by their file locks. Reads {@code /proc/locks}
+ * instead of opening the lock files, because closing a locked file would release this process's own
+ * lock.
  */
 final class OtherRuns {
   private static final Pattern LOCK = // process, device and inode

@@ -9,8 +9,9 @@ import org.ackmark.bench.machine.limit.MachineWatch;
 import org.ackmark.wal.io.Joining;
 
 /**
- * Loads the machine as a busy log does, and watches whether it stands still. A host that limits a
- * machine's processor time stops it only then, so an idle machine shows nothing.
+ * Tests whether the machine stalls under CPU and sync load similar to a busy write-ahead log. The
+ * load is necessary because a host with a CPU quota throttles a machine only when the machine is
+ * busy.
  */
 final class StallTrial {
   /** A large machine may have other work, which the trial must leave room for. */
@@ -18,13 +19,13 @@ final class StallTrial {
 
   private StallTrial() {}
 
-  /** Keeps one thread syncing and the processors computing for this long. Leaves no file. */
+  /** Keeps one thread syncing and the CPUs computing for this long. Leaves no file. */
   static MachineUse run(MeasuredDirectory directory, long durationNs) throws IOException {
     long startNs = System.nanoTime();
     Runnable compute =
         () -> {
           while (System.nanoTime() - startNs < durationNs) {
-            // no spin-wait hint: a hypervisor would give this processor away
+            // no spin-wait hint: a hypervisor would give this CPU away
           }
         };
     List<Thread> computing =

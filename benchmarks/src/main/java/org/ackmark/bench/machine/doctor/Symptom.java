@@ -4,7 +4,7 @@ import org.ackmark.results.Finding;
 import org.ackmark.results.Finding.Severity;
 
 /**
- * The result of one check.
+ * The result of one {@code ackmark doctor} check: severity, title, evidence and suggested fix.
  *
  * @param fix what to do; null if nothing has to be done
  */

@@ -31,7 +31,7 @@ final class SyncChecks {
       return Symptom.refusal(
           "a write or a sync failed",
           s.trials().failure().get(),
-          "choose another disk; dmesg may show what is wrong with this one");
+          "choose another disk; dmesg may show the cause of the failure");
     }
     Optional<FlushTrial> trial = s.trials().flush().filter(t -> t.flushes().isPresent());
     if (trial.isEmpty()) {
@@ -47,39 +47,38 @@ final class SyncChecks {
     return through || trial.get().flushesPerSync().orElse(0.0) >= MIN_FLUSHES_PER_SYNC
         ? Symptom.fine(REACHES, evidence)
         : Symptom.warning(
-            "syncs do not reach the device, though it has a cache",
+            "syncs do not flush the device's write cache",
             evidence,
-            "look for barriers switched off, or a hypervisor that ignores flushes");
+            "check for disabled write barriers, or a hypervisor that ignores flushes");
   }
 
   private static Symptom plausible(ExaminedMachine s) {
     Optional<FlushTrial> trial = s.trials().flush();
     if (trial.isEmpty()) {
-      return Symptom.unknown("time of a sync");
+      return Symptom.unknown("sync latency");
     }
     long medianNs = trial.get().medianNs();
     String evidence = "fdatasync takes " + Quantities.time(medianNs);
     if (s.directory().isImplausiblyFast((double) medianNs)) {
       return Symptom.warning(
-          "a sync is faster than any device",
+          "sync latency is too low for any real device",
           evidence,
-          "look for a layer that acknowledges without writing");
+          "check for a storage layer that acknowledges syncs without writing the data");
     }
     boolean rotates =
         s.disks().stream().anyMatch(d -> Boolean.TRUE.equals(d.recorded().rotational()));
     return rotates && medianNs < FASTEST_ROTATION_NS
         ? Symptom.warning(
-            "a sync is faster than a spinning disk can rotate",
-            evidence + ", yet " + s.diskNames() + " says rotational=1",
-            "in a virtual machine the flag means little; elsewhere find the cache that"
-                + " acknowledges")
-        : Symptom.fine("time of a sync", evidence);
+            "sync latency is too low for a spinning disk",
+            evidence + ", yet " + s.diskNames() + " reports rotational=1",
+            "check for a cache that acknowledges syncs early; in a virtual machine, the rotational flag is unreliable")
+        : Symptom.fine("sync latency", evidence);
   }
 
   private static Symptom quiet(ExaminedMachine s) {
     Optional<Double> busy = s.trials().watch().flatMap(IdleWatch::busyPercent);
     if (busy.isEmpty()) {
-      return Symptom.unknown("other work on the disk");
+      return Symptom.unknown("background disk activity");
     }
     String evidence =
         String.format(
@@ -91,7 +90,7 @@ final class SyncChecks {
     if (busy.get() <= IdleWatch.QUIET_PERCENT) {
       return Symptom.fine("no other process uses the disk", evidence);
     }
-    String stop = "stop what uses it (iotop, pidstat -d)";
+    String stop = "stop the processes that use the disk (see iotop, pidstat -d)";
     String fix = s.options().allowBusy() ? stop : stop + ", or add --allow-busy";
     return busy.get() > REFUSED_BUSY_PERCENT && !s.options().allowBusy()
         ? Symptom.refusal("the disk is busy", evidence, fix)

@@ -17,9 +17,9 @@ import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.machine.device.FuseBlockDevices;
 
 /**
- * The directory that a run works in, claimed for this process until closed. A marker file in it
- * says that it is ackmark's, and lists every folder that was created there. The next run deletes
- * the folders of a killed run, and never anything else. Thread-safe.
+ * The data directory of a benchmark run, locked by this process until closed. A marker file
+ * identifies the directory as Ackmark's and lists every subdirectory that Ackmark created. If a run
+ * is killed, the next run deletes the listed subdirectories and nothing else. Thread-safe.
  */
 public final class WorkDirectory implements AutoCloseable {
   /** The default name, in the current directory. */
@@ -70,7 +70,7 @@ public final class WorkDirectory implements AutoCloseable {
   }
 
   /**
-   * Claims a directory, creates it if its parent exists, and deletes the folders of a killed run.
+   * Claims a directory, creates it if its parent exists, and deletes the directories of a killed run.
    *
    * @throws DirectoryException if it can't be used, is in use, or holds files of others
    */
@@ -118,10 +118,10 @@ public final class WorkDirectory implements AutoCloseable {
       throw new DirectoryException(
           Reason.FOREIGN_FILES,
           path
-              + " holds files that are not ackmark's ("
+              + " contains files that ackmark did not create ("
               + String.join(", ", foreign.subList(0, Math.min(3, foreign.size())))
               + (foreign.size() > 3 ? ", …" : "")
-              + "); use a folder of its own, such as "
+              + "); use a dedicated directory, such as "
               + path.resolve(DEFAULT_NAME));
     }
   }
@@ -149,7 +149,7 @@ public final class WorkDirectory implements AutoCloseable {
 
   private static DirectoryException inUse(Path directory) {
     return new DirectoryException(
-        Reason.IN_USE, directory + " is in use by another ackmark; wait for it, or use another");
+        Reason.IN_USE, directory + " is in use by another ackmark process; wait for it to finish, or use another directory");
   }
 
   public Path path() {
@@ -157,7 +157,7 @@ public final class WorkDirectory implements AutoCloseable {
   }
 
   /**
-   * Creates an empty folder. It is deleted when this is closed or, after a crash, by the next run.
+   * Creates an empty directory. It is deleted when this is closed or, after a crash, by the next run.
    */
   public Path folder(String name) throws IOException {
     return marker.makeFolder(name);
@@ -167,7 +167,7 @@ public final class WorkDirectory implements AutoCloseable {
     MeasuredDirectory.of(path).requireWritable(bytes);
   }
 
-  /** Deletes the folders and releases the directory; the marker stays. */
+  /** Deletes the directories and releases the directory; the marker stays. */
   @Override
   public void close() throws IOException {
     try (lock) {

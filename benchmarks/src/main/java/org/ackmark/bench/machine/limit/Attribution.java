@@ -9,10 +9,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds out what slow commits waited for. A cause applies if it covers at least half of the time
- * from intended start to acknowledgement. A pause makes a sync look long, so paused time does not
- * count for the device; a change of segment includes waits for the device. If no cause applies, the
- * record was sent late, or it waited behind other records that were in flight. Immutable.
+ * Attributes each slow commit to a cause, such as a pause, a log segment switch or disk I/O. A
+ * cause applies if it covers at least half of the time from the commit's scheduled start to its
+ * acknowledgement. Pauses inflate sync latency, so paused time is not counted as disk time. Disk
+ * waits during a segment switch count towards the switch. If no cause applies, the commit is
+ * classified as sent late, queued behind other records, or unknown. Immutable.
  */
 final class Attribution {
   /** A commit that spans many more calls than this waited for the records in front of it. */
@@ -23,7 +24,7 @@ final class Attribution {
   private final Coverage rollsAndPauses;
   private final List<Span> calls;
 
-  /** Takes the pauses by kind, the changes of segment, and the longest calls to the device. */
+  /** Takes the pauses by kind, the segment switches, and the longest calls to the device. */
   Attribution(Map<Wait, List<Span>> pauses, List<Span> rolls, List<Span> calls) {
     Wait.PAUSES.forEach(
         kind -> this.pauses.put(kind, new Coverage(pauses.getOrDefault(kind, List.of()))));

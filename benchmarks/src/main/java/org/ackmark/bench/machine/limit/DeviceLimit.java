@@ -6,9 +6,10 @@ import org.ackmark.results.Limit.Cause;
 import org.ackmark.results.Quantities;
 
 /**
- * Finds out why a device is slow, once it is known that a log waits for it. Pure.
+ * Diagnoses why the disk is a log's bottleneck: an IOPS limit, bandwidth, other writers or sync
+ * latency. Has no side effects.
  *
- * @param device null if no device counts what is written
+ * @param device null if device write counters are unavailable
  */
 record DeviceLimit(DeviceUse device, LogUse log) {
   /** A throttle leaves part of each of its periods unused. */
@@ -32,8 +33,8 @@ record DeviceLimit(DeviceUse device, LogUse log) {
   private static final double MIN_THROTTLED_SHARE = 0.4;
 
   private static final String FEWER_SYNCS =
-      "Share each sync among more commits (group commit, more writers, a group delay)";
-  private static final String FEWER_BYTES = "Write smaller records, or get more bandwidth.";
+      "Batch more commits per sync (group commit, more writers, a group delay)";
+  private static final String FEWER_BYTES = "Write smaller records, or provide more disk bandwidth.";
 
   Limit limit() {
     return declaredCap()
@@ -43,7 +44,7 @@ record DeviceLimit(DeviceUse device, LogUse log) {
         .orElseGet(this::syncTime);
   }
 
-  /** Returns the cap of a control group, if the device is used up to it. */
+  /** Returns the cap of a cgroup, if the device is used up to it. */
   Optional<Limit> declaredCap() {
     if (device == null) {
       return Optional.empty();
@@ -53,13 +54,13 @@ record DeviceLimit(DeviceUse device, LogUse log) {
     Double writes = device.writesPerSecond();
     if (maxWrites != null && writes != null && writes >= AT_CAP * maxWrites) {
       String evidence =
-          "The control group allows %s writes/s, and the device did %s."
+          "The cgroup limit is %s writes/s, and the device completed %s writes/s."
               .formatted(Quantities.number(maxWrites), Quantities.rate(writes));
-      return limit(Cause.OPERATION_CAP, evidence, FEWER_SYNCS + ", or raise the cap.");
+      return limit(Cause.OPERATION_CAP, evidence, FEWER_SYNCS + ", or raise the IOPS limit.");
     }
     if (maxBytes != null && device.bytesPerSecond() >= AT_CAP * maxBytes) {
       String evidence =
-          "The control group allows %s, and the device wrote %s."
+          "The cgroup bandwidth limit is %s, and the device wrote %s."
               .formatted(rate(maxBytes), rate(device.bytesPerSecond()));
       return limit(Cause.BANDWIDTH, evidence, FEWER_BYTES);
     }
@@ -74,20 +75,20 @@ record DeviceLimit(DeviceUse device, LogUse log) {
     long extraBytes = device.copiesOnWrite() ? EXTRA_BYTES_PER_COPYING_SYNC : EXTRA_BYTES_PER_SYNC;
     double ownBytes = MAX_OWN_COPIES * log.bytesPerSecond() + extraBytes * log.syncsPerSecond();
     double ownFlushes = MAX_FLUSHES_PER_SYNC * log.syncsPerSecond();
-    String advice = "Find them (iotop, pidstat -d), or give the log a disk of its own.";
+    String advice = "Find the other writing processes (iotop, pidstat -d), or move the log to a dedicated disk.";
     if (device.bytesPerSecond() > ownBytes + IDLE_BYTES_PER_SECOND) {
       String evidence =
-          "The device wrote %s, and the log only %s."
+          "The device wrote %s, but the log accounts for only %s."
               .formatted(rate(device.bytesPerSecond()), rate(log.bytesPerSecond()));
       return log.mapped()
           ? limit(
-              Cause.UNKNOWN, evidence + " Others write to it, or msync writes whole folios.", null)
+              Cause.UNKNOWN, evidence + " Either other processes write to the device, or msync writes whole folios (groups of pages).", null)
           : limit(Cause.OTHER_WRITERS, evidence, advice);
     }
     Double flushes = device.flushesPerSecond();
     if (flushes != null && flushes > ownFlushes + IDLE_FLUSHES_PER_SECOND) {
       String evidence =
-          "The device did %s flushes/s, and the log only %s syncs/s."
+          "The device completed %s flushes/s, but the log issued only %s syncs/s."
               .formatted(Quantities.rate(flushes), Quantities.rate(log.syncsPerSecond()));
       return limit(Cause.OTHER_WRITERS, evidence, advice);
     }
@@ -104,7 +105,7 @@ record DeviceLimit(DeviceUse device, LogUse log) {
       return Optional.empty();
     }
     String evidence =
-        "The device held a steady %s writes/s (%s), although most syncs took only %s."
+        "The device appears throttled at a constant %s writes/s (%s), although most syncs took only %s."
             .formatted(
                 Quantities.rate(device.writesPerSecond()),
                 rate(device.bytesPerSecond()),
@@ -117,7 +118,7 @@ record DeviceLimit(DeviceUse device, LogUse log) {
   private Optional<Limit> bandwidth() {
     if (log.syncsPerSecond() == 0) {
       String evidence =
-          "The log never syncs, yet its writes of %s had to wait."
+          "The log never syncs, but its writes still blocked at a throughput of %s."
               .formatted(rate(log.bytesPerSecond()));
       return limit(Cause.UNKNOWN, evidence, null);
     }
@@ -127,7 +128,7 @@ record DeviceLimit(DeviceUse device, LogUse log) {
       return Optional.empty();
     }
     String evidence =
-        "The log wrote %s: a sync of %s took %s, and a small one takes %s."
+        "The log wrote %s. Syncing %s took %s, compared with %s for a small write."
             .formatted(
                 rate(log.bytesPerSecond()),
                 Quantities.size(log.bytesPerSync()),
@@ -143,9 +144,9 @@ record DeviceLimit(DeviceUse device, LogUse log) {
             ? "takes about " + mean
             : "took " + mean + " on average and up to " + Quantities.time(log.maxCallNs());
     String evidence =
-        "A write and its sync %s, %s times a second."
+        "Each write and sync %s, at %s syncs/s."
             .formatted(time, Quantities.rate(log.syncsPerSecond()));
-    return new Limit(Cause.SYNC_TIME, evidence, FEWER_SYNCS + ", or take a faster device.");
+    return new Limit(Cause.SYNC_TIME, evidence, FEWER_SYNCS + ", or use a faster device.");
   }
 
   private static Optional<Limit> limit(Cause cause, String evidence, String advice) {

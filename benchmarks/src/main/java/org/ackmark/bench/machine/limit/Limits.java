@@ -7,7 +7,10 @@ import org.ackmark.results.Limit;
 import org.ackmark.results.Limit.Cause;
 import org.ackmark.results.Quantities;
 
-/** Finds the bottleneck that limits a rate, or that delays the slowest commits. Pure. */
+/**
+ * Identifies the bottleneck that limits a log's throughput or causes its tail latency. Has no side
+ * effects.
+ */
 final class Limits {
   /** Pauses that take this share of the time matter to a rate. */
   private static final double LARGE_SHARE = 0.10;
@@ -39,7 +42,7 @@ final class Limits {
   Limit ofLateSender() {
     Limit limit = ofRate();
     boolean cpusLeft = limit.cause() == Cause.PROCESSOR && !uses(machine.cpus());
-    return cpusLeft ? sender("One thread could not append at this rate.") : limit;
+    return cpusLeft ? sender("The load generator's single thread could not append at this rate.") : limit;
   }
 
   private Optional<Limit> pausedRate() {
@@ -73,7 +76,7 @@ final class Limits {
         .declaredCap()
         .or(device::otherWriters)
         .orElseGet(() ->
-            new Limit(Cause.UNKNOWN, "Neither device nor processor was seen to be used up.", null));
+            new Limit(Cause.UNKNOWN, "Neither the disk nor the CPU appeared saturated.", null));
   }
 
   private boolean uses(int cpus) {
@@ -84,7 +87,7 @@ final class Limits {
     // Records in front of a commit prove no queue while it also waits for what was not measured.
     SlowCommits known = log.seenWhole() ? slow : slow.withoutQueue();
     String waits =
-        "The %s of %s or more, by what they waited for: %s."
+        "The %s that took %s or more, by cause: %s."
             .formatted(
                 Quantities.count(slow.count(), "commit"),
                 Quantities.time(slow.fromNs()),
@@ -108,11 +111,11 @@ final class Limits {
       case ROLL ->
           new Limit(
               Cause.SEGMENT_ROLL,
-              "The log waited for its next segment.",
-              "Take larger segments, and recycle them.");
+              "Commits waited while the log switched to a new segment file.",
+              "Use larger log segments, and recycle them.");
       case DEVICE -> device.limit();
       case SENDER ->
-          sender("Records were sent late: append blocked, or the sender got no processor.");
+          sender("Records were sent late: append blocked, or the load generator waited for a CPU.");
       case QUEUE -> log.seenWhole() ? queue() : unseen();
       case UNKNOWN -> device.declaredCap().or(device::otherWriters).orElseGet(Limits::unknown);
     };
@@ -121,7 +124,7 @@ final class Limits {
   private Limit withStalls(Limit limit) {
     return machine.stalls() && !PAUSED.contains(limit.cause())
         ? limit.withMoreEvidence(
-            "The machine also stood still " + pauses(Wait.PAUSED_MACHINE) + ".")
+            "The machine also stalled " + pauses(Wait.PAUSED_MACHINE) + ".")
         : limit;
   }
 
@@ -130,71 +133,70 @@ final class Limits {
         machine.cpuQuota() == null ? "" : " to " + Quantities.plain(machine.cpuQuota()) + " CPUs";
     String withheld =
         Quantities.time(machine.throttledNs())
-            + " of processor time in "
+            + " of CPU time within "
             + Quantities.time(machine.elapsedNs());
     return new Limit(
         Cause.CPU_QUOTA,
-        "The control group limits this process" + allowed + ", and withheld " + withheld + ".",
-        "Raise the quota, or use less processor time: a group delay saves syncs and wake-ups.");
+        "A cgroup quota limits this process" + allowed + ", and withheld " + withheld + ".",
+        "Raise the CPU quota, or use less CPU: a group commit delay reduces syncs and thread wake-ups.");
   }
 
   private Limit pausedMachine() {
     String stolen =
         machine.lostCpuPercent() == null || machine.lostCpuPercent() < 1
             ? ""
-            : " Of the requested processor time, %s was stolen."
+            : " Steal time was %s of the requested CPU time."
                 .formatted(Quantities.percent(machine.lostCpuPercent()));
     String stood =
         machine.pauses(Wait.PAUSED_MACHINE).count() == 0
             ? ""
-            : "The process stood still %s, and the JVM reports no collection then."
+            : "The process stalled %s, outside garbage collections."
                 .formatted(pauses(Wait.PAUSED_MACHINE));
     return new Limit(
         Cause.PAUSED_MACHINE,
         (stood + stolen).strip(),
-        "A host may do that at its CPU quota: try fewer syncs (a group delay), or dedicated"
-            + " processors.");
+        "The host may be enforcing a CPU quota. Try fewer syncs (a group commit delay) or dedicated CPUs.");
   }
 
   private Limit collections() {
     return new Limit(
         Cause.JVM_PAUSE,
-        "The JVM reports collections that stopped it " + pauses(Wait.JVM_PAUSE) + ".",
-        "Allocate less, or try -XX:+UseZGC.");
+        "Garbage collection paused the JVM " + pauses(Wait.JVM_PAUSE) + ".",
+        "Allocate less memory, or try -XX:+UseZGC.");
   }
 
   private Limit processor() {
     String used =
         machine.usedCpus() == null
             ? ""
-            : "The process used %s of %s processors."
+            : "The process used %s of %s CPUs."
                 .formatted(Quantities.ratio(machine.usedCpus()), machine.cpus());
     String waited =
         machine.pauses(Wait.PROCESSOR).count() == 0
             ? ""
-            : " A thread found no free processor " + pauses(Wait.PROCESSOR) + ".";
+            : " A thread waited for a free CPU " + pauses(Wait.PROCESSOR) + ".";
     return new Limit(
         Cause.PROCESSOR,
         (used + waited).strip(),
-        "Stop other programs, or take faster or more processors.");
+        "Stop other programs, or use faster or more CPUs.");
   }
 
   private static Limit sender(String evidence) {
     return new Limit(
-        Cause.SENDER, evidence, "This measures the sender, not the log: try a lower rate.");
+        Cause.SENDER, evidence, "The bottleneck is the load generator, not the log. Try a lower rate.");
   }
 
   private static Limit queue() {
     return new Limit(
         Cause.QUEUE,
-        "Commits waited behind other records, or for their group to fill.",
-        "Lower the rate or the group delay.");
+        "Commits queued behind other records, or waited for their batch to fill.",
+        "Lower the request rate or the group commit delay.");
   }
 
   private static Limit unseen() {
     return new Limit(
         Cause.UNKNOWN,
-        "Most of the slow commits waited for what is not timed, such as other replicas.",
+        "Most of the slow commits waited for something that is not measured, such as other replicas.",
         null);
   }
 

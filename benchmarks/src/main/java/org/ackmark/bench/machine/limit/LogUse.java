@@ -1,7 +1,7 @@
 package org.ackmark.bench.machine.limit;
 
 /**
- * The load that a log put on its device during a measurement. Immutable.
+ * The I/O load that a write-ahead log put on its disk during a measurement. Immutable.
  *
  * @param bytesPerSecond bytes that it wrote, with headers and padding; 0 if not known
  * @param busyShare share of the time that it spent in writes and syncs
@@ -10,8 +10,8 @@ package org.ackmark.bench.machine.limit;
  * @param smallSyncNs median time of a small write and its sync before the measurement; null if not
  *     known
  * @param commitsWait whether an acknowledgement waits for a sync
- * @param mapped whether it stores into a mapping, whose syncs can write whole folios
- * @param seenWhole false if commits also wait for what was not measured, such as other replicas
+ * @param mapped whether the log writes to a memory-mapped file, where a sync can write whole folios
+ * @param seenWhole false if commits also wait for something unmeasured, such as other replicas
  */
 public record LogUse(
     double syncsPerSecond,

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Keeps the longest of any number of spans in a fixed amount of memory: a binary heap with the
- * shortest kept span on top. Adding allocates nothing. For one thread at a time.
+ * Retains the N longest time intervals in a fixed-size min-heap. Adding an interval allocates no
+ * memory. Not thread-safe.
  */
 public final class LongestSpans {
   private final long[] startNs;

@@ -8,16 +8,16 @@ import org.ackmark.results.Cost;
 import org.ackmark.results.Limit;
 
 /**
- * The use of processors and device during a measurement, and the pauses in it. Immutable.
+ * The CPU usage, disk usage and pauses observed during a measurement. Immutable.
  *
  * @param pauses the pauses by kind; a kind that was not looked for is absent
- * @param throttledNs time that a CPU quota withheld, summed over the processors
- * @param lostCpuPercent share of the requested processor time that the hypervisor or a quota took;
+ * @param throttledNs time that a CPU quota withheld, summed over the CPUs
+ * @param lostCpuPercent share of the requested CPU time that the hypervisor or a quota took;
  *     null if not known
- * @param usedCpus processors that the measured processes kept busy on average; null if not known
- * @param cpus processors that they could use
- * @param cpuQuota processors that the control group allows; null if it sets no limit
- * @param device null if no device counts what is written
+ * @param usedCpus CPUs that the measured processes kept busy on average; null if not known
+ * @param cpus CPUs that they could use
+ * @param cpuQuota CPUs that the cgroup allows; null if it sets no limit
+ * @param device null if device write counters are unavailable
  */
 public record MachineUse(
     long elapsedNs,
@@ -34,7 +34,7 @@ public record MachineUse(
   private static final double MIN_STALLED_SHARE = 0.01;
 
   /**
-   * Returns a copy with the use of processors and device that a cost implies, for a measurement
+   * Returns a copy with the use of CPUs and device that a cost implies, for a measurement
    * without a {@link MachineWatch}.
    *
    * @param copiesOnWrite whether the file system writes trees of metadata with each sync
@@ -60,17 +60,17 @@ public record MachineUse(
         elapsedNs, pauses, throttledNs, lostCpuPercent, used, cpus, cpuQuota, counted);
   }
 
-  /** Returns why a log was not faster, although it always had records to write. */
+  /** Returns the throughput bottleneck of a saturated log. */
   public Limit limitOfRate(LogUse log) {
     return new Limits(this, log).ofRate();
   }
 
-  /** Returns why an open load missed its rate, although the log always had room for more. */
+  /** Returns the bottleneck of an open-loop load that missed its target rate although the log was not saturated. */
   public Limit limitOfLateSender(LogUse log) {
     return new Limits(this, log).ofLateSender();
   }
 
-  /** Returns why the slowest commits of a load that kept its rate were slow. */
+  /** Returns the cause of tail latency for a load that sustained its target rate. */
   public Limit limitOfSlowCommits(LogUse log, SlowCommits slow) {
     return new Limits(this, log).ofSlowCommits(slow);
   }
@@ -80,10 +80,10 @@ public record MachineUse(
     return device == null ? 0 : device.bytesPerSecond();
   }
 
-  /** Describes how often the machine stood still; empty if that was not measured. */
+  /** Describes how often the machine stalled; empty if that was not measured. */
   public Optional<String> describeStalls() {
     return Optional.ofNullable(pauses.get(Wait.PAUSED_MACHINE))
-        .map(all -> all.count() == 0 ? "no pause" : "stood still " + all.describe(elapsedNs));
+        .map(all -> all.count() == 0 ? "no stalls" : "stalled " + all.describe(elapsedNs));
   }
 
   Pauses pauses(Wait kind) {
@@ -98,7 +98,7 @@ public record MachineUse(
     return (double) throttledNs / elapsedNs;
   }
 
-  /** Returns whether the machine stood still often and long enough to set a p99. */
+  /** Returns whether the machine stalled often and long enough to affect p99 latency. */
   public boolean stalls() {
     return pauses(Wait.PAUSED_MACHINE).count() >= MIN_STALLS
         && share(Wait.PAUSED_MACHINE) >= MIN_STALLED_SHARE;

@@ -19,8 +19,8 @@ import org.ackmark.results.Quartiles;
 import org.ackmark.wal.io.PosixDisk;
 
 /**
- * Watches this process, the processors and a directory's device from its own thread, which wakes a
- * thousand times a second. For one thread, once.
+ * Monitors process pauses, CPU usage and disk activity during a measurement, using a background
+ * thread that wakes every millisecond. Not thread-safe; single use.
  */
 public final class MachineWatch implements AutoCloseable {
   private static final long SAMPLE_NS = 500_000_000;
@@ -52,7 +52,7 @@ public final class MachineWatch implements AutoCloseable {
     /**
      * Finds out what the commits that took at least {@code fromNs} waited for.
      *
-     * @param rolls the changes of segment
+     * @param rolls the segment switches
      * @param calls the longest calls to the device
      */
     public SlowCommits slowCommits(
@@ -123,7 +123,7 @@ public final class MachineWatch implements AutoCloseable {
     Map<Wait, List<Span>> spans = new EnumMap<>(Wait.class);
     Wait.PAUSES.forEach(kind -> spans.put(kind, meter.spans(kind)));
     Map<Wait, Pauses> totals = new EnumMap<>(meter.totals());
-    if (!clocks.seesRunQueue()) { // a busy processor then looks like a paused machine
+    if (!clocks.seesRunQueue()) { // a busy CPU then looks like a paused machine
       totals.keySet().retainAll(List.of(Wait.JVM_PAUSE));
     }
     Usage used = last.usage.since(first.usage);

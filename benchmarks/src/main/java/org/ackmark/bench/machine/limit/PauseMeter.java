@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Detects when this process stands still: a thread sleeps repeatedly and measures how late it wakes
- * (G. Tene, jHiccup). The counters of the JVM and the scheduler show why it woke late. It can miss
- * a pause of a single processor on which its thread does not run. For one thread.
+ * Detects process pauses by sleeping repeatedly and measuring how late each wake-up is (G. Tene,
+ * jHiccup). Garbage collection and scheduler counters identify the cause. A pause may be missed if
+ * it affects only a CPU that the measuring thread is not running on. Not thread-safe.
  */
 final class PauseMeter {
   /** Shorter delays are normal scheduling. */
@@ -27,7 +27,7 @@ final class PauseMeter {
     /** Returns the total of the pauses that the JVM's collectors report. */
     long collectionNs();
 
-    /** Returns the total time in which this thread was ready to run and got no processor. */
+    /** Returns the total time in which this thread was ready to run and got no CPU. */
     long runQueueNs();
 
     /** Returns the total time that a CPU quota withheld. May be slow to read. */

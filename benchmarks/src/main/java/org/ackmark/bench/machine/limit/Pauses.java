@@ -2,7 +2,10 @@ package org.ackmark.bench.machine.limit;
 
 import org.ackmark.results.Quantities;
 
-/** The sum of all pauses of one kind. Immutable. */
+/**
+ * The count, total duration and maximum duration of one type of process pause, such as garbage
+ * collection. Immutable.
+ */
 record Pauses(long count, long totalNs, long longestNs) {
   public static final Pauses NONE = new Pauses(0, 0, 0);
 

@@ -9,10 +9,9 @@ import java.util.Map;
 import org.ackmark.results.Quantities;
 
 /**
- * The slowest commits of a load, counted by what they waited for. Immutable.
+ * The slowest commits of a load test, counted by cause of delay. Immutable.
  *
- * <p>They are found from a {@link Span} for each commit, whose note is the number of records in
- * front of it, or {@link #SENT_LATE}.
+ * <p>The counts are derived from one {@link Span} per commit. The span's {@code note} field holds the number of records queued ahead of the commit, or {@link #SENT_LATE}.
  *
  * @param fromNs response time from which a commit counted as slow
  */

@@ -11,12 +11,13 @@ import java.util.function.LongSupplier;
 import org.ackmark.bench.machine.LostCpu;
 
 /**
- * The real clocks of a {@link PauseMeter}. Only the thread that has created them may read them.
- * Those that it reads after each sleep allocate nothing, so the meter causes no collections.
+ * Supplies {@link PauseMeter} with the real clock and the garbage collection, run-queue and
+ * throttling counters. Only the creating thread may use an instance. The readings taken after every
+ * sleep allocate no memory, so they trigger no garbage collections.
  */
 final class SystemClocks implements PauseMeter.Clocks, AutoCloseable {
   /**
-   * Time on a processor, time in the run queue, slices: Documentation/scheduler/sched-stats.rst.
+   * Time on a CPU, time in the run queue, slices: Documentation/scheduler/sched-stats.rst.
    */
   private static final String SCHEDULER_FILE = "/proc/thread-self/schedstat";
 
@@ -44,7 +45,7 @@ final class SystemClocks implements PauseMeter.Clocks, AutoCloseable {
     }
   }
 
-  /** Returns whether a wait for a processor can be distinguished from a pause of the machine. */
+  /** Returns whether a wait for a CPU can be distinguished from a pause of the machine. */
   boolean seesRunQueue() {
     return scheduler != null;
   }

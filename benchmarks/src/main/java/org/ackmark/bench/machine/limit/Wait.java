@@ -4,11 +4,11 @@ import java.util.List;
 
 /** The possible causes of a slow commit. */
 enum Wait {
-  /** A collection that the JVM itself reports. */
+  /** A garbage collection pause reported by the JVM. */
   JVM_PAUSE("slowByJvmPause", "JVM pause"),
-  /** The process stood still: the host, a CPU quota or a signal stopped it. */
+  /** The process was suspended by the host, a CPU quota or a signal. */
   PAUSED_MACHINE("slowByPausedMachine", "paused machine"),
-  /** Threads were ready to run, but others had the processors. */
+  /** Threads were ready to run, but all CPUs were busy. */
   PROCESSOR("slowByProcessor", "processor"),
   ROLL("slowByRoll", "segment roll"),
   DEVICE("slowByDevice", "device"),

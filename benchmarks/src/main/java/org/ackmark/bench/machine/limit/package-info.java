@@ -1,5 +1,6 @@
 /**
- * Finds the bottleneck of a result from the measurements taken beside it.
+ * Identifies a benchmark's bottleneck from the CPU, disk and pause metrics collected during the
+ * run.
  *
  * <pre>
  *   MachineWatch ── PauseMeter, the kernel's counters ──&gt; MachineUse ─┐
@@ -7,7 +8,6 @@
  *   Attribution of the slowest commits ─────────────────&gt; SlowCommits ┘
  * </pre>
  *
- * <p>A pause makes a sync look long, so the machine and the JVM are examined before the device.
- * Where the measurements fit no cause, the limit is unknown.
+ * <p>Pauses inflate sync latency, so machine and JVM pauses are checked before the disk. If the metrics match no cause, the bottleneck is reported as unknown.
  */
 package org.ackmark.bench.machine.limit;

@@ -19,15 +19,16 @@ import org.ackmark.wal.io.LogFile;
 import org.ackmark.wal.io.PosixDisk;
 
 /**
- * Tests whether a file system accepts {@code O_DIRECT}, and whether it then bypasses the page
- * cache. Accepting it does not prove that it is on a disk: tmpfs accepts it too since Linux 6.6.
+ * Tests whether a file system accepts {@code O_DIRECT}, and whether direct writes really bypass the
+ * page cache. Accepting the flag does not prove that the file system is disk-backed, because tmpfs
+ * also accepts it since Linux 6.6.
  */
 public final class DirectTrial {
   private static final String FILE_NAME = ".ackmark-direct-trial";
 
   private DirectTrial() {}
 
-  /** Returns why the directory's file system refuses it; empty if it accepts it. */
+  /** Returns why the directory's file system rejects {@code O_DIRECT}; empty if the flag is accepted. */
   public static Optional<String> refusal(Path directory) throws IOException {
     Disk disk = new PosixDisk(directory);
     ZeroedFile.delete(disk, FILE_NAME);

@@ -8,12 +8,13 @@ import org.ackmark.wal.io.FileMethod;
 import org.ackmark.wal.io.LogFile;
 
 /**
- * Measures the device floor F(b): the mean time of one write of b bytes and its sync, in a
- * zero-filled, synced file that is overwritten cyclically. It measures in slices, which can
- * alternate with those of a log.
+ * Measures a disk's raw write-and-sync latency, called the device floor F(b): the mean time to
+ * write b bytes and sync them. The writes cyclically overwrite a file that was zero-filled and
+ * synced in advance. The measurement runs in time slices, so it can be interleaved with a log
+ * benchmark.
  *
  * <p>Every write of a slice is durable when the slice ends (on a device that honours flush). Calls
- * block while they write. For one thread.
+ * block while they write. Not thread-safe.
  */
 public final class Floor implements AutoCloseable {
   private static final String NAME_PREFIX = "floor-";
@@ -91,7 +92,7 @@ public final class Floor implements AutoCloseable {
   /** Writes and syncs for this long, and adds the time of each to {@code latencies}. */
   public Slice slice(long durationNs, LatencyHistogram latencies) throws IOException {
     if (failure != null) {
-      throw new IOException("the floor failed earlier: " + failure.getMessage(), failure);
+      throw new IOException("a write or sync of the disk probe failed earlier: " + failure.getMessage(), failure);
     }
     try {
       return loop.run(durationNs, Long.MAX_VALUE, latencies);

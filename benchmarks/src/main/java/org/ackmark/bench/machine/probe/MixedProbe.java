@@ -12,16 +12,16 @@ import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.io.PosixDisk;
 
 /**
- * Writes several streams at the same time, as a database writes its files. Its methods block while
- * they write, and throw an {@link IOException} if a write or a sync failed. Closing deletes its
- * files. For one thread.
+ * Simulates a database's I/O by running several write streams concurrently. Methods block while
+ * writing, and throw {@link IOException} if a write or sync fails. Closing the probe deletes its
+ * files. Not thread-safe.
  */
 public final class MixedProbe implements Closeable {
   private final List<List<StreamWriter>> byStream = new ArrayList<>();
   private final List<List<StreamWriter>> byThread = new ArrayList<>();
 
   /**
-   * What a stream did at its own rate. Immutable.
+   * The throughput and latency of a stream run at its target rate. Immutable.
    *
    * @param stepsPerSecond less than that rate if the disk was too slow
    * @param syncs the times of its syncs alone; with {@code O_DSYNC}, of its writes
@@ -92,8 +92,7 @@ public final class MixedProbe implements Closeable {
   }
 
   /**
-   * Writes the streams in their proportions as fast as the disk allows, and returns how many times
-   * their rates that is.
+   * Writes the streams in their proportions as fast as the disk allows, and returns the throughput as a multiple of the target rates.
    *
    * @param maxBytes the number of bytes after which it ends early
    */

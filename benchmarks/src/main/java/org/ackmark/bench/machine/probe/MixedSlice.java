@@ -13,9 +13,10 @@ import org.ackmark.bench.machine.TimerSlack;
 import org.ackmark.wal.io.Joining;
 
 /**
- * One slice of a {@link MixedProbe}. Each step has a time in the workload at which it is due. Paced
- * threads wait for that time. Unpaced ones wait only for each other, after each second of the
- * workload, so that the streams keep their proportions. For one thread, once.
+ * Runs the write streams of a {@link MixedProbe} for one time slice. Each batch of writes has a
+ * scheduled time in the workload. In paced mode, threads wait until that time. In unpaced mode,
+ * threads run at full speed and meet at a barrier after each second of workload time, which
+ * preserves the ratio between the streams. Not thread-safe; single use.
  */
 final class MixedSlice {
   private static final double SECOND_NS = 1e9;
@@ -98,7 +99,7 @@ final class MixedSlice {
       case null -> {}
       case IOException e -> throw e;
       case UnavailableException e -> throw e;
-      case Exception e -> throw new IllegalStateException("a writer of the probe failed", e);
+      case Exception e -> throw new IllegalStateException("a writer thread of the disk probe failed", e);
     }
   }
 

@@ -9,11 +9,10 @@ import org.ackmark.bench.machine.RandomBytes;
 import org.ackmark.wal.io.LogFile;
 
 /**
- * The bytes that a probe writes. They do not compress, and no two blocks of 4 KiB are equal, so
- * deduplication saves nothing either. For one thread.
+ * Generates the data that the disk probe writes. The data is incompressible and every 4 KiB block
+ * is unique, so neither compression nor deduplication can reduce the I/O. Not thread-safe.
  *
- * <p>Writes go round a private copy of {@link RandomBytes}, in which each changes only a few bytes:
- * the time to fill a buffer would count as the disk's.
+ * <p>Writes cycle through a private buffer filled from {@link RandomBytes}. Only a few bytes change before each write, because refilling the buffer would be measured as disk time.
  */
 final class Payload {
   /** Twice what btrfs, and by default ZFS, compress at a time. */

@@ -11,7 +11,10 @@ import org.ackmark.results.latency.LatencyHistogram;
 import org.ackmark.wal.io.InvalidArgumentException;
 import org.ackmark.wal.io.LogFile;
 
-/** One setting of a probe, and its slices. For one thread. */
+/**
+ * Measures one disk probe configuration (I/O method, write size and queue depth), and accumulates
+ * the results over several time slices. Not thread-safe.
+ */
 final class PointRun {
   private final Setting setting;
   private final MeasuredDirectory directory;
@@ -47,7 +50,7 @@ final class PointRun {
   void slice(ProbeFiles files, long sliceNs, long sliceBytes) throws IOException {
     boolean direct = setting.method().fileMethod().direct();
     if (direct && setting.sizeBytes() % files.blockBytes() != 0) {
-      skipped = "O_DIRECT writes multiples of " + files.blockBytes() + " B";
+      skipped = "O_DIRECT write sizes must be multiples of " + files.blockBytes() + " B";
     }
     if (skipped != null) {
       return;

@@ -9,8 +9,8 @@ import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.io.PosixDisk;
 
 /**
- * Measures the device floor of a directory. Blocks while it writes. Deletes its files before it
- * returns or throws.
+ * Measures the raw write-and-sync latency of the disk that holds a directory. Methods block while
+ * writing, and delete their test files before they return or throw.
  */
 public final class Probe {
   /** Long enough to compile the code and to wake the device. */

@@ -11,8 +11,9 @@ import org.ackmark.wal.io.ForeignFunctions;
 import org.ackmark.wal.io.LogFile;
 
 /**
- * The files that a probe writes: one zero-filled file for all slices, and a new file for each slice
- * that needs one. Deletes them together at the end, because deleting keeps the disk busy.
+ * Manages the disk probe's test files: one reusable zero-filled file, and a new file for each time
+ * slice that tests appends or preallocated blocks. All files are deleted together at the end,
+ * because deletion causes disk I/O.
  */
 final class ProbeFiles implements AutoCloseable {
   private static final String PREFIX = "probe-";
@@ -32,7 +33,7 @@ final class ProbeFiles implements AutoCloseable {
   /**
    * Creates the files of one of several writers in a directory.
    *
-   * @param writer a part of their names; none may begin with another
+   * @param writer file name prefix; must not be a prefix of another writer's
    */
   ProbeFiles(Disk disk, String writer, long zeroedBytes, long freshBytes) throws IOException {
     this.disk = disk;

@@ -5,8 +5,9 @@ import java.util.List;
 import org.ackmark.bench.machine.probe.ProbeMethod.Layout;
 
 /**
- * The settings that a probe measures, and their duration. Each setting gets one slice per round,
- * and every second round runs in reverse order, so that a drift of the device favours no method.
+ * Specifies which configurations the disk probe measures, and for how long. Each configuration gets
+ * one time slice per round. Every second round runs in reverse order, so that a gradual change in
+ * disk speed favours no I/O method.
  *
  * @param fileBytes length of the zero-filled file that is overwritten cyclically
  * @param sliceBytes number of bytes after which a slice ends early
@@ -32,7 +33,7 @@ public record ProbePlan(
     for (Setting setting : settings) {
       if (setting.sizeBytes() > Math.min(fileBytes, sliceBytes)) {
         throw new IllegalArgumentException(
-            "sizeBytes=" + setting.sizeBytes() + " exceeds the file or the slice");
+            "sizeBytes=" + setting.sizeBytes() + " exceeds fileBytes or sliceBytes");
       }
     }
   }

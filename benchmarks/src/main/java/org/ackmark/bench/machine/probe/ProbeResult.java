@@ -6,7 +6,7 @@ import java.util.OptionalDouble;
 import org.ackmark.results.ProbePoint;
 
 /**
- * The device floor of a directory.
+ * The raw write latency and throughput that the disk probe measured for each configuration.
  *
  * @param points in the plan's order
  * @param driftPercent difference between the fastest and the slowest round of the first durable

@@ -9,7 +9,7 @@ import org.ackmark.results.latency.LatencyHistogram;
 import org.ackmark.results.latency.PackedHistogram;
 
 /**
- * The results of a {@link SustainedProbe}, interval by interval. Immutable.
+ * The results of a long-running disk probe ({@link SustainedProbe}) as a time series. Immutable.
  *
  * @param intervals at least one
  */

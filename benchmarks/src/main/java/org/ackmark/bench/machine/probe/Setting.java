@@ -1,7 +1,7 @@
 package org.ackmark.bench.machine.probe;
 
 /**
- * One combination of parameters that the probe measures.
+ * One disk probe configuration: I/O method, write size and queue depth.
  *
  * @param queueDepth number of writes in flight: threads that each write and sync the same file
  */

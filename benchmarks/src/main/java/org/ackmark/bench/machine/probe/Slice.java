@@ -1,6 +1,9 @@
 package org.ackmark.bench.machine.probe;
 
-/** The writes of one time slice, one after another or several at once. */
+/**
+ * The number of writes completed in one time slice of the disk probe, and the elapsed time. The
+ * writes may be sequential or concurrent.
+ */
 public record Slice(long operations, long elapsedNs) {
 
   /** Returns the elapsed time per operation. With one write at a time, this is its cost. */

@@ -9,8 +9,8 @@ import org.ackmark.wal.io.InvalidArgumentException;
 import org.ackmark.wal.io.LogFile;
 
 /**
- * Makes the steps of one thread of a {@link WriteStream}. At the end of its file it starts again:
- * in the same file if blocks are overwritten, else in a new one. For one thread at a time.
+ * Performs the writes and syncs for one thread of a {@link WriteStream}. At the end of the file, an
+ * overwriting stream wraps to the start, and any other stream opens a new file. Not thread-safe.
  */
 final class StreamWriter implements Closeable {
   private static final int MAX_WRITE_BYTES = 16 << 20;

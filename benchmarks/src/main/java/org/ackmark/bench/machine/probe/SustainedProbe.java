@@ -11,10 +11,10 @@ import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.io.PosixDisk;
 
 /**
- * Repeats the rounds of a plan for a given time, however many bytes that takes, and keeps the
- * results of each interval apart. It needs no more disk space than the plan, and keeps at most
- * {@value #MAX_INTERVALS} intervals of a few kB. Blocks while it writes. Deletes its files before
- * it returns or throws. For one thread, once.
+ * Runs the disk probe repeatedly for a given duration, with no limit on bytes written, and records
+ * the results as a time series. Needs no more disk space than a single pass, and stores at most
+ * {@value #MAX_INTERVALS} intervals of a few kB each. Blocks while writing, and deletes its test
+ * files before it returns or throws. Not thread-safe; single use.
  */
 final class SustainedProbe {
   /** One for each minute of a day. */

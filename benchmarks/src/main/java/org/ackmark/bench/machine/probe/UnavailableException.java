@@ -1,6 +1,9 @@
 package org.ackmark.bench.machine.probe;
 
-/** This machine or file system does not support a method. The message says why. */
+/**
+ * Thrown when the machine or file system does not support an I/O method of the disk probe. The
+ * message gives the reason.
+ */
 public final class UnavailableException extends Exception {
   private static final long serialVersionUID = 1L;
 

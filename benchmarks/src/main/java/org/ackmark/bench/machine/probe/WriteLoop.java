@@ -11,8 +11,8 @@ import org.ackmark.wal.io.Joining;
 import org.ackmark.wal.io.LogFile;
 
 /**
- * Writes one block after another, and syncs each before the next. At the end of the file it starts
- * again, if blocks may be overwritten. For one thread.
+ * The disk probe's inner loop, which writes blocks sequentially and, if configured, syncs after
+ * each write. In overwrite mode, the loop wraps around at the end of the file. Not thread-safe.
  */
 final class WriteLoop {
   private final LogFile file;

@@ -5,16 +5,16 @@ import org.ackmark.results.watch.FileFamily.Blocks;
 import org.ackmark.wal.io.FileMethod;
 
 /**
- * What a {@link MixedProbe} does to one kind of file, again and again. A step is some writes and
- * their sync. Immutable.
+ * Describes the repeating write pattern that {@link MixedProbe} applies to one kind of file. Each
+ * repetition, called a step, is a batch of writes followed by an optional sync. Immutable.
  *
  * @param synced whether each step is synced; if not, the file is synced when it is full and at the
  *     end of a slice, because the kernel would write the data eventually
  * @param stepsPerSecond the rate of all threads together
- * @param usualBytes what three of four steps write
- * @param fourthBytes what every fourth step writes, so that both a median and a mean can be met
+ * @param usualBytes bytes written by each of the first three steps in a cycle of four
+ * @param fourthBytes bytes written by every fourth step, chosen to match both a median and a mean size
  * @param writes the number of writes among which a step divides its bytes
- * @param threads each has a file of its own
+ * @param threads number of writer threads, each with its own file
  */
 public record WriteStream(
     FileMethod method,

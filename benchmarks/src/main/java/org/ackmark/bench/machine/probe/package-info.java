@@ -1,5 +1,6 @@
 /**
- * The device floor: the cost of one write and its sync in a directory, without a log.
+ * Measures a disk's raw write-and-sync latency (the device floor) with plain file I/O, without a
+ * write-ahead log.
  *
  * <pre>
  *   Probe ── ProbePlan ── Setting (ProbeMethod × size × depth)

@@ -10,11 +10,11 @@ import org.ackmark.bench.machine.trace.RunningProcess.Mapping;
 import org.ackmark.bench.machine.trace.RunningProcess.Target;
 
 /**
- * Makes a running process known to a resolver, as if it had been traced from its start. Events from
- * before may still follow; they repeat what has happened, and so lead to the same state.
+ * Registers an already running process with a {@link CallResolver}, by reading its open files and
+ * memory mappings from {@code /proc}. Older trace events may still arrive afterwards. Replaying
+ * them is harmless, because they lead to the same state.
  *
- * @param listener receives its deleted files, its writable mappings and its queues for asynchronous
- *     I/O
+ * @param listener receives the process's deleted files, writable mappings and asynchronous I/O queues
  */
 record Adoption(CallResolver resolver, NameTree names, CallListener listener) {
   /** Returns whether the process was new to the resolver, and has not ended. */

@@ -3,7 +3,9 @@ package org.ackmark.bench.machine.trace;
 import java.util.Map;
 import java.util.Optional;
 
-/** The numbers in system calls that differ between processors. */
+/**
+ * The system call numbers and open flags that differ between CPU architectures.
+ */
 enum Architecture {
   X86_64(1, 18, 0x4000, 0x10000),
   ARM64(64, 68, 0x10000, 0x4000);
@@ -20,7 +22,7 @@ enum Architecture {
     this.directory = directory;
   }
 
-  /** Returns the one that the property {@code os.arch} names; empty if it is another. */
+  /** Returns the architecture for an {@code os.arch} value; empty if it is unsupported. */
   static Optional<Architecture> named(String name) {
     return switch (name) {
       case "amd64" -> Optional.of(X86_64);

@@ -10,11 +10,11 @@ import org.ackmark.bench.machine.trace.FileCall.Flag;
 import org.ackmark.bench.machine.trace.FileCall.Kind;
 
 /**
- * A system call in progress. Its rule looks at it when it begins, and says what to do when it
- * returns. Arguments and paths are each counted from 0. For one thread at a time.
+ * A traced system call in progress. A handler inspects the call on entry and registers an action to
+ * run when the call returns. Argument and path indexes start at 0. Not thread-safe.
  */
 final class Call {
-  /** Stands for the argument of a folder in a call that has none. */
+  /** Stands for the argument of a directory in a call that has none. */
   static final int NO_FOLDER = -1;
 
   private static final int AT_FDCWD = -100;
@@ -72,9 +72,9 @@ final class Call {
   }
 
   /**
-   * Looks a path up. Returns null if it is not shown, or begins at a folder that is not known.
+   * Looks a path up. Returns null if it is not shown, or begins at a directory that is not known.
    *
-   * @param folder the argument with the descriptor of that folder, or {@link #NO_FOLDER}
+   * @param folder the argument with the descriptor of that directory, or {@link #NO_FOLDER}
    * @param follow whether to follow a symbolic link at its end
    */
   Name name(int folder, int pathIndex, boolean follow) {
@@ -128,12 +128,12 @@ final class Call {
     end(new TraceEvent.Exit(ns, enter.thread(), enter.call(), FileCall.UNFINISHED));
   }
 
-  /** Tells that it begins to sync a file, or all files if the name is null. */
+  /** Notifies the listener that the call starts to sync a file, or all files if the name is null. */
   void announceSync(Name name) {
     listener.syncBegan(name == null ? 0 : name.inode.number, enter.ns());
   }
 
-  /** Tells that it has taken a name from its file. */
+  /** Notifies the listener that the call has unlinked a file by replacing it. */
   void announceDisplaced(Name name) {
     listener.displaced(name.inode.number, exit.ns());
   }

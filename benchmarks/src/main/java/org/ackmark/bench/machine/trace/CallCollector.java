@@ -9,7 +9,10 @@ import org.ackmark.bench.machine.Mount;
 import org.ackmark.bench.machine.trace.FileCall.Flag;
 import org.ackmark.bench.machine.trace.FileCall.Kind;
 
-/** Keeps the calls that concern one folder, and notes what it lacks. For one thread at a time. */
+/**
+ * Collects the traced system calls that affect one directory tree, and records why the trace may be
+ * incomplete. Not thread-safe.
+ */
 final class CallCollector implements CallListener {
   /** The number of calls that take about 25 MiB. */
   static final int MAX_CALLS = 250_000;
@@ -94,19 +97,19 @@ final class CallCollector implements CallListener {
   RecordedCalls result(long lostEvents, long forgottenFiles) {
     List<String> gaps = new ArrayList<>();
     if (lostEvents > 0) {
-      gaps.add("the kernel dropped %s events of the trace".formatted(lostEvents));
+      gaps.add("the kernel dropped %s trace events".formatted(lostEvents));
     }
     if (omitted > 0) {
-      gaps.add("only the first %s of %s calls were kept".formatted(maxCalls, maxCalls + omitted));
+      gaps.add("only the first %s of %s system calls were recorded".formatted(maxCalls, maxCalls + omitted));
     }
     if (forgottenFiles > 0) {
-      gaps.add("the program used too many files to follow them all");
+      gaps.add("the program used more files than the trace can track");
     }
     if (cutNames) {
-      gaps.add("the kernel cut off paths of more than %s bytes".formatted(KernelPaths.MAX_BYTES));
+      gaps.add("the kernel truncated traced paths longer than %s bytes".formatted(KernelPaths.MAX_BYTES));
     }
     if (hiddenFlags) {
-      gaps.add("the kernel does not show the flags of openat2");
+      gaps.add("the kernel trace does not include the flags of openat2");
     }
     return new RecordedCalls(calls, "", String.join("; ", gaps));
   }

@@ -1,6 +1,8 @@
 package org.ackmark.bench.machine.trace;
 
-/** Receives calls in the order of time, on one thread at a time. */
+/**
+ * Receives traced system calls in chronological order. Its methods are never called concurrently.
+ */
 interface CallListener {
   /**
    * Takes a call that has returned.

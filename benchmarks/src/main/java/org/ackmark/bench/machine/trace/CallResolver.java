@@ -6,8 +6,9 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Turns events into calls on files. It follows some processes with all their threads and children,
- * and ignores other events. For one thread at a time.
+ * Converts raw kernel trace events into file operations with resolved paths and offsets. Tracks
+ * selected processes, including their threads and children, and ignores all other events. Not
+ * thread-safe.
  */
 final class CallResolver {
   private static final Map<String, Consumer<Call>> RULES = rules();

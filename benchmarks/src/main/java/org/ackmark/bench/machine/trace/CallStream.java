@@ -6,11 +6,11 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Passes the calls of traced processes to a listener while they run. It owns an instance of
- * tracefs, which it removes when it is closed or this process ends, also by Ctrl-C. Thread-safe.
+ * Streams the system calls of traced processes to a listener while the processes run. Owns a
+ * tracefs instance, which is removed on close or JVM shutdown, including Ctrl-C. Thread-safe.
  */
 final class CallStream implements AutoCloseable {
-  /** A buffer holds what a processor can call in several such intervals. */
+  /** A buffer holds what a CPU can call in several such intervals. */
   private static final long POLL_INTERVAL_MS = 20;
 
   private final ScheduledThreadPoolExecutor reader =
@@ -51,7 +51,7 @@ final class CallStream implements AutoCloseable {
     try {
       Runtime.getRuntime().addShutdownHook(atExit);
     } catch (IllegalStateException e) {
-      throw new IOException("this process is ending", e);
+      throw new IOException("can't start tracing while Ackmark is shutting down", e);
     }
     instance = new TraceInstance(tracefs, CallResolver.calls());
     // Its thread starts now, because one that a traced thread starts is traced too.
@@ -62,7 +62,7 @@ final class CallStream implements AutoCloseable {
 
   private void requireOpen() throws NoTraceException {
     if (closed) {
-      throw new NoTraceException("the trace of calls was ended early");
+      throw new NoTraceException("system call tracing was stopped early");
     }
   }
 
@@ -108,7 +108,7 @@ final class CallStream implements AutoCloseable {
     try {
       remove();
     } catch (IOException e) {
-      System.err.println("could not remove the trace; the next one will: " + e.getMessage());
+      System.err.println("could not remove the tracefs instance (the next trace will remove it): " + e.getMessage());
     }
   }
 

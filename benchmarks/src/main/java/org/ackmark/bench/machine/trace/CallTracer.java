@@ -6,8 +6,9 @@ import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.machine.Mount;
 
 /**
- * Records what processes do to the files in a folder. Its first recording creates an instance of
- * tracefs, and later ones use it again, because removing one is slow. For one thread.
+ * Records the system calls that child processes make on the files in a directory. The first
+ * recording creates a tracefs instance. Later recordings reuse the instance, because removing it is
+ * slow. Not thread-safe.
  */
 public final class CallTracer implements AutoCloseable {
   private final CallStream stream = new CallStream();
@@ -20,10 +21,9 @@ public final class CallTracer implements AutoCloseable {
   }
 
   /**
-   * Does the work, and returns the calls of the processes that it started, from their first one.
-   * The work is also done if they can't be traced; the result then says why.
+   * Runs {@code work} and returns the file system calls of the processes that it starts, from their start. If tracing is unavailable, the work still runs and the result gives the reason.
    *
-   * @param listing the content of the folder before the work
+   * @param listing the content of the directory before the work
    */
   public RecordedCalls record(Path folder, FolderListing listing, Work work)
       throws IOException, InterruptedException {
@@ -67,7 +67,7 @@ public final class CallTracer implements AutoCloseable {
   }
 
   private static String why(IOException e) {
-    return e instanceof NoTraceException ? e.getMessage() : "the trace of calls failed: " + e;
+    return e instanceof NoTraceException ? e.getMessage() : "system call tracing failed: " + e;
   }
 
   /** Removes the instance, if there is one. */

@@ -13,8 +13,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The kernel's buffers of an instance, one for each processor, read as one sequence. It never waits
- * for events, and keeps no file open. For one thread at a time.
+ * Reads the per-CPU ring buffers of a tracefs instance and merges their events in timestamp order.
+ * Never waits for events, and keeps no files open. Not thread-safe.
  */
 final class CpuBuffers {
   private static final int MAX_PAGE_BYTES = 1 << 16;
@@ -29,7 +29,7 @@ final class CpuBuffers {
   private final int maxHeld;
   private long dropped;
 
-  /** Reads the given folders of {@code per_cpu}, and drops what exceeds {@code maxHeld} events. */
+  /** Reads the given directories of {@code per_cpu}, and drops what exceeds {@code maxHeld} events. */
   CpuBuffers(List<Path> cpus, PageDecoder decoder, int maxHeld) {
     this.maxHeld = maxHeld;
     this.cpus = cpus;

@@ -10,8 +10,8 @@ import org.ackmark.bench.machine.trace.FileCall.Flag;
 import org.ackmark.bench.machine.trace.FileCall.Kind;
 
 /**
- * The calls that change or sync the content of a file, or move its position. A descriptor is
- * resolved when a call begins, because another thread may close it meanwhile.
+ * Trace handlers for the system calls that modify or sync file data, or move the file offset. File
+ * descriptors are resolved on entry, because another thread may close them before the call returns.
  */
 final class DataRules {
   static final int FICLONE = 0x40049409;

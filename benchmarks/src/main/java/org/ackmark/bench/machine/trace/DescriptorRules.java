@@ -7,7 +7,10 @@ import java.util.function.Consumer;
 import org.ackmark.bench.machine.trace.FileCall.Flag;
 import org.ackmark.bench.machine.trace.FileCall.Kind;
 
-/** The calls that open, duplicate and close descriptors, or change the current directory. */
+/**
+ * Trace handlers for the system calls that open, duplicate or close file descriptors, or change the
+ * working directory.
+ */
 final class DescriptorRules {
   static final int O_APPEND = 0x400;
   static final int O_DSYNC = 0x1000; // is part of O_SYNC

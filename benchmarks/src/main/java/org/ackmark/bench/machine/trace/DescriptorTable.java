@@ -4,8 +4,8 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * The descriptors of a process that belong to files. Those of pipes and sockets are absent. For one
- * thread at a time.
+ * Models the file descriptor table of a traced process, excluding pipes and sockets. Not
+ * thread-safe.
  */
 final class DescriptorTable {
   private record Slot(OpenFile file, boolean closesOnExec) {}
@@ -43,7 +43,7 @@ final class DescriptorTable {
     return copy;
   }
 
-  /** Returns the table of the next program, which shares it with no other process. */
+  /** Returns the table after {@code execve}, which is not shared with any other process. */
   DescriptorTable afterExec() {
     DescriptorTable next = copy();
     next.slots.values().removeIf(Slot::closesOnExec);

@@ -1,7 +1,7 @@
 package org.ackmark.bench.machine.trace;
 
 /**
- * A file system, or a block device that is written directly. Immutable.
+ * The file system or raw block device that a traced program writes to. Immutable.
  *
  * @param name the kernel's name of its device, or else its type and number
  * @param fileSystem its type; null for a block device

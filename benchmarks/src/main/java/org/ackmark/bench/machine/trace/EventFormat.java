@@ -9,7 +9,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The layout of one type of event, from its file {@code format}. Immutable.
+ * The binary layout of one type of kernel trace event, parsed from its tracefs {@code format} file.
+ * Immutable.
  *
  * @param id the number in the first two bytes of each event
  * @param fields its fields in their order, without those that all events have
@@ -67,7 +68,7 @@ record EventFormat(String name, int id, List<Field> fields) {
         return field;
       }
     }
-    throw new IllegalArgumentException("field=%s, is not in %s".formatted(fieldName, name));
+    throw new IllegalArgumentException("field=%s is missing from trace event %s".formatted(fieldName, name));
   }
 
   boolean hasStrings() {

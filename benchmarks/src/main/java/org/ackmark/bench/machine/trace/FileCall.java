@@ -3,21 +3,20 @@ package org.ackmark.bench.machine.trace;
 import java.util.Set;
 
 /**
- * A system call on a file, with its descriptor resolved to a path. It never holds the bytes that
- * were written. Kept crash states store it as JSON. Immutable.
+ * A traced system call on a file, with the file descriptor resolved to a path. The written data is
+ * never included. Stored as JSON with saved crash-test disk images. Immutable.
  *
  * @param name name of the system call, such as {@code pwrite64}
  * @param path name of the file when the call was made, or its last name if it had none any more;
  *     empty if the call concerns no single file
  * @param newPath the name that a rename or a hard link gives the file; otherwise empty
- * @param file number of the file or folder, which is the same under all its names and is never used
- *     again; 0 if the call concerns no single file
- * @param offset first byte that it concerns, or {@link #UNKNOWN}
- * @param length number of bytes that it concerns, or {@link #UNKNOWN}
+ * @param file ID of the file or directory, stable across renames and links, and never reused; 0 if the call concerns no single file
+ * @param offset start of the affected byte range, or {@link #UNKNOWN}
+ * @param length length of the affected byte range, or {@link #UNKNOWN}
  * @param startNs when it began, on the clock of {@link System#nanoTime}
  * @param endNs when it returned, on the same clock
  * @param thread the kernel's ID of the calling thread
- * @param result what it returned; a failure is the negative error number
+ * @param result return value, or the negated errno on failure
  */
 public record FileCall(
     Kind kind,
@@ -38,7 +37,7 @@ public record FileCall(
   /** The result of a call that had not returned when a {@link ProgramTrace} ended. */
   public static final long UNFINISHED = Long.MIN_VALUE;
 
-  /** What a call does. Calls that change nothing, such as reads and plain opens, have no kind. */
+  /** The type of file operation. Calls that change nothing, such as reads and plain opens, have no kind. */
   public enum Kind {
     /** Opens a file that did not exist. */
     CREATE,
@@ -48,7 +47,7 @@ public record FileCall(
     WRITE,
     /** Allocates, zeroes or frees a range with {@code fallocate}. */
     ALLOCATE,
-    /** Moves a file or a folder to the new path. An exchange of two names is two such calls. */
+    /** Moves a file or a directory to the new path. An exchange of two names is two such calls. */
     RENAME,
     /** Gives a file the new path as a further name. */
     LINK,
@@ -57,7 +56,7 @@ public record FileCall(
     UNLINK,
     MKDIR,
     RMDIR,
-    /** Syncs a file or a folder; {@code msync} with {@code MS_SYNC} syncs only its range. */
+    /** Syncs a file or a directory; {@code msync} with {@code MS_SYNC} syncs only its range. */
     SYNC,
     /** Syncs the file system of the path with {@code syncfs}, or all with {@code sync}. */
     SYNC_ALL,
@@ -77,11 +76,11 @@ public record FileCall(
     SYNCED,
     /** The file was opened with {@code O_DIRECT}. */
     DIRECT,
-    /** The file is known to be a folder. */
+    /** The file is known to be a directory. */
     FOLDER,
-    /** The rename took the name from another file. */
+    /** The rename replaced an existing file. */
     REPLACES,
-    /** The kernel showed only the beginning of a path, so the file may have a second number. */
+    /** The kernel truncated the path, so the file may also appear under another ID. */
     CUT_NAME,
     /** The file was opened by {@code openat2}, whose flags the kernel does not show. */
     HIDDEN_FLAGS

@@ -12,21 +12,22 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * The names and sizes in a folder before a trace. With them a trace knows whether an open created
- * its file, where an append wrote, and where links lead. Immutable.
+ * A snapshot of the file names and sizes in a directory tree, taken before system call tracing
+ * starts. The tracer uses the snapshot to detect whether an open created a file, to compute append
+ * offsets, and to resolve links. Immutable.
  */
 public final class FolderListing {
   private static final int MAX_ENTRIES = NameTree.MAX_NAMES / 2;
 
   /**
-   * A file, a folder or a symbolic link.
+   * A file, a directory or a symbolic link.
    *
-   * @param path relative to the listed folder
+   * @param path relative to the listed directory
    * @param target null unless it is a symbolic link
    */
   private record Entry(Path path, BasicFileAttributes attributes, String target) {}
 
-  private final List<Entry> entries; // each folder precedes its content
+  private final List<Entry> entries; // each directory precedes its content
   private final boolean complete;
 
   private FolderListing(List<Entry> entries, boolean complete) {
@@ -34,7 +35,7 @@ public final class FolderListing {
     this.complete = complete;
   }
 
-  /** Lists a folder and all below it, or the beginning of a huge one. Opens no file. */
+  /** Lists a directory and all below it, or the beginning of a huge one. Opens no file. */
   public static FolderListing of(Path folder) throws IOException {
     Path real = folder.toRealPath();
     List<Entry> entries = new ArrayList<>();
@@ -51,8 +52,8 @@ public final class FolderListing {
   }
 
   /**
-   * Adds the files to a tree as the content of a folder, which is not itself accessed: this process
-   * may serve its device. Returns that folder.
+   * Adds the files to a tree as the content of a directory, which is not itself accessed: this process
+   * may serve its device. Returns that directory.
    */
   Name addTo(NameTree tree, Path folder) throws IOException {
     Path absolute = folder.toAbsolutePath();

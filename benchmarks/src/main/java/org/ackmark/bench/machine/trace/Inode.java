@@ -2,13 +2,16 @@ package org.ackmark.bench.machine.trace;
 
 import org.ackmark.results.watch.FileFamily.Blocks;
 
-/** What is known of a file or a folder, under whatever names. For one thread at a time. */
+/**
+ * The system call tracer's model of a file or directory, shared by all of its hard links. Not
+ * thread-safe.
+ */
 final class Inode {
   final long number;
   long sizeBytes = FileCall.UNKNOWN;
   boolean folder;
 
-  /** Whether all names in this folder are known, so that any other one does not exist. */
+  /** Whether all names in this directory are known, so that any other one does not exist. */
   boolean complete;
 
   /** The target of a symbolic link, as an event shows it; null for other files. */
@@ -32,7 +35,7 @@ final class Inode {
   /** The first argument of its last write, which is its descriptor unless that was a copy. */
   int lastDescriptor = -1;
 
-  /** What its last write found; null if that is not known. */
+  /** The state of the blocks before the last write; null if that is not known. */
   Blocks lastWrite;
 
   Inode(long number) {

@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
- * Paths as events show them: one character for each byte, a dot for each control character, and
- * three dots in place of the end of a long path. The kernel takes the bytes for Latin-1, so it also
- * replaces some bytes of UTF-8.
+ * Converts paths to and from their form in kernel trace events. That form has one character per
+ * byte, replaces control characters with dots, and truncates long paths with three dots. The kernel
+ * treats the bytes as Latin-1, so it also replaces some bytes of UTF-8 sequences.
  */
 final class KernelPaths {
   /** The longest path that the kernel copies whole. */

@@ -14,8 +14,8 @@ import org.ackmark.bench.machine.device.Holes;
 import org.ackmark.results.watch.FileFamily.Blocks;
 
 /**
- * Looks at files as a running program sees them, also in a container. It reads their attributes,
- * and never their bytes. For one thread at a time.
+ * Reads file metadata from the point of view of a traced program, which may run in a container.
+ * File contents are never read. Not thread-safe.
  */
 final class LiveFiles implements NameTree.Examiner {
   private static final Set<String> KERNEL_FILE_SYSTEMS =
@@ -53,7 +53,7 @@ final class LiveFiles implements NameTree.Examiner {
       describe(name.inode, reach(name.path()));
       return true;
     } catch (IOException | InvalidPathException e) {
-      return false; // it is gone by now, and was on the disk of its folder
+      return false; // it is gone by now, and was on the disk of its directory
     }
   }
 
@@ -63,9 +63,7 @@ final class LiveFiles implements NameTree.Examiner {
   }
 
   /**
-   * Returns what a write found. At the first one into the middle of a file, it looks whether the
-   * file's end is only reserved, as that of a log after {@code fallocate}. Only the writer can have
-   * a lease on the file; that look would break it, and so is left out then.
+   * Returns the state of the blocks before a write. On the first write within a file's size, checks whether the end of the file is only preallocated, as after {@code fallocate}. The check would break a lease, so it is skipped if the writer, the only possible holder, has a lease.
    */
   Blocks blocks(FileCall write, Inode inode) {
     if (inode.mayBeReserved && inode.lastWrite == Blocks.OVERWRITTEN) {
@@ -86,7 +84,7 @@ final class LiveFiles implements NameTree.Examiner {
     Map<String, Object> stat =
         Files.readAttributes(path, "unix:mode,dev,rdev,size", LinkOption.NOFOLLOW_LINKS);
     int type = (int) stat.get("mode") & TYPE;
-    // A subvolume of btrfs has a number that no mount has. It is on the disk of its folder.
+    // A subvolume of btrfs has a number that no mount has. It is on the disk of its directory.
     inode.disk = disks.computeIfAbsent((long) stat.get("dev"), this::mounted).orElse(inode.disk);
     inode.special = inode.disk != null && isKernels(inode.disk);
     switch (type) {

@@ -6,7 +6,10 @@ import java.util.function.Consumer;
 import org.ackmark.bench.machine.trace.FileCall.Kind;
 import org.ackmark.bench.machine.trace.Mappings.Mapping;
 
-/** The calls on shared mappings of files. */
+/**
+ * Trace handlers for the system calls on shared memory-mapped files, such as {@code mmap} and
+ * {@code msync}.
+ */
 final class MappingRules {
   private static final int PROT_WRITE = 0x2;
   private static final int MAP_SHARED = 0x1; // is part of MAP_SHARED_VALIDATE

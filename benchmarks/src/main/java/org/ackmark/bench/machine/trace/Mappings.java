@@ -5,7 +5,9 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-/** The shared mappings of files in the memory of a process. For one thread at a time. */
+/**
+ * Tracks the shared memory-mapped file ranges of a traced process. Not thread-safe.
+ */
 final class Mappings {
   private static final long PAGE_BYTES = 4096;
 

@@ -1,8 +1,9 @@
 package org.ackmark.bench.machine.trace;
 
 /**
- * A name of a file in a folder, like the kernel's dentry. An open file keeps its name, so its path
- * follows each rename of the name or of a folder above it. For one thread at a time.
+ * The system call tracer's model of a directory entry, like the kernel's dentry. An open file
+ * refers to its entry, so its path stays correct when the file or a parent directory is renamed.
+ * Not thread-safe.
  */
 final class Name {
   /** Its place; null for the root, the standard output and an unnamed file. */
@@ -24,7 +25,7 @@ final class Name {
 
   long lastMoves = -1;
 
-  /** A folder, and a name in it as events show it. */
+  /** A directory, and a name in it as events show it. */
   record Place(Name folder, String shown) {}
 
   Name(Place place, String text, Inode inode) {
@@ -33,7 +34,7 @@ final class Name {
     this.inode = inode;
   }
 
-  /** Returns its folder; the root is its own. */
+  /** Returns its directory; the root is its own. */
   Name folder() {
     return place == null ? this : place.folder();
   }

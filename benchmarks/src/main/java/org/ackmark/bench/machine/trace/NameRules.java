@@ -8,8 +8,9 @@ import org.ackmark.bench.machine.trace.FileCall.Flag;
 import org.ackmark.bench.machine.trace.FileCall.Kind;
 
 /**
- * The calls that change a folder. They are reported only if they succeed. A name that they remove
- * is looked up when they begin, because another process may create it again before they return.
+ * Trace handlers for the system calls that modify directory entries, such as {@code rename} and
+ * {@code unlink}. Only successful calls are reported. A path being removed is resolved on entry,
+ * because another process may recreate the path before the call returns.
  */
 final class NameRules {
   private static final int RENAME_EXCHANGE = 2;

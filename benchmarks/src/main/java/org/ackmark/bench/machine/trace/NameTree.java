@@ -8,9 +8,9 @@ import java.util.Set;
 import org.ackmark.bench.machine.trace.Name.Place;
 
 /**
- * The names that traced programs have used. The file system has changed by the time that an event
- * is read, so it is asked only about names that are met for the first time, and only if the tree
- * has an {@link Examiner}. For one thread at a time.
+ * An in-memory directory tree of the paths that traced programs have used. The real file system may
+ * have changed by the time a trace event is read. It is therefore consulted only the first time a
+ * name appears, and only if an {@link Examiner} is set. Not thread-safe.
  */
 final class NameTree {
   /** The number of names that take about 50 MiB. */
@@ -21,7 +21,7 @@ final class NameTree {
 
   /** Looks at the real file of a name. */
   interface Examiner {
-    /** Tells the name's inode what the file is, and returns whether it exists. */
+    /** Fills in the inode's metadata, and returns whether the file exists. */
     boolean examine(Name name);
   }
 
@@ -36,7 +36,7 @@ final class NameTree {
   private long moves;
   private int linksLeft; // in the current lookup
 
-  /** Creates a tree that forgets the names that were unused longest if it has more than these. */
+  /** Creates a tree that evicts the least recently used names beyond {@code maxNames}. */
   NameTree(int maxNames) {
     this(maxNames, null);
   }
@@ -121,7 +121,7 @@ final class NameTree {
     return name;
   }
 
-  /** Notes that the folders above a place exist, and returns the place in the tree. */
+  /** Notes that the directories above a place exist, and returns the place in the tree. */
   private Place settled(Place place) {
     Name folder = place.folder();
     if (!folder.known) { // another lookup may have added it since
@@ -131,12 +131,12 @@ final class NameTree {
     return new Place(folder, place.shown());
   }
 
-  /** Returns the name in a folder, without following a symbolic link. */
+  /** Returns the name in a directory, without following a symbolic link. */
   Name child(Name folder, String shown) {
     return child(folder, shown, null);
   }
 
-  /** Returns the name in a folder whose whole text is known; null stands for what is shown. */
+  /** Returns the name in a directory whose whole text is known; null stands for what is shown. */
   Name child(Name folder, String shown, String text) {
     Place place = new Place(folder, shown);
     Name name = names.get(place);

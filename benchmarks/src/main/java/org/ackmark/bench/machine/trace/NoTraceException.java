@@ -2,7 +2,10 @@ package org.ackmark.bench.machine.trace;
 
 import java.io.IOException;
 
-/** Says why calls can't be traced here, in one sentence for the user. */
+/**
+ * Thrown when system call tracing is unavailable. The message gives the user the reason in one
+ * sentence.
+ */
 public final class NoTraceException extends IOException {
   private static final long serialVersionUID = 1;
 

@@ -1,8 +1,8 @@
 package org.ackmark.bench.machine.trace;
 
 /**
- * What one open returned. Duplicated and inherited descriptors share it, and so its position. For
- * one thread at a time.
+ * Models an open file description in a traced process. Duplicated and inherited file descriptors
+ * share one instance, and therefore share the file offset. Not thread-safe.
  */
 final class OpenFile {
   final Name name;

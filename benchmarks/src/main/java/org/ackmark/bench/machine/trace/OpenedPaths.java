@@ -13,12 +13,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds the paths that events don't show: all of them before Linux 6.19, and long ones later. It
- * asks {@code /proc} for each new descriptor that is still open.
+ * Recovers file paths that are missing from kernel trace events, by looking up each newly opened
+ * file descriptor in {@code /proc}. Events contain no paths before Linux 6.19, and later kernels
+ * truncate long paths.
  *
- * <p>By then the descriptor may have been closed and given to another file. So each batch of events
- * is held back until the next one shows that this did not happen. A file that was open only for a
- * moment stays without a name, and never gets a wrong one. For one thread at a time.
+ * <p>A descriptor may be closed and reused before the lookup. Each batch of events is therefore delayed until the next batch rules out such reuse. A file that was open only briefly remains unnamed, but is never given a wrong path. Not thread-safe.
  */
 final class OpenedPaths {
   private static final Set<String> OPENS = Set.of("open", "openat", "openat2", "creat");

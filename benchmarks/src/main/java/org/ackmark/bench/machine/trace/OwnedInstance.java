@@ -6,8 +6,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * An instance that is removed when this process ends, also by Ctrl-C. Its user first gets some time
- * to read the last events and close it.
+ * Wraps a tracefs instance and removes it on JVM shutdown, including Ctrl-C. The shutdown hook
+ * first gives the caller a grace period to read the remaining events and close the instance.
  */
 final class OwnedInstance implements AutoCloseable {
   private static final long GRACE_S = 5;
@@ -20,7 +20,7 @@ final class OwnedInstance implements AutoCloseable {
     try {
       Runtime.getRuntime().addShutdownHook(atExit);
     } catch (IllegalStateException e) {
-      throw new IOException("this process is ending", e);
+      throw new IOException("can't start tracing while Ackmark is shutting down", e);
     }
     try {
       instance = new TraceInstance(tracefs, calls);
@@ -41,7 +41,7 @@ final class OwnedInstance implements AutoCloseable {
         instance.close();
       }
     } catch (IOException | InterruptedException e) {
-      System.err.println("could not remove the trace; the next one will: " + e.getMessage());
+      System.err.println("could not remove the tracefs instance (the next trace will remove it): " + e.getMessage());
     }
   }
 

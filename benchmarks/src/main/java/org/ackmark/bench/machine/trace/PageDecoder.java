@@ -10,9 +10,10 @@ import java.util.Map;
 import org.ackmark.bench.machine.trace.EventFormat.Field;
 
 /**
- * Decodes the pages of {@code trace_pipe_raw}, as the files {@code events/header_page} and {@code
- * events/header_event} describe them. Unlike the kernel's text, they can't be confused by a name
- * that contains quotes, and they have nanoseconds. Immutable.
+ * Decodes binary kernel trace pages from {@code trace_pipe_raw}, using the layout documented in
+ * {@code events/header_page} and {@code events/header_event}. Unlike the text format, the binary
+ * format has nanosecond timestamps and is unambiguous for file names that contain quotes.
+ * Immutable.
  */
 final class PageDecoder {
   private static final int LENGTH_OFFSET = 8; // after the time of the page
@@ -75,7 +76,7 @@ final class PageDecoder {
     int id = Short.toUnsignedInt(event.getShort(0));
     Decoding decoding = decodings.get(id);
     if (decoding == null) {
-      throw new IllegalArgumentException("event=%s, was not enabled".formatted(id));
+      throw new IllegalArgumentException("received a trace event that was not enabled: event=%s".formatted(id));
     }
     return decoding.of(ns, event.getInt(THREAD_OFFSET), event);
   }

@@ -3,8 +3,9 @@ package org.ackmark.bench.machine.trace;
 import org.ackmark.results.watch.FileFamily.Blocks;
 
 /**
- * Receives what a running program does to files that store data, in the order of time. What it had
- * mapped or set up before the trace comes first, as calls that took no time.
+ * Receives a traced program's operations on data files, in chronological order. Memory mappings and
+ * asynchronous I/O queues that existed before tracing started are reported first, as calls with
+ * zero duration.
  */
 public interface ProgramListener {
   /** Notes when the trace begins, on the clock of {@link System#nanoTime}. Is called first. */
@@ -17,7 +18,7 @@ public interface ProgramListener {
    */
   void syncBegan(long file, long ns);
 
-  /** Notes that a file has lost a name: to the rename of another, or before the trace. */
+  /** Called when a rename has replaced a file, or an open file was deleted before tracing started. */
   void displaced(long file, long ns);
 
   /**
@@ -25,7 +26,7 @@ public interface ProgramListener {
    * a deletion, the name could not be found out.
    *
    * @param disk null if it is not known
-   * @param blocks what a write found; null for other calls, or if it is not known
+   * @param blocks the state of the blocks before a write; null for other calls, or if it is not known
    */
   void returned(FileCall call, Disk disk, Blocks blocks);
 }

@@ -10,9 +10,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Traces a process that is running already, with all its threads and children. It keeps no calls,
- * and works on kernels whose events show no paths. The caller must {@link #poll} it. For one
- * thread.
+ * Traces the file system calls of an already running process, including its threads and children.
+ * Calls are passed to a listener and not stored. Also works on kernels whose trace events contain
+ * no paths. The caller must call {@link #poll} regularly. Not thread-safe.
  */
 public final class ProgramTrace implements AutoCloseable {
   /** The buffers hold several such intervals, and few files are closed sooner than this. */
@@ -55,7 +55,7 @@ public final class ProgramTrace implements AutoCloseable {
     Tracefs.find();
     if (!Files.readSymbolicLink(PROC.resolve("self/ns/pid")).toString().equals(HOST_PIDS)) {
       throw new NoTraceException(
-          "a container has other process IDs than the kernel's trace; run this on its host");
+          "can't trace inside a container, because the kernel trace uses host process IDs; run this command on the host");
     }
   }
 
@@ -69,7 +69,7 @@ public final class ProgramTrace implements AutoCloseable {
     requirePossible();
     Path descriptors = PROC.resolve(pid + "/fd");
     if (Files.exists(descriptors) && !Files.isReadable(descriptors)) {
-      throw new NoTraceException("tracing it needs root, or the right to read " + descriptors);
+      throw new NoTraceException("tracing the process needs root, or read access to " + descriptors);
     }
     Set<String> traced = new HashSet<>(CallResolver.calls());
     traced.removeAll(UNTRACED);

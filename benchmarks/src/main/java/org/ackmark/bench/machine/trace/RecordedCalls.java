@@ -3,14 +3,13 @@ package org.ackmark.bench.machine.trace;
 import java.util.List;
 
 /**
- * The calls below one folder, or the reason why there are none. Kept crash states store it as JSON.
- * Immutable.
+ * The system calls traced in one directory tree, or the reason why tracing was unavailable. Stored
+ * as JSON with saved crash-test disk images. Immutable.
  *
  * @param list the calls in the order in which they returned, including failed writes and syncs;
- *     paths are relative to the folder, which is itself {@code .}, but the outer one of a rename or
- *     link across its border is absolute
+ *     paths are relative to the traced directory ({@code .}), except that a rename or link path outside the directory is absolute
  * @param missing why nothing was recorded, in one sentence; empty if there was a trace
- * @param gaps why calls may be absent from the list, in one sentence; empty if none is
+ * @param gaps why calls may be absent from the list, in one sentence; empty if the list is complete
  */
 public record RecordedCalls(List<FileCall> list, String missing, String gaps) {
   public RecordedCalls {

@@ -12,10 +12,11 @@ import java.util.regex.Pattern;
 import org.ackmark.bench.machine.KernelFiles;
 
 /**
- * What {@code /proc} says about a process (proc(5)). Reading it does not stop the process, which
- * may change or end meanwhile: what is gone is absent. Paths are those that the process would use.
+ * Reads a process's threads, open files and memory mappings from {@code /proc} (proc(5)). The
+ * process keeps running, so entries that disappear during a read are omitted. Paths are given as
+ * the process itself sees them.
  *
- * @param jail the folder to which {@code chroot} has confined it, or the root
+ * @param jail the directory to which {@code chroot} has confined it, or the root
  */
 record RunningProcess(Path proc, int pid, Path jail) {
   private static final String DELETED = " (deleted)";
@@ -27,7 +28,7 @@ record RunningProcess(Path proc, int pid, Path jail) {
   /** Shared memory, which the kernel shows as deleted files. */
   private static final Pattern MEMORY = Pattern.compile("/(memfd:|dev/zero|SYSV|\\[|anon_).*");
 
-  /** A path of an open file, which is no longer in its folder if it is deleted. */
+  /** A path of an open file, which is no longer in its directory if it is deleted. */
   record Target(Path path, boolean deleted) {}
 
   /** An open file, with the flags of open(2). */
@@ -147,14 +148,14 @@ record RunningProcess(Path proc, int pid, Path jail) {
     }
   }
 
-  /** Returns how this process reaches its root folder, if possible also after it has ended. */
+  /** Returns how this process reaches its root directory, if possible also after it has ended. */
   Path root() {
     boolean sameMounts =
         link(proc.resolve(pid + "/ns/mnt")).equals(link(proc.resolve("self/ns/mnt")));
     return sameMounts ? jail : proc.resolve(pid + "/root");
   }
 
-  /** Returns its table of mounts, if possible one that is there after it has ended. */
+  /** Returns its mount table, if possible one that is there after it has ended. */
   Path mountinfo() {
     return proc.resolve((root().equals(jail) ? "self" : pid) + "/mountinfo");
   }

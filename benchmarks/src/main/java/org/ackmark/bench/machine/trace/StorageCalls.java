@@ -5,8 +5,8 @@ import java.util.List;
 import org.ackmark.bench.machine.trace.FileCall.Kind;
 
 /**
- * Passes on the calls that concern stored data, and that end after the trace has begun. For one
- * thread at a time.
+ * Filters traced system calls. Forwards only calls that affect stored data (not pipes or terminals)
+ * and that return after tracing has started. Not thread-safe.
  */
 final class StorageCalls implements CallListener {
   // What a sync of a pipe, a terminal or a closed descriptor returns.

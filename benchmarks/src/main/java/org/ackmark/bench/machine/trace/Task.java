@@ -1,6 +1,9 @@
 package org.ackmark.bench.machine.trace;
 
-/** A traced thread, and what it may share with others. For one thread at a time. */
+/**
+ * Models a traced thread: its file descriptors, memory mappings and working directory, each of
+ * which may be shared with other threads. Not thread-safe.
+ */
 final class Task {
   static final long CLONE_VM = 0x100;
   static final long CLONE_FS = 0x200;

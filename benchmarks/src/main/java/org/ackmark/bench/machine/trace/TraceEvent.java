@@ -3,7 +3,9 @@ package org.ackmark.bench.machine.trace;
 import java.nio.file.Path;
 import java.util.List;
 
-/** An event from the kernel's buffers. Immutable. */
+/**
+ * An event read from the kernel's trace buffers, such as a system call entry or exit. Immutable.
+ */
 sealed interface TraceEvent {
   /** Returns its time on the clock of {@link System#nanoTime}. */
   long ns();
@@ -36,7 +38,7 @@ sealed interface TraceEvent {
     }
   }
 
-  /** The start of another program, which gives the calling thread the ID of its process. */
+  /** An {@code execve}, which gives the calling thread the ID of its process. */
   record Exec(long ns, int thread, int formerThread) implements TraceEvent {}
 
   /** The end of a thread. */

@@ -17,9 +17,9 @@ import java.util.stream.Gatherers;
 import org.ackmark.bench.machine.KernelFiles;
 
 /**
- * A private instance of tracefs, with buffers, events and a list of threads of its own. Removing
- * it, or following another thread, waits for all processors, which takes tenths of a second.
- * Starting and stopping it is quick. For one thread at a time.
+ * A private tracefs instance, with its own ring buffers, enabled events and thread filter. Starting
+ * and stopping the trace is fast. Removing the instance or adding a thread synchronises with all
+ * CPUs, which takes tenths of a second. Not thread-safe.
  */
 final class TraceInstance implements AutoCloseable {
   private static final String REGISTERS = "raw_syscalls/sys_enter";
@@ -58,7 +58,7 @@ final class TraceInstance implements AutoCloseable {
               .format(event)
               .orElseThrow(() -> new NoTraceException("this kernel can't trace " + event)));
     }
-    for (String event : callEvents(calls)) { // not each processor has each call
+    for (String event : callEvents(calls)) { // not each CPU has each call
       tracefs.format(event).ifPresent(format -> events.put(event, format));
     }
     PageDecoder decoder = new PageDecoder(events.values(), architecture);
@@ -191,12 +191,12 @@ final class TraceInstance implements AutoCloseable {
       if (event instanceof TraceEvent.Marker(long ns, int thread)) {
         if (ns < beforeNs - CLOCK_TOLERANCE_NS || ns > afterNs + CLOCK_TOLERANCE_NS) {
           throw new NoTraceException(
-              "the kernel's trace has another clock than this process, as in a time namespace");
+              "the kernel trace clock differs from this process's clock, possibly because of a time namespace");
         }
         return thread;
       }
     }
-    throw new NoTraceException("the kernel's trace records nothing");
+    throw new NoTraceException("kernel tracing does not work: a test event was not recorded");
   }
 
   private void set(String file, Object value) throws IOException {

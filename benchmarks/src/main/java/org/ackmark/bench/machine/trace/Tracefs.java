@@ -12,9 +12,10 @@ import org.ackmark.bench.machine.Mount;
 import org.ackmark.bench.machine.device.MountOwner;
 
 /**
- * A mounted tracefs. Only its folder {@code instances} is ever changed.
+ * Provides access to the kernel's mounted tracing file system (tracefs). Only its {@code instances}
+ * directory is ever modified.
  *
- * @param architecture the processor of its kernel
+ * @param architecture the kernel's CPU architecture
  */
 record Tracefs(Path root, Architecture architecture) {
   private static final String OPEN = "syscalls/sys_enter_openat";
@@ -32,21 +33,21 @@ record Tracefs(Path root, Architecture architecture) {
   static Tracefs among(List<Mount> mounts, String processor) throws IOException {
     Optional<Architecture> architecture = Architecture.named(processor);
     if (architecture.isEmpty()) {
-      throw new NoTraceException("calls are traced only on x86-64 and ARM64, not on " + processor);
+      throw new NoTraceException("system call tracing is supported only on x86-64 and ARM64, not on " + processor);
     }
     Optional<Path> root =
         mounts.stream().filter(m -> m.type().equals("tracefs")).map(Mount::point).findFirst();
     if (root.isEmpty()) {
       throw new NoTraceException(
-          "tracefs is not mounted; `mount -t tracefs none /sys/kernel/tracing` does it");
+          "tracefs is not mounted; run `mount -t tracefs none /sys/kernel/tracing`");
     }
     Tracefs tracefs = new Tracefs(root.get(), architecture.get());
     if (!Files.isWritable(tracefs.instances())) {
       throw new NoTraceException(
-          "tracing calls needs root, or the right to write " + tracefs.instances());
+          "tracing system calls needs root, or write access to " + tracefs.instances());
     }
     if (tracefs.format(OPEN).isEmpty()) {
-      throw new NoTraceException("this kernel can't trace calls: it lacks CONFIG_FTRACE_SYSCALLS");
+      throw new NoTraceException("this kernel can't trace system calls: it lacks CONFIG_FTRACE_SYSCALLS");
     }
     return tracefs;
   }
@@ -55,7 +56,7 @@ record Tracefs(Path root, Architecture architecture) {
   void requirePaths() throws IOException {
     if (!format(OPEN).orElseThrow().hasStrings()) {
       throw new NoTraceException(
-          "this kernel's trace of calls shows no paths; that needs Linux 6.19 or later");
+          "this kernel's system call trace contains no file paths; Linux 6.19 or later is required");
     }
   }
 

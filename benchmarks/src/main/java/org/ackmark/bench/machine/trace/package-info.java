@@ -1,6 +1,6 @@
 /**
- * The file calls of a process with all its threads and children, from a private instance of
- * tracefs. It needs root, and never stops or changes the process.
+ * Traces the file system calls of a process, including its threads and children, using a private
+ * tracefs instance. Tracing needs root, and never pauses or modifies the process.
  *
  * <pre>
  *   TraceInstance ─▶ CpuBuffers ─▶ PageDecoder ─▶ CallResolver ─────────▶ listener
@@ -13,18 +13,12 @@
  * calls are in {@link DescriptorRules}, {@link NameRules}, {@link DataRules} and {@link
  * MappingRules}.
  *
- * <p>There are two entries. {@link CallTracer} follows the processes that it sees start, and keeps
- * the calls below one folder; it needs the paths that events have from Linux 6.19 on. {@link
- * ProgramTrace} attaches to a running process, and keeps nothing. It learns from {@code /proc} what
- * it has missed: {@link Adoption} the open files, and {@link OpenedPaths} the paths that events
- * lack.
+ * <p>There are two entry points. {@link CallTracer} traces newly started processes and records their calls within one directory tree. It needs Linux 6.19 or later, where trace events include paths. {@link ProgramTrace} attaches to a running process and stores no calls. It reads missing state from {@code /proc}: {@link Adoption} finds the files that are already open, and {@link OpenedPaths} finds the paths that events lack.
  *
- * <p>The bytes that are written never reach the trace. The kernel's own events for {@code write}
- * and {@code pwrite64} would copy them, so these two are taken from {@code raw_syscalls}, which has
+ * <p>Written data never enters the trace. The kernel's own events for {@code write}
+ * and {@code pwrite64} would copy the data, so these two calls are traced through {@code raw_syscalls}, which has
  * only the registers.
  *
- * <p>A trace does not see stores into a mapping, io_uring and Linux AIO, 32-bit programs, and
- * writes to descriptors that were passed through a socket. All its processes must have the same
- * root folder and mounts: those of this process, or of the one that it attached to.
+ * <p>Tracing does not capture writes to memory-mapped files, io_uring, Linux AIO, 32-bit programs, or writes to descriptors passed through a socket. All traced processes must share the root directory and mounts of this process or, when attaching, of the target process.
  */
 package org.ackmark.bench.machine.trace;

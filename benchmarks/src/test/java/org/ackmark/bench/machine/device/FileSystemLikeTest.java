@@ -22,7 +22,7 @@ class FileSystemLikeTest {
   @Test
   void shouldNameTheFuaOfTheDiskBelowAPartition() {
     assertEquals(
-        Optional.of("the FUA of nvme0n1, which saves one write without the others"),
+        Optional.of("FUA support on nvme0n1, which persists a write without a full cache flush"),
         fua("xfs-nvme", "/mnt/fast disk"));
   }
 

@@ -16,7 +16,7 @@ class LabRequirementsTest {
   void shouldSayInOneSentenceWhatIsMissing() {
     assertEquals(Optional.empty(), LabRequirements.sentence(List.of()));
     assertEquals(
-        Optional.of("real file systems need /dev/fuse, mkfs.xfs and mkfs.btrfs"),
+        Optional.of("crash tests on real file systems need /dev/fuse, mkfs.xfs and mkfs.btrfs"),
         LabRequirements.sentence(List.of("/dev/fuse", "mkfs.xfs", "mkfs.btrfs")));
   }
 

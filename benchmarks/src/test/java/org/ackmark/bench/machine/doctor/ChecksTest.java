@@ -107,7 +107,7 @@ class ChecksTest {
     DirectoryTrials none = Subjects.trials(20_000, 0, 0);
     Diagnosis diagnosis = Doctor.diagnose(Subjects.of("xfs-nvme", "/mnt/fast disk", root, none));
     assertEquals(Severity.OK, finding(diagnosis, "D14").severity());
-    assertTrue(finding(diagnosis, "D13").fix().contains("no flush will be counted"));
+    assertTrue(finding(diagnosis, "D13").fix().contains("expect a flush count of zero"));
   }
 
   @Test
@@ -115,7 +115,7 @@ class ChecksTest {
     Diagnosis diagnosis =
         Doctor.diagnose(Subjects.of("ext4-virtio", "/no/such", root, Subjects.GOOD));
     assertEquals(
-        "fdatasync takes 120 µs, yet vda says rotational=1", finding(diagnosis, "D15").evidence());
+        "fdatasync takes 120 µs, yet vda reports rotational=1", finding(diagnosis, "D15").evidence());
   }
 
   @ParameterizedTest
@@ -130,7 +130,7 @@ class ChecksTest {
   void shouldWarnOfASyncFasterThanAnyDevice() {
     DirectoryTrials fast = Subjects.trials(900, 100, 0);
     Diagnosis diagnosis = Doctor.diagnose(Subjects.of("md-raid1", "/no/such", root, fast));
-    assertEquals("a sync is faster than any device", finding(diagnosis, "D15").title());
+    assertEquals("sync latency is too low for any real device", finding(diagnosis, "D15").title());
   }
 
   @ParameterizedTest
@@ -162,7 +162,7 @@ class ChecksTest {
   @Test
   void shouldNoteThatZeroFillingIsUselessWithCopyOnWrite() {
     Diagnosis btrfs = Doctor.diagnose(Subjects.of("btrfs-mapper", "/no/such", root, Subjects.GOOD));
-    assertTrue(finding(btrfs, "D38").title().contains("zeros"));
+    assertTrue(finding(btrfs, "D38").title().contains("zero-filling"));
   }
 
   @Test

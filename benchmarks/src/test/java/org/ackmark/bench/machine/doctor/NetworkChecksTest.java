@@ -97,6 +97,6 @@ class NetworkChecksTest {
   @Test
   void shouldNoteALoopbackOfSmallPackets() throws IOException {
     Finding finding = finding(diagnosis("sys/class/net/lo/mtu\n| 1500\n", 0), "D36");
-    assertEquals("MTU 1500 of lo", finding.evidence());
+    assertEquals("MTU 1500 on lo", finding.evidence());
   }
 }

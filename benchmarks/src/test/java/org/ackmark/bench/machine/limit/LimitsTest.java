@@ -90,12 +90,12 @@ class LimitsTest {
 
   @Test
   void shouldMentionStallsBesideAnotherLimit() {
-    assertFalse(limits().ofRate().evidence().contains("stood still"));
+    assertFalse(limits().ofRate().evidence().contains("stalled"));
     pauses = Map.of(Wait.PAUSED_MACHINE, new Pauses(3, 40 * MS, 14 * MS));
     Limit limit = limits().ofRate();
     assertEquals(Cause.SYNC_TIME, limit.cause());
     assertTrue(
-        limit.evidence().contains("stood still 3 times for up to 14.0 ms"), limit.evidence());
+        limit.evidence().contains("stalled 3 times for up to 14.0 ms"), limit.evidence());
   }
 
   @Test
@@ -195,8 +195,8 @@ class LimitsTest {
   @Test
   void shouldNotBlameTheQueueWhileTheLimitIsUnknown() {
     SlowCommits slow = new SlowCommits(MS, Map.of(Wait.QUEUE, 90L, Wait.UNKNOWN, 10L));
-    assertTrue(limits().ofSlowCommits(slow).evidence().contains("for: queue 90, unknown 10."));
+    assertTrue(limits().ofSlowCommits(slow).evidence().contains("by cause: queue 90, unknown 10."));
     seenWhole = false;
-    assertTrue(limits().ofSlowCommits(slow).evidence().contains("for: unknown 100."));
+    assertTrue(limits().ofSlowCommits(slow).evidence().contains("by cause: unknown 100."));
   }
 }

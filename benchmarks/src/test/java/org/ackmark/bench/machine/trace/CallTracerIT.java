@@ -90,7 +90,7 @@ class CallTracerIT {
       assertEquals(
           List.of("WRITE a", "CREATE " + longest, "TRUNCATE " + longest + "..."), texts(second));
       assertEquals(Files.size(log.resolve("a")) - 1, second.list().getFirst().offset());
-      assertTrue(second.gaps().contains("cut off"), second.gaps());
+      assertTrue(second.gaps().contains("truncated traced paths"), second.gaps());
       assertEquals(before.size() + 1, ownInstances().size());
     }
     assertEquals(before, ownInstances());

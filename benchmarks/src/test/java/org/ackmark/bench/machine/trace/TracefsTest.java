@@ -34,7 +34,7 @@ class TracefsTest {
   void shouldSayWhatAMachineLacks() throws IOException {
     assertRefused("not on ppc64le", "tracefs", "ppc64le");
     assertRefused("not mounted", "sysfs", "amd64");
-    assertRefused("the right to write", "tracefs", "amd64");
+    assertRefused("write access to", "tracefs", "amd64");
     Files.createDirectory(root.resolve("instances"));
     assertRefused("CONFIG_FTRACE_SYSCALLS", "tracefs", "amd64");
 
@@ -44,7 +44,7 @@ class TracefsTest {
     Files.writeString(format, openat.replaceAll(".*__data_loc.*\n", ""));
     Tracefs tracefs = find("tracefs", "amd64");
     String why = assertThrows(NoTraceException.class, tracefs::requirePaths).getMessage();
-    assertTrue(why.contains("shows no paths"), why);
+    assertTrue(why.contains("contains no file paths"), why);
     Files.writeString(format, openat);
     tracefs.requirePaths();
     assertEquals(new Tracefs(root, Architecture.ARM64), find("tracefs", "aarch64"));
