@@ -15,10 +15,10 @@ import org.ackmark.bench.process.Checkout;
 import org.ackmark.bench.process.Folders;
 
 /**
- * The archives of this program.
+ * Builds Ackmark's two distribution archives and holds their paths.
  *
- * @param withRuntime for this platform, with a Java runtime
- * @param withoutRuntime for every platform with a Java 25 of its own
+ * @param withRuntime the archive for this platform, with a bundled Java runtime
+ * @param withoutRuntime the portable archive, which needs an installed Java 25
  */
 record Archives(Path withRuntime, Path withoutRuntime) {
   private static final Path TARGET = Path.of("target", "package");
@@ -33,9 +33,9 @@ record Archives(Path withRuntime, Path withoutRuntime) {
         Checkout.root()
             .orElseThrow(() ->
                 new UsageException(
-                    "ackmark package builds from the sources; run it in a checkout"));
+                    "ackmark package builds from source; run it in a source checkout"));
     Path target = root.resolve("benchmarks").resolve(TARGET);
-    Folders.delete(target); // jlink writes into no folder that exists
+    Folders.delete(target); // jlink writes into no directory that exists
     String platform = platform();
     BuildStep.run(
         root,
@@ -53,7 +53,7 @@ record Archives(Path withRuntime, Path withoutRuntime) {
         target.resolve(name + platform + ".tar.gz"), target.resolve(name + "any-java-25.tar.gz"));
   }
 
-  /** Copies the archives to a folder, each with a file for {@code sha256sum -c} beside it. */
+  /** Copies the archives to a directory, each with a file for {@code sha256sum -c} beside it. */
   Archives copyTo(Path folder) throws IOException {
     Files.createDirectories(folder);
     for (Path archive : List.of(withRuntime, withoutRuntime)) {

@@ -16,8 +16,9 @@ import org.ackmark.bench.process.BuildStep;
 import org.ackmark.bench.process.Folders;
 
 /**
- * This program below a prefix such as {@code ~/.local}: each version in a folder of its own in
- * {@code lib/ackmark}, and a link to the current one at {@code bin/ackmark}.
+ * Installs and uninstalls Ackmark under a prefix such as {@code ~/.local}. Each version has its own
+ * directory in {@code lib/ackmark}, and {@code bin/ackmark} is a symbolic link to the current
+ * version.
  *
  * @param prefix an absolute path
  */
@@ -39,8 +40,7 @@ record Installation(Path prefix) {
    * The version before it stays until the next installation, since a run may still use it; older
    * ones are deleted.
    *
-   * @return the completion files and manual pages that were left out, because others have their
-   *     place
+   * @return the completion files and manual pages that were skipped because unrelated files exist at their paths
    * @throws UsageException if {@link #command} exists and is not a link that this class made
    */
   List<Path> install(Path archive) throws IOException, InterruptedException {
@@ -104,7 +104,7 @@ record Installation(Path prefix) {
                 .startsWith(versions());
     if (!own) {
       throw new UsageException(
-          command() + " was not installed by ackmark; remove it, or name another folder");
+          command() + " was not installed by ackmark; remove it, or choose another directory");
     }
   }
 }

@@ -13,10 +13,10 @@ import picocli.CommandLine.Option;
 @Command(
     name = "package",
     description = {
-      "Pack ackmark for machines without Maven, a JDK or its sources, or install it on this one.",
-      "Writes an archive with a Java runtime for this platform, and one for any Java 25."
+      "Package ackmark for machines without Maven, a JDK or the source code, or install it locally.",
+      "Writes two archives: one bundles a Java runtime for this platform, and the other runs on any installed Java 25."
     },
-    exitCodeList = {"0:packed, installed or removed"},
+    exitCodeList = {"0:packaged, installed or removed"},
     footer = {
       "",
       "Example: ackmark package --out /tmp",
@@ -30,31 +30,30 @@ public final class PackageCommand extends AckmarkCommand {
   @Option(
       names = "--out",
       paramLabel = "DIR",
-      description = "Folder for the archives (default: the current one).")
+      description = "Output directory for the archives (default: the current directory).")
   private Path out;
 
   @Option(
       names = "--install",
       paramLabel = "DIR",
       description =
-          "Install or upgrade instead: the program in DIR/lib/ackmark, a link to it in DIR/bin,"
-              + " completion and manual pages in DIR/share.")
+          "Install or upgrade ackmark instead of writing archives. Puts the program in DIR/lib/ackmark, a symbolic link in DIR/bin, and shell completion and man pages in DIR/share.")
   private Path install;
 
-  @Option(names = "--remove", paramLabel = "DIR", description = "Remove what --install put there.")
+  @Option(names = "--remove", paramLabel = "DIR", description = "Uninstall ackmark from DIR (undoes --install).")
   private Path remove;
 
   @Override
   protected ExitCode run() throws IOException, InterruptedException {
     if (Arrays.asList(out, install, remove).stream().filter(each -> each != null).count() > 1) {
-      throw new UsageException("--out, --install and --remove exclude each other: name one");
+      throw new UsageException("--out, --install and --remove are mutually exclusive; specify only one");
     }
     if (remove != null) {
       new Installation(absolute(remove)).remove();
       terminal.out().println("Removed ackmark from " + remove + ".");
       return ExitCode.OK;
     }
-    terminal.err().println("Building and packing ackmark (about a minute)…");
+    terminal.err().println("Building and packaging ackmark (about a minute)…");
     Archives archives = Archives.make();
     if (install == null) {
       Archives copies = archives.copyTo(out == null ? Path.of("") : out);
@@ -70,11 +69,11 @@ public final class PackageCommand extends AckmarkCommand {
     Installation installation = new Installation(absolute(install));
     List<Path> taken = installation.install(archives.withRuntime());
     terminal.out().println("Installed " + installation.command());
-    taken.forEach(file -> terminal.note(file + " was not installed by ackmark, and is kept."));
+    taken.forEach(file -> terminal.note(file + " was not installed by ackmark, so it was not overwritten."));
     Path folder = installation.command().getParent();
     if (Arrays.stream(System.getenv().getOrDefault("PATH", "").split(":", -1))
         .noneMatch(each -> Path.of(each).equals(folder))) {
-      terminal.note("PATH does not name " + folder + "; call it by its full path, or add that.");
+      terminal.note("PATH does not include " + folder + "; add that directory to PATH, or run ackmark by its full path.");
     }
   }
 

@@ -9,8 +9,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The links in a prefix's folder {@code share} to the completion and the manual pages of an
- * installed version. Files of others are never replaced or deleted.
+ * Manages the symbolic links from an installation prefix's {@code share} directory to Ackmark's
+ * shell completion files and man pages. Files that Ackmark did not install are never replaced or
+ * deleted.
  */
 record SharedLinks(Path prefix) {
   private static final String SHARE = "share";
@@ -26,7 +27,7 @@ record SharedLinks(Path prefix) {
       if (Files.exists(link, LinkOption.NOFOLLOW_LINKS)) {
         taken.add(link);
       } else {
-        // A folder such as share/man may itself be a link.
+        // A directory such as share/man may itself be a link.
         Path folder = Files.createDirectories(link.getParent()).toRealPath();
         Files.createSymbolicLink(link, folder.relativize(file.toRealPath()));
       }

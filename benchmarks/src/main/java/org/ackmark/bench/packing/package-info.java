@@ -1,9 +1,6 @@
 /**
- * Packages this program for machines that have neither Maven nor a JDK nor its sources.
+ * Packages Ackmark for machines without Maven, a JDK or the source code.
  *
- * <p>The Maven profile {@code package} in {@code benchmarks/pom.xml} makes the archives, and {@code
- * benchmarks/src/main/package} says what they hold. Unpacked, an archive is used as it is: its
- * launcher {@code ackmark} is the one of the checkout, which builds nothing where it finds {@code
- * app/ackmark.jar}.
+ * <p>The Maven profile {@code package} in {@code benchmarks/pom.xml} builds the archives, and {@code benchmarks/src/main/package} defines their contents. An unpacked archive is ready to run. It contains the same {@code ackmark} launcher script as the source checkout. The script skips the build when {@code app/ackmark.jar} exists.
  */
 package org.ackmark.bench.packing;

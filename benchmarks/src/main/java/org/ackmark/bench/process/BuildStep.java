@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.Map;
 import org.ackmark.bench.input.UsageException;
 
-/** Runs a {@link Tool} that builds or installs this program, and reports failure to the user. */
+/**
+ * Runs an external command that builds or installs Ackmark, and reports any failure to the user.
+ */
 public final class BuildStep {
   private static final Duration TIMEOUT = Duration.ofMinutes(15);
 

@@ -20,8 +20,9 @@ import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.json.Redactor;
 
 /**
- * The source checkout from which this program was built, if it still exists, and its commit. A
- * packed program has no checkout, wherever it is unpacked; its jar names the commit.
+ * Locates the source checkout and the Git commit from which Ackmark was built. A packaged
+ * distribution never has a checkout, wherever it is unpacked, so its commit is read from the jar
+ * manifest.
  */
 public final class Checkout {
   private static final String VERSION_FILE =
@@ -32,14 +33,14 @@ public final class Checkout {
 
   private Checkout() {}
 
-  /** Returns the folder of the checkout; empty if the program runs outside of one. */
+  /** Returns the directory of the checkout; empty if the program runs outside of one. */
   public static Optional<Path> root() {
     return packedFrom() == null
         ? above(at -> Files.exists(at.resolve("ackmark")) && Files.exists(at.resolve("pom.xml")))
         : Optional.empty();
   }
 
-  /** Returns the folder of the command {@code ackmark}; empty if the program runs without it. */
+  /** Returns the directory of the command {@code ackmark}; empty if the program runs without it. */
   public static Optional<Path> home() {
     return above(at -> Files.isRegularFile(at.resolve("ackmark")));
   }
@@ -64,7 +65,7 @@ public final class Checkout {
     return runs().resolveSibling("calibrations");
   }
 
-  /** Returns the folder of the runs that are committed with the source. */
+  /** Returns the directory of the runs that are committed with the source. */
   public static Path recorded() {
     return root().orElse(Path.of("")).resolve("results").resolve("recorded");
   }
@@ -96,7 +97,7 @@ public final class Checkout {
   }
 
   /**
-   * Checks that a run can write its results to a folder, or to the default folder for runs if none
+   * Checks that a run can write its results to a directory, or to the default directory for runs if none
    * is given.
    *
    * @throws ResultsException if it can't write there

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Jars and folders from which this program, and every JVM that it starts, loads classes in addition
- * to its own. Needed because {@code java -jar} ignores the class path. Thread-safe.
+ * Adds extra jars and directories to the class path of Ackmark and of every JVM that Ackmark
+ * starts. This is needed because {@code java -jar} ignores the class path. Thread-safe.
  */
 public final class ClassPath {
   /** All code that builds the command line of another JVM reads this property, including JMH. */
@@ -24,7 +24,7 @@ public final class ClassPath {
 
   private ClassPath() {}
 
-  /** Adds these jars and folders, in place of those of an earlier call. */
+  /** Adds these jars and directories, in place of those of an earlier call. */
   public static synchronized void add(List<Path> more) {
     List<Path> absolute = more.stream().map(Path::toAbsolutePath).toList();
     if (!absolute.equals(places)) { // else each call would load the classes again
@@ -40,14 +40,14 @@ public final class ClassPath {
     return loader;
   }
 
-  /** Returns whether a class came from the added jars and folders. */
+  /** Returns whether a class came from the added jars and directories. */
   public static boolean isAdded(Class<?> type) {
     ClassLoader from = type.getClassLoader();
     return !OWN_LOADER.equals(from) && loader().equals(from);
   }
 
   /**
-   * Returns the class path of another build of this program, with the jars and folders added to
+   * Returns the class path of another build of this program, with the jars and directories added to
    * this one.
    */
   public static synchronized String with(String build) {

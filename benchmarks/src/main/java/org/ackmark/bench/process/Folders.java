@@ -11,12 +11,14 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 
-/** Syncs and deletes folders. */
+/**
+ * Recursively syncs or deletes the files in a directory.
+ */
 public final class Folders {
   private Folders() {}
 
   /**
-   * Syncs every file in a folder. Replicas go on working meanwhile, and may delete a file before
+   * Syncs every file in a directory. Replicas go on working meanwhile, and may delete a file before
    * its turn comes.
    *
    * @param metadata whether to sync times of modification too, as {@link FileChannel#force} does
@@ -55,7 +57,7 @@ public final class Folders {
     }
   }
 
-  /** Deletes a folder and its contents, if it exists. Does not follow links. */
+  /** Deletes a directory and its contents, if it exists. Does not follow links. */
   public static void delete(Path folder) throws IOException {
     if (!Files.exists(folder, LinkOption.NOFOLLOW_LINKS)) {
       return;

@@ -5,8 +5,8 @@ import java.util.stream.Stream;
 import org.openjdk.jmh.runner.RunnerException;
 
 /**
- * Describes in one line why a fork failed. JMH puts the benchmark's exception among the suppressed
- * exceptions of its own. Pure.
+ * Produces a one-line error message for a failed JMH benchmark JVM. JMH attaches the benchmark's
+ * exception to its own as a suppressed exception, so this class unwraps it. Has no side effects.
  */
 public final class ForkFailure {
   private ForkFailure() {}

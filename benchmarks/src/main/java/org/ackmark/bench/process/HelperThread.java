@@ -4,7 +4,10 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.ackmark.wal.io.Joining;
 
-/** A helper thread beside the measured ones. It is stopped by a flag, never by an interrupt. */
+/**
+ * A background thread that runs alongside the benchmark threads. It is stopped by a flag, never by
+ * an interrupt.
+ */
 public final class HelperThread {
   private final Thread thread;
   private volatile boolean stopped;

@@ -4,9 +4,9 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Handles Ctrl-C during a run or a probe: ends the measuring processes, lets the command store and
- * print what was measured, and only then lets this JVM end. The command's own thread creates it,
- * and it stays registered with the JVM until closed.
+ * Handles Ctrl-C during a benchmark. A shutdown hook kills the child processes, then delays JVM
+ * exit while the command saves and prints its partial results. Create the instance on the command's
+ * thread. The hook stays registered until the instance is closed.
  */
 public final class Interruption implements AutoCloseable {
   private static final long TIMEOUT_S = 20;
@@ -25,7 +25,7 @@ public final class Interruption implements AutoCloseable {
     this(true);
   }
 
-  /** Returns one that only notes the request: it neither interrupts nor ends any process. */
+  /** Returns a handler that only records the request: it neither interrupts nor ends any process. */
   public static Interruption polled() {
     return new Interruption(false);
   }

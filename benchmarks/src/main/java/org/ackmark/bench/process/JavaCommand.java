@@ -6,7 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** Builds the command line of another JVM with the same Java and class path as this one. */
+/**
+ * Builds the command line for a child JVM that uses the same Java installation and class path as
+ * the current JVM.
+ */
 public final class JavaCommand {
   private static final List<String> ABOUT_THIS_JVM =
       List.of("-agentlib:jdwp", "-Xrunjdwp", "-javaagent", "-XX:CompileCommandFile");

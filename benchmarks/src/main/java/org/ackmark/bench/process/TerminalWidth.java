@@ -1,6 +1,8 @@
 package org.ackmark.bench.process;
 
-/** Determines how many columns a line of text may have. */
+/**
+ * Determines the line width for terminal output.
+ */
 public final class TerminalWidth {
   private static final int UNKNOWN = 80;
 

@@ -15,12 +15,11 @@ import org.ackmark.bench.input.Quantity;
 import org.ackmark.bench.process.ToolException.Reason;
 
 /**
- * An external program that runs to its end within a time limit, such as git or mkfs. Its standard
- * input is empty. Not thread-safe.
+ * Runs an external program, such as git or mkfs, to completion with a timeout. The program's
+ * standard input is empty. Not thread-safe.
  *
  * <p>On a timeout, on too much output and on an interrupt, the program is killed with all its
- * descendants. A process whose parent has already ended is no longer a descendant: it is neither
- * killed nor waited for.
+ * descendants. Orphaned processes are no longer descendants, so they are neither killed nor waited for.
  */
 public final class Tool {
   /** Far more than any tool here prints; bounds the memory that a runaway tool can take. */

@@ -1,5 +1,5 @@
 /**
- * This program as a process: where it was built, its class path, its signals and folders, and the
- * tools and JVMs that it starts.
+ * Process-level utilities for Ackmark: locating the source checkout, extending the class path,
+ * handling Ctrl-C, managing directories, and starting external tools and child JVMs.
  */
 package org.ackmark.bench.process;

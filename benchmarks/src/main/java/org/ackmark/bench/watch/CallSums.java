@@ -7,7 +7,10 @@ import org.ackmark.results.Latency;
 import org.ackmark.results.latency.LatencyHistogram;
 import org.ackmark.results.watch.FileFamily.Calls;
 
-/** The times and sizes of the writes, or of the syncs, of one family. */
+/**
+ * Accumulates latency and size histograms for either the writes or the syncs on one group of traced
+ * files.
+ */
 final class CallSums {
   private static final int DIGITS = 3;
 

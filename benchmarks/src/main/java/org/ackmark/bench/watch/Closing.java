@@ -16,12 +16,15 @@ import org.ackmark.results.watch.WatchResult;
 import org.ackmark.results.watch.WatchResult.Ending;
 import org.ackmark.results.watch.WatchedDisk;
 
-/** Closes a ledger, and makes the result of it. */
+/**
+ * Builds the final {@link WatchResult} from the statistics that {@code ackmark watch} collected in
+ * a {@link Ledger}.
+ */
 final class Closing {
   /** Raise it if a change alters what a figure means. */
   private static final int METHOD_VERSION = 1;
 
-  /** A running program gets this long to sync the folder of a rename. */
+  /** A running program gets this long to sync the directory of a rename. */
   private static final long RENAME_GRACE_NS = 1_000_000_000L;
 
   /** How a trace ended; {@code ns} is on the clock of its calls. */

@@ -10,8 +10,9 @@ import org.ackmark.results.json.Redactor;
 import org.ackmark.results.watch.FileFamily.Kind;
 
 /**
- * Sorts files into families. Files belong together if their paths differ only in numbers. When a
- * folder or the whole watch has too many families, further files are sorted more coarsely.
+ * Groups traced files into families. Files belong to one family if their paths differ only in
+ * numbers, as log segments do. Once a directory or the whole trace has too many families, further
+ * files are grouped more coarsely.
  */
 final class Families {
   static final int MAX_FAMILIES = 64;
@@ -32,7 +33,7 @@ final class Families {
     this.redactor = redactor;
   }
 
-  /** Returns the family of a file or a folder; its path is empty if it is not known. */
+  /** Returns the family of a file or a directory; its path is empty if it is not known. */
   Family of(String path, boolean folder, Disk disk) {
     if (path.isEmpty()) {
       return family(new Key(Kind.UNNAMED, null, null));

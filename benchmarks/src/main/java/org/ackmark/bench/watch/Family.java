@@ -13,7 +13,10 @@ import org.ackmark.results.watch.FileFamily.Step;
 import org.ackmark.results.watch.FileFamily.Unsynced;
 import org.ackmark.results.watch.SyncMethod;
 
-/** The sums for one {@link FileFamily}. Times count from the start of the watch. */
+/**
+ * Accumulates write and sync statistics for one group of similarly named files ({@link
+ * FileFamily}). Times are relative to the start of tracing.
+ */
 final class Family {
   private static final long SECOND_NS = 1_000_000_000L;
 

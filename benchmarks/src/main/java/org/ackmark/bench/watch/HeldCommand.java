@@ -16,8 +16,9 @@ import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.process.Tool;
 
 /**
- * The user's command. A shell stops itself before it becomes that command, so that the trace misses
- * none of its calls. Once released, it is never signalled, and may outlive this process.
+ * Starts the user's command in a suspended state, so that tracing can attach before its first
+ * system call. A wrapper shell stops itself with SIGSTOP and executes the command when resumed.
+ * After that, Ackmark never signals the command, which may outlive this process.
  */
 final class HeldCommand implements AutoCloseable {
   /** Its output goes to standard error, since standard output is the result's. */
@@ -41,7 +42,7 @@ final class HeldCommand implements AutoCloseable {
                 .map(folder -> Path.of(folder, program));
     if (places.noneMatch(file -> Files.isRegularFile(file) && Files.isExecutable(file))) {
       throw new UsageException(
-          "there is no program '%s'; give its path, or a line of the shell as sh -c 'LINE'"
+          "program '%s' not found; specify its path, or use sh -c 'LINE' for a shell command"
               .formatted(program));
     }
   }
@@ -57,7 +58,7 @@ final class HeldCommand implements AutoCloseable {
     while (!held.isStopped()) {
       if (held.process.waitFor(1, TimeUnit.MILLISECONDS) || System.nanoTime() > deadlineNs) {
         held.close();
-        throw new IOException("the shell that starts the command did not wait for the trace");
+        throw new IOException("could not suspend the command before tracing it");
       }
     }
     return held;

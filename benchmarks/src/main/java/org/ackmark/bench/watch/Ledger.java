@@ -15,7 +15,10 @@ import org.ackmark.results.watch.FileFamily.Blocks;
 import org.ackmark.results.watch.SlowCall.Waited;
 import org.ackmark.results.watch.SyncMethod;
 
-/** Enters each call into the sums that it belongs to. For one thread. */
+/**
+ * Aggregates traced system calls into the statistics that {@code ackmark watch} reports. Not
+ * thread-safe.
+ */
 final class Ledger implements ProgramListener {
   final Redactor redactor;
   final Families families;
@@ -27,7 +30,7 @@ final class Ledger implements ProgramListener {
   Instant startedAt;
   long startNs;
 
-  /** Creates a ledger that redacts each path first: no rule would recognise a part or a pattern. */
+  /** Creates a ledger that redacts each path first: redaction rules would not match a partial path or a wildcard pattern. */
   Ledger(Redactor redactor) {
     this.redactor = redactor;
     families = new Families(redactor);
@@ -101,7 +104,7 @@ final class Ledger implements ProgramListener {
       case "msync" -> SyncMethod.MSYNC;
       case "syncfs" -> SyncMethod.SYNCFS;
       case "sync" -> SyncMethod.SYNC;
-      default -> throw new IllegalArgumentException("call=" + call.name() + ", is no sync");
+      default -> throw new IllegalArgumentException("call=" + call.name() + ", expected a sync call");
     };
   }
 

@@ -2,7 +2,10 @@ package org.ackmark.bench.watch;
 
 import java.util.regex.Pattern;
 
-/** Paths in which a star stands for what differs between files of one kind. */
+/**
+ * Derives wildcard patterns from file paths, by replacing the parts that vary between related
+ * files, such as sequence numbers, with {@code *}.
+ */
 final class NamePattern {
   private static final Pattern NUMBER =
       Pattern.compile("(?<!\\p{Alnum})(?=\\p{XDigit}*\\d)\\p{XDigit}++(?!\\p{Alnum})|\\d+");
@@ -18,7 +21,7 @@ final class NamePattern {
     return STARS.matcher(NUMBER.matcher(path).replaceAll("*")).replaceAll("*");
   }
 
-  /** Replaces only the numbers that nobody would read. */
+  /** Replaces only numbers of 12 or more digits. */
   static String ofLongNumbers(String path) {
     return STARS.matcher(LONG_NUMBER.matcher(path).replaceAll("*")).replaceAll("*");
   }
@@ -29,10 +32,10 @@ final class NamePattern {
   }
 
   /**
-   * Returns a path that stands for two. It keeps each folder and name that they share, and has the
+   * Returns a path that stands for two. It keeps each directory and name that they share, and has the
    * general one where they differ.
    *
-   * @param general a pattern of both, with as many folders
+   * @param general a pattern of both, with as many directories
    */
   static String common(String first, String second, String general) {
     String[] parts = first.split("/", -1);
@@ -44,7 +47,7 @@ final class NamePattern {
     return String.join("/", parts);
   }
 
-  /** Returns the path of the folder that holds a file. */
+  /** Returns the path of the directory that holds a file. */
   static String folder(String path) {
     return path.substring(0, Math.max(1, path.lastIndexOf('/')));
   }

@@ -6,7 +6,9 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** A map of limited size, which forgets the entry that was unused longest. */
+/**
+ * A bounded map that evicts the least recently used entry.
+ */
 final class Recent<K, V> {
   private final Map<K, V> entries = new LinkedHashMap<>(16, 0.75f, true);
   private final int maxEntries;

@@ -12,7 +12,9 @@ import org.ackmark.bench.machine.trace.FileCall;
 import org.ackmark.results.json.Redactor;
 import org.ackmark.results.watch.Renames;
 
-/** Counts renames, and follows each until the folder of its new name is synced. */
+/**
+ * Counts a traced program's renames, and tracks each rename until its target directory is synced.
+ */
 final class RenameLedger {
   private static final int MAX_TALLIES = 32;
   private static final int MAX_FOLDERS = 1024;
@@ -39,7 +41,7 @@ final class RenameLedger {
 
   private record Rename(Tally tally, long ns) {}
 
-  /** The renames that wait for a sync of one folder. Only the latest keep their times. */
+  /** The renames that wait for a sync of one directory. Only the latest keep their times. */
   private record Folder(Disk disk, Deque<Rename> latest, Map<Tally, Long> older) {
     void add(Rename rename) {
       latest.addLast(rename);
@@ -113,7 +115,7 @@ final class RenameLedger {
     });
   }
 
-  /** Returns the number of folders that were given up while renames waited for their sync. */
+  /** Returns the number of directories that were given up while renames waited for their sync. */
   long forgotten() {
     return forgotten;
   }
@@ -121,7 +123,7 @@ final class RenameLedger {
   /**
    * Ends the watch, and returns the renames, those without a sync first.
    *
-   * @param untilNs a later rename is not blamed for its folder, whose sync may yet come
+   * @param untilNs later renames are not reported as unsynced, because their directory sync may still follow
    */
   List<Renames> end(long untilNs) {
     folders.forEach(folder -> folder.countUnsynced(untilNs));

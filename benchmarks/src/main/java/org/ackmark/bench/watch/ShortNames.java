@@ -3,9 +3,9 @@ package org.ackmark.bench.watch;
 import java.util.List;
 
 /**
- * Shortens paths to their ends.
+ * Abbreviates file paths for display to their shortest unique suffix.
  *
- * @param paths all paths that must be told apart; that of a folder ends with a slash
+ * @param paths all paths that must remain distinguishable; a directory path ends with a slash
  */
 record ShortNames(List<String> paths) {
   /**

@@ -6,7 +6,10 @@ import java.util.List;
 import org.ackmark.bench.machine.trace.FileCall;
 import org.ackmark.results.watch.SlowCall.Waited;
 
-/** Keeps the slowest call of each of the slowest moments. One stall delays many calls. */
+/**
+ * Retains the slowest traced system calls. One stall delays many calls, so only the slowest call is
+ * retained among calls that are close together in time.
+ */
 final class SlowCalls {
   static final int MAX_CALLS = 10;
 

@@ -4,7 +4,10 @@ import java.util.Arrays;
 import java.util.List;
 import org.ackmark.results.watch.FileFamily.Step;
 
-/** The course of one family over time. When its steps are used up, each two become one. */
+/**
+ * A time series of write and sync statistics for one group of traced files, with a fixed number of
+ * buckets. When all buckets are used, adjacent pairs are merged and the bucket width doubles.
+ */
 final class Steps {
   static final int MAX_STEPS = 256;
 

@@ -7,7 +7,10 @@ import org.ackmark.bench.machine.trace.Disk;
 import org.ackmark.bench.machine.trace.FileCall;
 import org.ackmark.results.watch.SyncMethod;
 
-/** Follows written data until it is synced or deleted, and tells its family how long that took. */
+/**
+ * Tracks a traced program's written data until it is synced or deleted, and adds the time spent
+ * unsynced to the statistics of the file's group ({@link Family}).
+ */
 final class UnsyncedFiles {
   static final int MAX_FILES = 20_000;
 

@@ -9,11 +9,12 @@ import org.ackmark.results.watch.WatchResult;
 import org.ackmark.results.watch.WatchResult.Ending;
 
 /**
- * Watches a process for a time, or until it and all its children have ended.
+ * Traces a process's file I/O for a given duration, or until the process and all its children have
+ * exited.
  *
- * @param program its name
- * @param interrupted says whether to end early
- * @param progress is told each whole second that has passed
+ * @param program the program's name
+ * @param interrupted returns true to stop tracing early
+ * @param progress receives the elapsed seconds, once per second
  */
 record Watch(
     String program, int pid, long timeNs, BooleanSupplier interrupted, LongConsumer progress) {

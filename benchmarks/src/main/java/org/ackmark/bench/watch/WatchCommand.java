@@ -33,28 +33,29 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The command {@code watch}. */
+/**
+ * Implements {@code ackmark watch}, which traces how a running program writes and syncs its files.
+ */
 @Command(
     name = "watch",
     description = {
-      "Watch how a running program writes and syncs its files, and keep that as a workload.",
-      "Follows all its threads and children. It never stops or changes the program, and never sees"
-          + " what is written. Needs root."
+      "Watch how a running program writes and syncs its files, and save the I/O pattern as a workload file.",
+      "Traces all threads and child processes. Never pauses or modifies the program, and never reads the written data. Needs root."
     },
     modelTransformer = WatchCommand.OptionsFirst.class,
     exitCodeList = {
       "0:watched",
-      "2:a wrong option, process or directory, or no right to trace",
-      "3:the kernel dropped events, so the counts are too low",
-      "5:the watch or the given command failed",
-      "130:interrupted; what was seen is kept"
+      "2:invalid option, process or directory, or no permission to trace",
+      "3:the kernel dropped trace events, so the counts are too low",
+      "5:tracing or the given command failed",
+      "130:interrupted; partial results are saved"
     },
     footer = {
       "",
       "Example: ackmark watch --pid 4711",
       "         ackmark watch --time 10m -- sqlite3 test.db '.read load.sql'",
       "",
-      "A command that outlasts --time goes on running. Its output goes to standard error."
+      "COMMAND keeps running after --time expires. Its output goes to standard error."
     })
 public final class WatchCommand extends ResultCommand {
   private static final Pattern PROCESS = Pattern.compile("(?m)^Tgid:\\s+(\\d+)");
@@ -62,13 +63,13 @@ public final class WatchCommand extends ResultCommand {
   @Parameters(paramLabel = "COMMAND", description = "After --: a program to start and watch.")
   private List<String> command = List.of();
 
-  @Option(names = "--pid", description = "Watch this process, such as a server's first one.")
+  @Option(names = "--pid", description = "ID of the process to watch, such as a server's main process.")
   private Integer pid;
 
   @Option(
       names = "--time",
       defaultValue = "30s",
-      description = "Watch for this long, unless the program ends (default: ${DEFAULT-VALUE}).")
+      description = "Watch for this long, or until the program exits (default: ${DEFAULT-VALUE}).")
   @Within(min = "100ms", max = "24h")
   private long time;
 
@@ -76,14 +77,13 @@ public final class WatchCommand extends ResultCommand {
       names = "--out",
       paramLabel = "DIR",
       description =
-          "Store the results in this folder, which must be empty or new (default:"
-              + " results/runs/<time>-watch in the checkout).")
+          "Store the results in this directory, which must be empty or new (default: results/runs/<time>-watch in the checkout).")
   private Path out;
 
   private final Redactor redactor = Redactor.standard();
   private RunDirectory claimed; // null unless --out was given
 
-  /** Leaves all words from the program's name on to the program, also without {@code --}. */
+  /** Passes all arguments after the program name to the program, even without {@code --}. */
   static final class OptionsFirst implements IModelTransformer {
     @Override
     public CommandSpec transform(CommandSpec command) {
@@ -95,7 +95,7 @@ public final class WatchCommand extends ResultCommand {
   @Override
   protected ExitCode run() throws IOException, InterruptedException {
     if ((pid == null) == command.isEmpty()) {
-      throw new UsageException("name one program: a running one with --pid N, or -- COMMAND");
+      throw new UsageException("specify exactly one program to watch: either --pid N or -- COMMAND");
     }
     try (Interruption interruption = Interruption.polled()) {
       return pid == null ? startAndWatch(interruption) : watchRunning(interruption);
@@ -141,22 +141,22 @@ public final class WatchCommand extends ResultCommand {
       ExitCode code = show(result);
       OptionalInt exitCode = held.exitCode();
       if (exitCode.isEmpty() && code != ExitCode.INTERRUPTED) {
-        terminal.note("%s goes on running, as process %s.".formatted(program, held.pid()));
+        terminal.note("%s is still running as process %s.".formatted(program, held.pid()));
       } else if (exitCode.orElse(0) != 0 && code != ExitCode.INTERRUPTED) {
-        terminal.error("%s ended with exit code %s".formatted(program, exitCode.getAsInt()));
+        terminal.error("%s exited with code %s".formatted(program, exitCode.getAsInt()));
         return ExitCode.FAILED;
       }
       return code;
     }
   }
 
-  /** Takes the folder of {@code --out} beforehand, because the program may write into it too. */
+  /** Takes the directory of {@code --out} beforehand, because the program may write into it too. */
   private void claimFolder() {
     Checkout.requireRoomForResults(Optional.ofNullable(out));
     claimed = out == null ? null : RunDirectory.createAt(out, redactor);
   }
 
-  /** Prints the result before it is stored, so that a full disk does not take it. */
+  /** Prints the result before it is stored, so that it is not lost if the disk is full. */
   private ExitCode show(WatchResult result) {
     print(json ? JsonText.pretty(result, redactor) : WatchText.render(result, terminal.style()));
     store(result);
@@ -179,7 +179,7 @@ public final class WatchCommand extends ResultCommand {
         .ifPresent(workload -> {
           Path file = folder.file(WatchedWorkload.FILE);
           DurableFile.replace(file, workload.text().getBytes(UTF_8));
-          notes().println("Can a disk carry this? ackmark check --workload " + file);
+          notes().println("To test a disk with this workload: ackmark check --workload " + file);
         });
   }
 }

@@ -4,8 +4,9 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * The unsynced data of one file. A sync covers the writes that had returned when it began, and
- * makes them durable when it returns. So the start of each sync closes a batch of writes.
+ * Tracks the unsynced writes to one traced file. A sync covers only the writes that completed
+ * before the sync started, and they become durable when the sync returns. Writes are therefore
+ * grouped into batches, and the start of each sync closes the current batch.
  */
 final class WrittenFile {
   /** More wait only if syncs fail or their events are lost. */

@@ -1,5 +1,5 @@
 /**
- * The command {@code watch}: how a running program writes and syncs its files.
+ * Implements {@code ackmark watch}, which reports how a running program writes and syncs its files.
  *
  * <pre>
  *   ProgramTrace ─▶ Ledger ─┬─▶ Families ─▶ Family ─▶ CallSums, Steps ─┐
@@ -8,7 +8,6 @@
  *                           └─▶ SlowCalls, SyncingTime ────────────────┘
  * </pre>
  *
- * <p>No call is kept. Each part of the ledger has a fixed limit on its entries, so the memory does
- * not depend on the time or on the program.
+ * <p>System calls are aggregated, not stored. Every data structure has a fixed size limit, so memory use is bounded regardless of the duration or the program.
  */
 package org.ackmark.bench.watch;

@@ -158,7 +158,7 @@ class WatchIT {
         Invocation.of("watch", "--json", "--out", "" + out, "--", "sh", "-c", script);
 
     assertEquals(5, watch.code(), watch.err());
-    assertTrue(watch.err().contains("sh ended with exit code 7"), watch.err());
+    assertTrue(watch.err().contains("sh exited with code 7"), watch.err());
     assertEquals(Files.readString(out.resolve(WatchResult.FILE)), watch.out());
     assertTrue(Files.readString(out.resolve("report.html")).contains("</html>"));
     WatchResult result = WatchResult.read(out);
@@ -171,10 +171,10 @@ class WatchIT {
   void shouldRefuseInOneSentenceAndNotRunTheCommand() throws IOException {
     Path touched = folder.resolve("touched");
     Files.createFile(folder.resolve("earlier"));
-    assertRefused("name one program", "watch");
-    assertRefused("name one program", "watch", "--pid", "1", "--", "true");
+    assertRefused("specify exactly one program", "watch");
+    assertRefused("specify exactly one program", "watch", "--pid", "1", "--", "true");
     assertRefused("no such process", "watch", "--pid", "99999999");
-    assertRefused("no program 'no-such-program'", "watch", "no-such-program", "-its-option");
+    assertRefused("program 'no-such-program' not found", "watch", "no-such-program", "-its-option");
     assertRefused("not empty", "watch", "--out", "" + folder, "--", "touch", "" + touched);
     assertFalse(Files.exists(touched));
   }

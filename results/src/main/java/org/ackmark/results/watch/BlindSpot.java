@@ -4,12 +4,13 @@ import org.ackmark.results.Checks;
 import org.ackmark.results.Labelled;
 
 /**
- * A sign that the program did more than was seen. Immutable.
+ * Evidence that a traced program performed I/O that {@code ackmark watch} could not fully observe.
+ * Immutable.
  *
- * @param count how often the sign occurred
+ * @param count number of occurrences
  */
 public record BlindSpot(Cause cause, long count) {
-  /** What can't be seen. */
+  /** The kinds of information that tracing can miss. */
   public enum Cause implements Labelled {
     /** Stores into the files whose family is {@link FileFamily#mapped}; counts the mappings. */
     MAPPING,

@@ -12,9 +12,10 @@ import org.ackmark.results.text.Phrases;
 import org.ackmark.results.watch.FileFamily.Kind;
 
 /**
- * Says in a few sentences how a program makes its data durable. A watch sees neither what a program
- * acknowledges nor what its files are for, so they say what a loss of power can take, and never
- * that a promise is broken.
+ * Summarises in a few sentences how a traced program makes its data durable. The trace shows
+ * neither which writes the program acknowledges nor what its files are for. The summary therefore
+ * states which data is at risk on power loss, but never claims that a durability guarantee is
+ * violated.
  */
 public final class Conclusions {
   /** A timer of one second fires a little less often, and the watch may miss one of its ticks. */
@@ -44,7 +45,7 @@ public final class Conclusions {
   private Conclusions(WatchResult result) {
     this.result = result;
     String span = WatchWords.span(result.watchedNs());
-    this.during = span.equals("1 s") ? "in this second" : "in these " + span;
+    this.during = "in the " + span + " trace";
   }
 
   /** Returns at least one sentence, the most important first. */
@@ -66,9 +67,9 @@ public final class Conclusions {
       long unnamed = result.unnamedSyncs();
       String doubt =
           unnamed == 0
-              ? "some syncs may have gone unseen"
-              : "the file of " + Quantities.count(unnamed, "sync") + " is not known";
-      sentences.add("Less may be at risk: " + doubt + ".");
+              ? "the trace may have missed some syncs"
+              : "the target file of " + Quantities.count(unnamed, "sync") + " is not known";
+      sentences.add("Less data may be at risk: " + doubt + ".");
     }
     inMemory();
     if (sentences.isEmpty()) {
@@ -83,16 +84,16 @@ public final class Conclusions {
 
   private String synced(FileFamily family, List<FileFamily> all) {
     double rate = result.perSecond(family.syncs().count());
-    String name = (family.kind() == Kind.FOLDERS ? "The folder " : "") + Names.shown(family.name());
+    String name = (family.kind() == Kind.FOLDERS ? "Directory " : "") + Names.shown(family.name());
     if (lags(family) && !(rate >= FREQUENT && steady(family))) {
       warnedOfLoss = true;
       boolean mayBeCovered = all.stream().anyMatch(other -> mayBeLogOf(other, family));
-      return "%s %s: a loss of power can take %s of its writes%s"
+      return "%s %s: %s of writes can be lost on power loss%s"
           .formatted(
               name,
               howOften(family),
               longest(family),
-              mayBeCovered ? ", unless a synced log covers them" : "");
+              mayBeCovered ? ", unless they are also in a synced log" : "");
     }
     Long bytes = family.syncBytes();
     String size = bytes == null || bytes == 0 ? null : Quantities.size(bytes);
@@ -186,21 +187,21 @@ public final class Conclusions {
     if (!left.isEmpty() && (sentences.isEmpty() || bytes >= FEW_BYTES)) {
       warnedOfLoss = true;
       sentences.add(
-          "%s: a loss of power can take the %s written. %s"
+          "%s: the %s written can be lost on power loss. %s"
               .formatted(
                   notSynced(left),
                   Quantities.size(bytes),
                   left.stream().anyMatch(FileFamily::direct)
                       ? "O_DIRECT does not help: data may stay in the device's cache."
                       : unsafeRenames().isEmpty()
-                          ? "That is fine for a text log, and for data that a synced log covers."
+                          ? "This is acceptable for message logs, and for data protected by a synced write-ahead log."
                           : "")
               .strip());
     }
     // Beside a durable file, an unsynced mapping is mostly shared memory, such as SQLite's -shm.
     List<FileFamily> mapped = onDisk(family -> family.methods().isEmpty() && family.mapped());
     if (sentences.isEmpty() && !mapped.isEmpty()) {
-      sentences.add(notSynced(mapped) + "; what was stored through a mapping can't be seen.");
+      sentences.add(notSynced(mapped) + "; memory-mapped writes can't be traced.");
     }
   }
 
@@ -213,7 +214,7 @@ public final class Conclusions {
     if (!names.isEmpty()) {
       warnedOfLoss = true;
       sentences.add(
-          "A file was renamed to %s before it was synced: a loss of power may leave it empty or torn."
+          "A file was renamed to %s before it was synced: a power loss may leave it empty or torn."
               .formatted(Phrases.first(MAX_NAMES, ", ", names)));
     }
   }
@@ -233,7 +234,7 @@ public final class Conclusions {
             .toList();
     if (!files.isEmpty()) {
       sentences.add(
-          "%s %s on a file system in memory, where no sync makes data durable."
+          "%s %s on an in-memory file system, where syncs do not make data durable."
               .formatted(names(files), files.size() == 1 ? "is" : "are"));
     }
   }
@@ -244,12 +245,12 @@ public final class Conclusions {
       return "No sync was seen %s, and %s wrote to files whose names are not known."
           .formatted(during, program);
     } else if (result.families().stream().anyMatch(family -> family.writtenBytes() > 0)) {
-      return "No sync was seen %s; what %s wrote was deleted again.".formatted(during, program);
+      return "No sync was seen %s; the data that %s wrote was later deleted.".formatted(during, program);
     } else if (result.mayHaveMissedSyncs()) {
-      return "No write or sync of %s was seen %s, but some may have gone unseen."
+      return "No write or sync by %s was seen %s, but some calls may have been missed."
           .formatted(program, during);
     } else if (result.families().stream().anyMatch(family -> family.writes().failed() > 0)) {
-      return "All writes of %s failed %s.".formatted(program, during);
+      return "All writes by %s failed %s.".formatted(program, during);
     }
     return "%s wrote no file %s: watch it under load, or watch the process that does the writing."
         .formatted(program, during);

@@ -7,7 +7,10 @@ import org.ackmark.results.Quantities;
 import org.ackmark.results.text.Columns;
 import org.ackmark.results.watch.FileFamily.Calls;
 
-/** A column in the table of families, for the terminal and the report. */
+/**
+ * The columns of the {@code ackmark watch} table, which has one row per group of files. Used by
+ * both the terminal output and the HTML report.
+ */
 public enum FamilyColumn {
   METHOD("", "synced by"),
   SYNCS("", "syncs/s"),

@@ -6,14 +6,15 @@ import org.ackmark.results.Labelled;
 import org.ackmark.results.Latency;
 
 /**
- * One file, or files on one disk whose names differ only in numbers. Immutable.
+ * Write and sync statistics for a file family: one traced file, or a group of files on one disk
+ * whose paths differ only in numbers. Immutable.
  *
- * @param name the end of its path that tells it from the other families, such as {@code pg_wal/*}
+ * @param name the path suffix that uniquely identifies the family, such as {@code pg_wal/*}
  * @param path its path, with {@code *} where its files differ; absent if they have no name
  * @param disk the {@link WatchedDisk#name} of its file system; absent if that is not known
  * @param direct whether most writes bypassed the page cache with {@code O_DIRECT}
  * @param mapped whether it was mapped for writing, so that there may be more writes than were seen
- * @param blocks what most writes found; absent if that is not known
+ * @param blocks the most common state of the blocks before a write; absent if that is not known
  * @param writes its writes, including those that are syncs too
  * @param syncs its syncs, including the writes that sync themselves
  * @param methods how often each method made it durable, the most frequent first; none if never
@@ -21,7 +22,7 @@ import org.ackmark.results.Latency;
  * @param peakSyncsPerSecond the most syncs within one whole second of the watch
  * @param concurrentSyncs the mean number of syncs in progress while there was any; 0 without syncs
  * @param unsynced how long written data waited for a sync; absent if nothing was written
- * @param steps its course over time, in steps of {@link WatchResult#stepNs}
+ * @param steps time series with a bucket width of {@link WatchResult#stepNs}
  */
 public record FileFamily(
     String name,
@@ -40,18 +41,18 @@ public record FileFamily(
     Unsynced unsynced,
     List<Step> steps) {
 
-  /** What the members of a family are. */
+  /** The type of a family's members. */
   public enum Kind implements Labelled {
     FILES,
-    /** Folders, whose syncs make names durable. */
+    /** Directories, whose syncs make names durable. */
     FOLDERS,
     /** Whole file systems, synced by {@code sync} or {@code syncfs}. */
     FILE_SYSTEMS,
-    /** Files or folders whose names could not be found out, of any kind and on any disk. */
+    /** Files or directories whose names could not be found out, of any kind and on any disk. */
     UNNAMED
   }
 
-  /** The state of the blocks that a write goes to. It decides what a sync must do besides. */
+  /** The state of the blocks that a write goes to. The state determines which metadata a sync must also write. */
   public enum Blocks implements Labelled {
     OVERWRITTEN,
     /** They lie within the file's size, but were never written. */
@@ -66,7 +67,7 @@ public record FileFamily(
    * @param count all calls, including the failed and the unfinished ones
    * @param failed the calls that returned an error
    * @param totalNs the sum of their times
-   * @param p50Bytes the median of what a write wrote, or of what was written since the last sync of
+   * @param p50Bytes the median write size or, for syncs, the median number of bytes written since the last sync of
    *     the same file; absent without calls
    * @param p99Bytes its 99th percentile; absent without calls
    */
@@ -85,14 +86,13 @@ public record FileFamily(
   }
 
   /**
-   * The data that a loss of power could have taken. The kernel may have written it earlier by
-   * itself, which promises nothing. Immutable.
+   * Statistics on unsynced data, which was at risk on power loss. The kernel may have written the data back earlier, but that is not guaranteed. Immutable.
    *
    * @param longestNs the longest time from the end of a write to the end of the sync that covered
    *     it, to the deletion of its file, or to the end of the watch
    * @param stillWaiting whether that longest wait had not ended when the watch did
-   * @param leftBytes what was written and still unsynced when the watch ended
-   * @param deletedBytes what was deleted or cut off before it was synced
+   * @param leftBytes bytes still unsynced when the watch ended
+   * @param deletedBytes bytes deleted or truncated before they were synced
    */
   public record Unsynced(long longestNs, boolean stillWaiting, long leftBytes, long deletedBytes) {}
 

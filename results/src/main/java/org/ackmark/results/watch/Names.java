@@ -1,6 +1,8 @@
 package org.ackmark.results.watch;
 
-/** Makes the names of files and programs, which anybody may have chosen, fit to show. Pure. */
+/**
+ * Sanitises and shortens untrusted file and program names for display. Has no side effects.
+ */
 final class Names {
   /** More than this would bury the sentence that holds it. */
   private static final int IN_SENTENCE = 60;

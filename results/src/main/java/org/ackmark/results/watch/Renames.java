@@ -3,14 +3,15 @@ package org.ackmark.results.watch;
 import org.ackmark.results.Checks;
 
 /**
- * The renames from one family of names to another. Immutable.
+ * Counts a traced program's renames from one file name pattern to another, and how many of them
+ * lacked a sync. Immutable.
  *
- * @param from the former name without its folder, such as {@code temp-*.rdb}
- * @param to the new name, with its folder
- * @param fileUnsynced renames of a file that had unsynced data: after a loss of power the new name
+ * @param from the former name without its directory, such as {@code temp-*.rdb}
+ * @param to the new name, with its directory
+ * @param fileUnsynced renames of a file that had unsynced data: after a power loss the new name
  *     may have an empty or torn file
- * @param folderUnsynced renames whose folder was not synced until the watch ended: a loss of power
- *     may bring the old file back. Those of the last second of a running program are not counted
+ * @param folderUnsynced renames whose directory was still unsynced when tracing ended: a power loss
+ *     may bring the old file back. If the program was still running, renames in the last second are not counted
  */
 public record Renames(String from, String to, long count, long fileUnsynced, long folderUnsynced) {
   public Renames {

@@ -4,13 +4,13 @@ import org.ackmark.results.Checks;
 import org.ackmark.results.Labelled;
 
 /**
- * The slowest call of a moment. Immutable.
+ * The slowest system call during one latency spike in a traced program. Immutable.
  *
- * @param atNs when it began, since the start of the watch
- * @param tookNs its time, which includes any wait for a processor
+ * @param atNs start time, relative to the start of tracing
+ * @param tookNs duration, which includes any wait for a CPU
  * @param family the {@link FileFamily#name} of its file, or the file's name if it is in no family
  * @param call the name of the system call, such as {@code fdatasync}
- * @param bytes what it wrote, or what was written since the last sync; 0 for other calls
+ * @param bytes the write size or, for a sync, the bytes written since the previous sync; 0 for other calls
  * @param duringSync whether it is a write that overlapped another thread's sync of the same file
  * @param unfinished whether it had not returned when the watch ended
  */
@@ -24,7 +24,7 @@ public record SlowCall(
     boolean duringSync,
     boolean unfinished) {
 
-  /** What waited. */
+  /** The type of the slow operation. */
   public enum Waited implements Labelled {
     WRITE,
     SYNC,

@@ -2,7 +2,9 @@ package org.ackmark.results.watch;
 
 import org.ackmark.results.Labelled;
 
-/** A way to make written data durable. */
+/**
+ * The system calls and flags with which a traced program can make written data durable.
+ */
 public enum SyncMethod implements Labelled {
   FSYNC,
   FDATASYNC,

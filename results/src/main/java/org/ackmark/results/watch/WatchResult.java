@@ -10,7 +10,8 @@ import org.ackmark.results.Labelled;
 import org.ackmark.results.json.JsonReader;
 
 /**
- * How a program wrote and synced its files while it was watched. Immutable.
+ * The result of {@code ackmark watch}: statistics on how a traced program wrote and synced its
+ * files. Immutable.
  *
  * @param program the name of its process, without arguments, which may hold secrets
  * @param processes the number of its processes, including those that ended meanwhile
@@ -18,11 +19,11 @@ import org.ackmark.results.json.JsonReader;
  * @param lostEvents events that the kernel dropped; unless it is 0, counts are too low and data may
  *     seem unsynced for too long
  * @param stepNs the length of one step in the {@link FileFamily#steps} of each family
- * @param families by the time that the program waited for them, longest first
+ * @param families groups of similarly named files, ordered by total I/O wait time, longest first
  * @param disks the file systems that hold them
- * @param renames by the pair of families
+ * @param renames rename counts by file name pattern
  * @param slowest the slowest calls that did not overlap, slowest first
- * @param unseen what the program may have done without being seen
+ * @param unseen activity that the trace may have missed
  */
 public record WatchResult(
     String schemaVersion,
@@ -67,13 +68,13 @@ public record WatchResult(
     unseen = List.copyOf(Checks.present("unseen", unseen));
   }
 
-  /** Returns whether a folder holds a watch rather than a run. */
+  /** Returns whether a directory holds a watch rather than a run. */
   public static boolean isIn(Path folder) {
     return Files.exists(folder.resolve(FILE));
   }
 
   /**
-   * Reads the {@link #FILE} of a folder.
+   * Reads the {@link #FILE} of a directory.
    *
    * @throws org.ackmark.results.ResultsException if it is missing, damaged or of another major
    *     version

@@ -11,7 +11,10 @@ import org.ackmark.results.text.Grid;
 import org.ackmark.results.text.TableStyle;
 import org.ackmark.results.text.Wrapping;
 
-/** Renders a watch for a terminal: the figures, then the {@link Conclusions}. */
+/**
+ * Formats the result of {@code ackmark watch} for the terminal: the tables first, then the {@link
+ * Conclusions}.
+ */
 public final class WatchText {
   private static final int MAX_FAMILIES = 10;
   private static final int MAX_MOMENTS = 4;

@@ -11,12 +11,15 @@ import org.ackmark.results.Quantities;
 import org.ackmark.results.text.Phrases;
 import org.ackmark.results.watch.FileFamily.Calls;
 
-/** Words the facts of a watch, alike for the terminal and the report. Immutable. */
+/**
+ * Builds the sentences that describe an {@code ackmark watch} result, for both the terminal output
+ * and the HTML report. Immutable.
+ */
 public record WatchWords(WatchResult result) {
   private static final DateTimeFormatter TIME_OF_DAY =
       DateTimeFormatter.ofPattern("HH:mm:ss.SSS", Locale.ROOT).withZone(ZoneOffset.UTC);
 
-  /** Returns what was watched, for how long, and why no longer. */
+  /** Returns the heading: the traced program, the duration, and why tracing stopped. */
   public String head() {
     return "Watched %s (%s %s) for %s%s"
         .formatted(
@@ -26,7 +29,7 @@ public record WatchWords(WatchResult result) {
             span(result.watchedNs()),
             switch (result.ending()) {
               case TIME_UP -> "";
-              case PROGRAM_ENDED -> ", until it ended";
+              case PROGRAM_ENDED -> ", until it exited";
               case INTERRUPTED -> ", until Ctrl-C";
             });
   }
@@ -41,8 +44,8 @@ public record WatchWords(WatchResult result) {
     return result.lostEvents() == 0
         ? Optional.empty()
         : Optional.of(
-            "The kernel dropped %s: counts are too low, and calls and unsynced data may seem to wait too long."
-                .formatted(Quantities.count(result.lostEvents(), "event")));
+            "The kernel dropped %s: counts are too low, and latencies and unsynced times may be overstated."
+                .formatted(Quantities.count(result.lostEvents(), "trace event")));
   }
 
   /** Returns a sentence for each family with failed calls, those with failed syncs first. */
@@ -76,10 +79,10 @@ public record WatchWords(WatchResult result) {
 
   private static String unsynced(Renames renames) {
     String file =
-        "the file was not synced first%s, so a loss of power may leave it empty or torn"
+        "the file was not synced first%s, so a power loss may leave it empty or torn"
             .formatted(share(renames.fileUnsynced(), renames));
     String folder =
-        "the folder was not synced afterwards%s, so a loss of power may undo the rename"
+        "the directory was not synced afterwards%s, so a power loss may undo the rename"
             .formatted(share(renames.folderUnsynced(), renames));
     return "%s to %s, %s: %s."
         .formatted(
@@ -138,27 +141,26 @@ public record WatchWords(WatchResult result) {
             .filter(family -> family.kind() == FileFamily.Kind.UNNAMED)
             .map(family ->
                 Names.shown(family.name())
-                    + " holds files that were open only for a moment, whose names Linux shows from"
-                    + " 6.19 on, and files that came through a socket.");
+                    + " groups files with unknown paths: files that were open only briefly (before Linux 6.19), and files passed through a socket.");
     return Stream.concat(unnamed, result.unseen().stream().map(this::unseen)).toList();
   }
 
   private String unseen(BlindSpot spot) {
     return switch (spot.cause()) {
       case MAPPING ->
-          "Stores into %s: bytes and unsynced time are unknown%s."
-              .formatted(Quantities.count(spot.count(), "mapping"), forMapped());
+          "Writes to %s can't be traced, so bytes written and unsynced time are unknown%s."
+              .formatted(Quantities.count(spot.count(), "memory mapping"), forMapped());
       case ASYNC_IO ->
-          "Writes and syncs through io_uring or AIO (%s): a file may be synced although none is seen."
+          "Writes and syncs through io_uring or AIO (%s) can't be traced, so a file that appears unsynced may have been synced."
               .formatted(Quantities.count(spot.count(), "queue"));
       case NAMES ->
-          "The names in %s to rename or delete, so a rename without a sync goes unnoticed: Linux shows them from 6.19 on, up to 165 bytes."
-              .formatted(Quantities.count(spot.count(), "call"));
+          "Paths are unknown for %s, so unsynced renames may go undetected. Tracing paths needs Linux 6.19 or later, and is limited to 165 bytes."
+              .formatted(Quantities.count(spot.count(), "rename or delete call"));
       case OPEN_FLAGS ->
-          "Whether %s had O_DSYNC: openat2 hides its flags, so they count as unsynced."
+          "The flags of openat2 can't be traced, so %s counted as unsynced may have used O_DSYNC."
               .formatted(Quantities.count(spot.count(), "write"));
       case TOO_MANY_FILES ->
-          "The unsynced data of %s, beyond the number that a watch keeps in memory."
+          "Unsynced data was not tracked for %s, because the limit on tracked files was reached."
               .formatted(Quantities.count(spot.count(), "file"));
     };
   }
@@ -180,8 +182,8 @@ public record WatchWords(WatchResult result) {
     }
     return Phrases.joined(
         "; ",
-        cells.contains("never") ? "never: not while watched" : null,
-        cells.contains("?") ? "?: can't be seen" : null,
+        cells.contains("never") ? "never: not synced during the trace" : null,
+        cells.contains("?") ? "?: can't be traced" : null,
         cells.contains(Quantities.NONE) ? Quantities.NONE + ": too few calls" : null);
   }
 }

@@ -1,5 +1,6 @@
 /**
- * What {@code ackmark watch} saw a running program do to its files. {@link WatchResult} is the file
- * {@code watch.json}; it holds sums and percentiles, never the calls or the bytes.
+ * The result model and text output of {@code ackmark watch}, which traces a running program's file
+ * I/O. {@link WatchResult} is stored as {@code watch.json}. It contains aggregates and percentiles,
+ * never the full trace or the written data.
  */
 package org.ackmark.results.watch;

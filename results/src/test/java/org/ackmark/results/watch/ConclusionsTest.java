@@ -23,8 +23,9 @@ class ConclusionsTest {
     assertEquals(
         """
         pg_wal/*: 2,900 syncs/s of 8 KiB; this disk is busy syncing 61 % of the time.
-        base/5/* and log/postgresql-*.log were not synced in these 30 s: a loss of power can take \
-        the 121 MiB written. That is fine for a text log, and for data that a synced log covers.\
+        base/5/* and log/postgresql-*.log were not synced in the 30 s trace: the 121 MiB written \
+        can be lost on power loss. This is acceptable for message logs, and for data protected by \
+        a synced write-ahead log.\
         """,
         said(SampleWatch.postgres()));
   }
@@ -32,7 +33,7 @@ class ConclusionsTest {
   @Test
   void shouldSayWhatATimerPutsAtRisk() {
     assertEquals(
-        "appendonly.aof is synced once a second: a loss of power can take 1.00 s of its writes.",
+        "appendonly.aof is synced once a second: 1.00 s of writes can be lost on power loss.",
         said(SampleWatch.redisEverySecond()));
   }
 
@@ -40,7 +41,7 @@ class ConclusionsTest {
   void shouldNotLetOneSlowSyncHideATimer() {
     SampleWatch redis = SampleWatch.redisEverySecond();
     redis.files.getFirst().slowestSyncNs = 900 * MS;
-    assertTrue(said(redis).contains("can take 1.00 s"), said(redis));
+    assertTrue(said(redis).contains(": 1.00 s of writes can be lost"), said(redis));
   }
 
   @Test
@@ -54,8 +55,7 @@ class ConclusionsTest {
     watch.add("wal", 3000, 3000, MS);
     watch.add("table", 900, 30, 25_000 * MS).peak = 30;
     assertEquals(
-        "table was synced 30 times in these 30 s: a loss of power can take 25.0 s of its writes,"
-            + " unless a synced log covers them.",
+        "table was synced 30 times in the 30 s trace: 25.0 s of writes can be lost on power loss, unless they are also in a synced log.",
         Conclusions.of(watch.result()).getLast());
   }
 
@@ -68,7 +68,7 @@ class ConclusionsTest {
     assertEquals(
         List.of(
             "a.db: 300 syncs/s of 8 KiB; this disk is busy syncing 50 % of the time.",
-            "The folder data: 300 syncs/s."),
+            "Directory data: 300 syncs/s."),
         Conclusions.of(watch.result()));
   }
 
@@ -98,7 +98,7 @@ class ConclusionsTest {
     assertEquals(
         List.of(
             "wal: 20.0 syncs/s of 8 KiB.",
-            "shm/wal is on a file system in memory, where no sync makes data durable."),
+            "shm/wal is on an in-memory file system, where syncs do not make data durable."),
         Conclusions.of(watch.result()));
   }
 
@@ -108,11 +108,11 @@ class ConclusionsTest {
       SampleWatch blind = SampleWatch.postgres();
       blind.unseen.add(new BlindSpot(cause, 1));
       assertEquals(cause == Cause.NAMES, said(blind).contains("were not synced"), said(blind));
-      assertEquals(cause != Cause.NAMES, said(blind).contains("gone unseen"), said(blind));
+      assertEquals(cause != Cause.NAMES, said(blind).contains("missed some syncs"), said(blind));
     }
     SampleWatch lossy = SampleWatch.redisEverySecond();
     lossy.lostEvents = 1;
-    assertTrue(said(lossy).contains("gone unseen"), said(lossy));
+    assertTrue(said(lossy).contains("missed some syncs"), said(lossy));
   }
 
   @Test
@@ -120,7 +120,7 @@ class ConclusionsTest {
     SampleWatch postgres = SampleWatch.postgres();
     postgres.add("(unnamed)", 0, 12, 0).kind = Kind.UNNAMED;
     assertFalse(said(postgres).contains("were not synced"), said(postgres));
-    assertTrue(said(postgres).endsWith("the file of 12 syncs is not known."), said(postgres));
+    assertTrue(said(postgres).endsWith("the target file of 12 syncs is not known."), said(postgres));
   }
 
   @Test
@@ -143,8 +143,8 @@ class ConclusionsTest {
     watch.renames.add(new Renames("conf.tmp", "conf", 1, 1, 1));
     assertEquals(
         """
-        conf.tmp was not synced in these 30 s: a loss of power can take the 8 KiB written.
-        A file was renamed to conf before it was synced: a loss of power may leave it empty or torn.\
+        conf.tmp was not synced in the 30 s trace: the 8 KiB written can be lost on power loss.
+        A file was renamed to conf before it was synced: a power loss may leave it empty or torn.\
         """,
         said(watch));
   }
@@ -158,12 +158,12 @@ class ConclusionsTest {
   @Test
   void shouldNotWarnOfDeletedFiles() {
     watch.add("sort.tmp", 600, 0, 0).unsynced = new Unsynced(5 * MS, false, 0, 600 << 13);
-    assertEquals("No sync was seen in these 30 s; what db wrote was deleted again.", said(watch));
+    assertEquals("No sync was seen in the 30 s trace; the data that db wrote was later deleted.", said(watch));
   }
 
   @Test
   void shouldHelpIfNothingWasWritten() {
-    assertTrue(said(watch).startsWith("db wrote no file in these 30 s: watch it under load"));
+    assertTrue(said(watch).startsWith("db wrote no file in the 30 s trace: watch it under load"));
     watch.unseen.add(new BlindSpot(Cause.ASYNC_IO, 1));
     assertFalse(said(watch).contains("wrote no file"), said(watch));
   }

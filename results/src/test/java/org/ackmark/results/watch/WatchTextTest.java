@@ -34,11 +34,11 @@ class WatchTextTest {
         pg_wal/*              12.0 µs  36.0 µs  1.00 ms  200 µs  600 µs  48.0 ms
         base/5/*              12.0 µs  36.0 µs  1.00 ms       -       -        -
         log/postgresql-*.log  12.0 µs      n/a  1.00 ms       -       -        -
-        never: not while watched; n/a: too few calls
+        never: not synced during the trace; n/a: too few calls
 
         Renames without a sync
-        - stat.tmp to pg_stat/stat, 3 times: the folder was not synced afterwards
-          (twice), so a loss of power may undo the rename.
+        - stat.tmp to pg_stat/stat, 3 times: the directory was not synced afterwards
+          (twice), so a power loss may undo the rename.
 
         Slowest moments
              took       at  UTC           what waited
@@ -48,13 +48,14 @@ class WatchTextTest {
           7.00 ms   2.00 s  12:00:02.000  unlink of old.tmp
 
         Not seen
-        - The names in 4 calls to rename or delete, so a rename without a sync goes
-          unnoticed: Linux shows them from 6.19 on, up to 165 bytes.
+        - Paths are unknown for 4 rename or delete calls, so unsynced renames may go
+          undetected. Tracing paths needs Linux 6.19 or later, and is limited to 165
+          bytes.
 
         pg_wal/*: 2,900 syncs/s of 8 KiB; this disk is busy syncing 61 % of the time.
-        base/5/* and log/postgresql-*.log were not synced in these 30 s: a loss of power
-          can take the 121 MiB written. That is fine for a text log, and for data that a
-          synced log covers.
+        base/5/* and log/postgresql-*.log were not synced in the 30 s trace: the 121 MiB
+          written can be lost on power loss. This is acceptable for message logs, and
+          for data protected by a synced write-ahead log.
         """,
         text(SampleWatch.postgres()));
   }
@@ -82,7 +83,7 @@ class WatchTextTest {
     SampleWatch watch = SampleWatch.named("wal");
     watch.ending = WatchResult.Ending.INTERRUPTED;
     String text = text(watch);
-    assertTrue(text.contains("until Ctrl-C.\nWARNING: The kernel dropped 1,234 events"), text);
+    assertTrue(text.contains("until Ctrl-C.\nWARNING: The kernel dropped 1,234 trace events"), text);
     assertTrue(text.contains("- wal: 2 of 30,000 syncs failed."), text);
     assertFalse(text.contains("never"), text);
   }
