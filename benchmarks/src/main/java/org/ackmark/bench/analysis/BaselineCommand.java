@@ -19,8 +19,8 @@ import picocli.CommandLine.Parameters;
     description = "Manage baselines: the runs that later runs are compared with.",
     subcommands = {BaselineCommand.Promote.class, BaselineCommand.Show.class},
     exitCodeList = {
-      "0:the help was asked for; each command has its own codes",
-      "2:no command, or an unknown one"
+      "0:help was shown; each subcommand has its own exit codes",
+      "2:missing or unknown subcommand"
     },
     footer = {
       "",
@@ -36,29 +36,28 @@ final class BaselineCommand extends CommandGroup {
       exitCodeList = {"0:added"},
       footer = {"", "Example: ackmark baseline promote results/runs/nightly --to baselines/"})
   static final class Promote extends AckmarkCommand {
-    @Parameters(paramLabel = "RUN", description = "The folder of a complete run.")
+    @Parameters(paramLabel = "RUN", description = "The directory of a complete run.")
     private Path run;
 
     @Option(
         names = "--to",
         paramLabel = "DIR",
         required = true,
-        description = "The folder that holds all baselines.")
+        description = "The directory that holds all baselines.")
     private Path folder;
 
     @Option(
         names = "--name",
         defaultValue = MAIN,
         description =
-            "Name of the baseline, such as a release, if a machine has several (default:"
-                + " ${DEFAULT-VALUE}).")
+            "Name of the baseline, such as a release, if a machine has several (default: ${DEFAULT-VALUE}).")
     private String name;
 
     @Override
     protected ExitCode run() {
       StoredRun stored = StoredRun.read(run);
       BaselineStore store = new BaselineStore(folder);
-      terminal.out().println("Kept in " + store.promote(stored, name));
+      terminal.out().println("Saved in " + store.promote(stored, name));
       store
           .of(stored, name)
           .ifPresent(baseline -> terminal.out().println(baseline.sentence(Instant.now())));
@@ -69,17 +68,17 @@ final class BaselineCommand extends CommandGroup {
   @Command(
       name = "list",
       description = "List the baselines, and whether each can be used.",
-      exitCodeList = {"0:listed", "3:the folder holds no baseline"},
+      exitCodeList = {"0:listed", "3:the directory contains no baseline"},
       footer = {"", "Example: ackmark baseline list baselines/"})
   static final class Show extends AckmarkCommand {
-    @Parameters(paramLabel = "DIR", description = "The folder that holds all baselines.")
+    @Parameters(paramLabel = "DIR", description = "The directory that holds all baselines.")
     private Path folder;
 
     @Override
     protected ExitCode run() {
       List<Baseline> all = new BaselineStore(folder).all();
       if (all.isEmpty()) {
-        terminal.error(folder + ": holds no baseline");
+        terminal.error(folder + ": contains no baseline");
         return ExitCode.INCONCLUSIVE;
       }
       for (Baseline baseline : all) {

@@ -15,8 +15,7 @@ import org.ackmark.results.files.DurableFile;
 import picocli.CommandLine.Option;
 
 /**
- * Shows the result of a gate outside the terminal: as JUnit XML if {@code --junit} is given, and as
- * annotations and a step summary under GitHub Actions, which its environment variables reveal.
+ * Publishes the result of a regression gate to a CI system. Writes JUnit XML if {@code --junit} is given. Under GitHub Actions, detected from environment variables, also writes annotations and a step summary.
  */
 final class CiOptions {
 
@@ -55,7 +54,7 @@ final class CiOptions {
           StandardOpenOption.CREATE,
           StandardOpenOption.APPEND);
     } catch (IOException e) {
-      terminal.note("the step summary can't be written: " + e);
+      terminal.note("the GitHub step summary can't be written: " + e);
     }
   }
 }

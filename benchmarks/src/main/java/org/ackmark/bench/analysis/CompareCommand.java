@@ -16,9 +16,9 @@ import picocli.CommandLine.Parameters;
 
 @Command(
     name = "compare",
-    description = "Compare a candidate with a base, and show how certain the difference is.",
+    description = "Compare a candidate's results with those of a base, with confidence intervals.",
     exitCodeList = {
-      "0:the same or better; with --across, shown",
+      "0:no regression; with --across, the differences were shown",
       "1:regressed",
       "3:inconclusive",
       "5:a benchmark of the candidate failed or is missing, or the command failed"
@@ -29,8 +29,7 @@ import picocli.CommandLine.Parameters;
       "         ackmark compare before/ after/",
       "         ackmark compare --across environment nvme/ network-disk/",
       "",
-      "A run that measured two builds side by side (run --against) is compared block by block. For"
-          + " runs of different times a verdict needs several base runs, from several days."
+      "A run that measured two builds side by side (run --against) is compared block by block. For runs made at different times, a verdict requires several base runs from several days."
     })
 final class CompareCommand extends AckmarkCommand {
   @Mixin private ComparisonOptions options;
@@ -39,15 +38,14 @@ final class CompareCommand extends AckmarkCommand {
       arity = "1..2",
       paramLabel = "RUN",
       description =
-          "One run that measured several arms; or a base and a candidate, each a run or a folder of"
-              + " runs.")
+          "One run that measured several builds; or a base and a candidate, each a run or a directory of runs.")
   private List<Path> runs = new ArrayList<>();
 
   @Option(
       names = "--across",
       paramLabel = "environment",
       description =
-          "Compare two environments: list how they differ, then the effects, without a verdict.")
+          "Compare two environments: list their differences and the changes in the results, without a verdict.")
   private String across;
 
   @Override
@@ -57,7 +55,7 @@ final class CompareCommand extends AckmarkCommand {
     }
     if (runs.size() > 2) {
       throw new UsageException(
-          "compare takes one run or two, base and candidate, not %s; to compare several runs with several, put each side into a folder"
+          "compare takes one run, or a base and a candidate, not %s runs; to compare two sets of runs, put each set in a directory"
               .formatted(runs.size()));
     }
     List<Comparison> comparisons = compared();

@@ -14,7 +14,8 @@ import org.ackmark.results.json.JsonText;
 import org.ackmark.results.table.ComparisonTable;
 import picocli.CommandLine.Option;
 
-/** The options of all commands that compare runs: margins, and where the result goes. */
+/**
+ * Command-line options shared by the commands that compare runs: the tolerance margin and the output destination. */
 public final class ComparisonOptions {
   private static final String FILE = "compare.json";
 
@@ -22,23 +23,21 @@ public final class ComparisonOptions {
       names = "--margin",
       paramLabel = "PERCENT",
       description =
-          "Largest change that does not matter, such as 5%%: a rise by this much, or the fall that"
-              + " undoes it (default: the machine's calibration, else 10%%).")
+          "Largest change to treat as negligible, such as 5%%; covers an increase by this amount and the inverse decrease (default: the machine's calibration, else 10%%).")
   private String margin;
 
-  @Option(names = "--calibration", description = "Take the margins from this calibration.")
+  @Option(names = "--calibration", description = "Read the tolerance margins from this calibration file.")
   private Path calibration;
 
   @Option(
       names = "--arm",
-      description = "The arm to compare with the base (default: every candidate).")
+      description = "The build (arm) to compare with the base build (default: every candidate).")
   String arm;
 
   @Option(
       names = "--out",
       description =
-          "Write the comparison to this file, as JSON (default: compare.json in a run that measured"
-              + " several arms, else no file).")
+          "Write the comparison to this file, as JSON (default: compare.json in a run that measured several builds, else no file).")
   private Path out;
 
   @Option(names = "--json", description = "Print JSON on standard output.")
@@ -64,9 +63,9 @@ public final class ComparisonOptions {
 
   /**
    * Writes the comparisons. If only the default file can't be written, this causes a note: the run
-   * may be in a folder without write permission.
+   * may be in a directory without write permission.
    *
-   * @param run the run whose folder gets the file if {@code --out} is not given; null for no file
+   * @param run the run whose directory gets the file if {@code --out} is not given; null for no file
    * @throws ResultsException if the file of {@code --out} can't be written
    */
   public void write(List<Comparison> comparisons, Path run, Terminal terminal) {
@@ -77,7 +76,7 @@ public final class ComparisonOptions {
       try {
         DurableFile.replace(run.resolve(FILE), text);
       } catch (ResultsException e) {
-        terminal.note("the comparison was not kept: " + e.getMessage() + "; use --out FILE");
+        terminal.note("the comparison was not saved: " + e.getMessage() + "; use --out FILE");
       }
     }
   }

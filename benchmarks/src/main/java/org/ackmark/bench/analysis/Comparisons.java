@@ -18,10 +18,10 @@ import org.ackmark.results.files.StoredRun;
 import org.ackmark.results.text.Numeral;
 
 /**
- * Compares the runs that the user names.
+ * Compares the stored runs given on the command line, using the chosen tolerance margin.
  *
- * @param margin the user's margin, such as {@code 5%}; null for that of a calibration
- * @param calibration the calibration to use; null for that of the run's machine, else the default
+ * @param margin the user's margin, such as {@code 5%}; null to use the calibrated margin
+ * @param calibration the calibration to use; null to use the calibration of the run's machine, or the default margin if there is none
  */
 record Comparisons(String margin, Path calibration) {
 
@@ -30,7 +30,7 @@ record Comparisons(String margin, Path calibration) {
     List<Arm> arms = run.run().arms() == null ? List.of() : run.run().arms();
     if (arms.isEmpty()) {
       throw new UsageException(
-          "run %s measured one build: name two runs, or measure two builds by run --against"
+          "run %s measured only one build; specify two runs, or measure two builds with run --against"
               .formatted(run.run().id()));
     }
     List<Arm> chosen =
@@ -43,7 +43,7 @@ record Comparisons(String margin, Path calibration) {
     if (chosen.isEmpty()) {
       List<String> names = arms.stream().map(Arm::name).toList();
       throw new UsageException(
-          "run %s has no arm '%s', only %s"
+          "run %s has no build (arm) '%s', only %s"
               .formatted(run.run().id(), arm, String.join(", ", names)));
     }
     return PairedComparison.of(run, chosen, margins(run));
@@ -76,8 +76,7 @@ record Comparisons(String margin, Path calibration) {
   }
 
   /**
-   * Parses the percentage of {@code --margin}, which is above 0. The sign may be omitted from 1 up.
-   * Below 1 it is required, because the number could be a share.
+   * Parses the percentage of {@code --margin}, which is above 0. The percent sign is required only below 1, where the number could be meant as a fraction.
    *
    * @throws UsageException if the text is invalid
    */
@@ -91,9 +90,9 @@ record Comparisons(String margin, Path calibration) {
   }
 
   /**
-   * Parses a number of percent, with its sign or without.
+   * Parses a percentage, with or without the percent sign.
    *
-   * @throws UsageException if it lies between 0 and 1 without a sign, because it could be a share
+   * @throws UsageException if it lies between 0 and 1 without a sign, because it could be a fraction
    * @throws NumberFormatException if it is no number
    */
   static double number(String name, String text) {
@@ -103,7 +102,7 @@ record Comparisons(String margin, Path calibration) {
     double percent = Double.parseDouble(number);
     if (!text.contains("%") && percent > 0 && percent < 1) {
       throw new UsageException(
-          "%s '%s' needs its sign: %s%% or %s%%?"
+          "%s '%s' needs a percent sign: %s%% or %s%%?"
               .formatted(
                   name,
                   number,

@@ -41,8 +41,7 @@ import picocli.CommandLine.Parameters;
       "            list, so a file without entries is left out, with a message.",
       "  otava     CSV for Apache Otava, a row per run",
       "",
-      "Observations that failed, were skipped, were disturbed or missed their rate are left out"
-          + " and counted on standard error.",
+      "Observations that failed, were skipped, were disturbed or missed their rate are left out and counted on standard error.",
       "",
       "Example: ackmark export results/runs/nightly --format benchfmt --out quick.txt",
       "         ackmark export runs/* --format otava --arm base --out history.csv"
@@ -52,7 +51,7 @@ final class ExportCommand extends AckmarkCommand {
   @Parameters(
       arity = "1..*",
       paramLabel = "RUN",
-      description = "The folder of a run; benchfmt and otava take several.")
+      description = "The directory of a run; benchfmt and otava take several.")
   private List<Path> runs = new ArrayList<>();
 
   @Option(
@@ -66,24 +65,23 @@ final class ExportCommand extends AckmarkCommand {
   @Option(
       names = "--out",
       paramLabel = "PATH",
-      description = "Write to this file or folder (default: standard output; gha needs a folder).")
+      description = "Write to this file or directory (default: standard output; gha needs a directory).")
   private Path out;
 
-  @Option(names = "--arm", description = "Export this arm of a run that has several.")
+  @Option(names = "--arm", description = "Export this build (arm) of a run that compared several builds.")
   private String arm;
 
   @Option(
       names = "--include-doubtful",
       description =
-          "Also export observations that were disturbed or missed their rate. The formats can't"
-              + " mark them.")
+          "Also export observations that were disturbed or missed their rate. The export formats can't flag them as unreliable.")
   private boolean includeUnreliable;
 
   @Override
   protected ExitCode run() {
     if (runs.size() > 1 && !to.joinsRuns()) {
       throw new UsageException(
-          "--format %s takes one run, not %s: their points would mix"
+          "--format %s takes one run, not %s: this format can't distinguish results from different runs"
               .formatted(to.label(), runs.size()));
     }
     boolean folder = writesFolder();
@@ -93,11 +91,11 @@ final class ExportCommand extends AckmarkCommand {
       return ExitCode.INCONCLUSIVE;
     }
     if (differ(exported.stream().map(run -> run.run().methodVersion()))) {
-      terminal.error("the runs were measured by different methods, see run.json");
+      terminal.error("the runs were measured by different methods; see methodVersion in run.json");
       return ExitCode.INCONCLUSIVE;
     }
     if (differ(exported.stream().map(run -> run.environment().fingerprint()))) {
-      terminal.note("the runs come from different machines, or from one whose settings changed.");
+      terminal.note("the runs come from different machines, or from a machine whose settings changed.");
     }
     write(to.export(exported), folder);
     return ExitCode.OK;
@@ -107,7 +105,7 @@ final class ExportCommand extends AckmarkCommand {
     return facts.distinct().count() > 1;
   }
 
-  /** Reads the run in a folder. Returns empty if none of its observations can be exported. */
+  /** Reads the run in a directory. Returns empty if none of its observations can be exported. */
   private Optional<ExportedRun> read(Path folder) {
     RunDirectory directory = RunDirectory.open(folder);
     Run run = directory.run();
@@ -137,16 +135,16 @@ final class ExportCommand extends AckmarkCommand {
     if (arm == null) {
       if (arms.size() > 1) {
         throw new UsageException(
-            run + " has several arms: " + String.join(", ", arms) + "; choose one with --arm");
+            run + " compared several builds: " + String.join(", ", arms) + "; choose one with --arm");
       }
       return arms.isEmpty() ? null : arms.getFirst();
     }
     if (arms.isEmpty()) {
-      throw new UsageException("--arm " + arm + ": " + run + " has no arms");
+      throw new UsageException("--arm " + arm + ": " + run + " measured only one build");
     }
     if (!arms.contains(arm)) {
       throw new UsageException(
-          "--arm: " + run + " has no arm '" + arm + "'; " + NearestName.hint(arm, arms));
+          "--arm: " + run + " has no build (arm) '" + arm + "'; " + NearestName.hint(arm, arms));
     }
     return arm;
   }
@@ -158,18 +156,18 @@ final class ExportCommand extends AckmarkCommand {
     }
   }
 
-  /** Returns whether {@code --out} is a folder. Fails if the format can't be written there. */
+  /** Returns whether {@code --out} is a directory. Fails if the format can't be written there. */
   private boolean writesFolder() {
     boolean severalFiles = to == Format.GHA;
     if (severalFiles && out == null) {
-      throw new UsageException("--format gha writes two files: name a folder with --out");
+      throw new UsageException("--format gha writes two files; specify a directory with --out");
     }
     if (severalFiles && Files.exists(out) && !Files.isDirectory(out)) {
-      throw new UsageException("--out " + out + " is not a folder; --format gha writes two files");
+      throw new UsageException("--out " + out + " is not a directory; --format gha writes two files");
     }
     boolean folder = out != null && (severalFiles || Files.isDirectory(out));
     if (out != null && !folder && ownFile(out)) {
-      throw new UsageException("--out " + out + " is a file of a run, which is never changed");
+      throw new UsageException("--out " + out + " belongs to a stored run and must not be overwritten");
     }
     return folder;
   }

@@ -18,9 +18,9 @@ import picocli.CommandLine.Parameters;
 
 @Command(
     name = "gate",
-    description = "Judge a run for a build server: the exit code passes or fails the build.",
+    description = "Check a run for regressions, with an exit code that passes or fails a CI build.",
     exitCodeList = {
-      "0:the same or better; with --advisory, any verdict",
+      "0:no regression; with --advisory, any verdict",
       "1:regressed",
       "3:inconclusive, or no valid baseline",
       "5:a benchmark of the candidate failed or is missing, or the command failed"
@@ -32,22 +32,20 @@ import picocli.CommandLine.Parameters;
       "",
       "Under GitHub Actions the result is also shown as annotations and in the step's summary.",
       "",
-      "Let the exit codes 1, 2 and 5 fail the build, and let 3 warn: it never means that all is"
-          + " well."
+      "Fail the build on exit codes 1, 2 and 5. Treat exit code 3 as a warning: it does not rule out a regression."
     })
 final class GateCommand extends AckmarkCommand {
   @Mixin private ComparisonOptions options;
   @Mixin private CiOptions surfaces;
 
-  @Parameters(paramLabel = "RUN", description = "The folder of the run to judge.")
+  @Parameters(paramLabel = "RUN", description = "The directory of the run to check.")
   private Path run;
 
   @Option(
       names = "--baseline",
       paramLabel = "DIR",
       description =
-          "Compare the run with the baselines in this folder (see ackmark baseline); without this"
-              + " option, the run's own arms are compared.")
+          "Compare the run with the baselines in this directory (see ackmark baseline); without this option, the builds measured within the run are compared.")
   private Path baselines;
 
   @Option(
@@ -57,7 +55,7 @@ final class GateCommand extends AckmarkCommand {
           "Name of the baseline for the run's machine and profile (default: ${DEFAULT-VALUE}).")
   private String name;
 
-  @Option(names = "--advisory", description = "Print the verdict, but exit with 0 whatever it is.")
+  @Option(names = "--advisory", description = "Print the verdict, but exit with code 0 for any verdict.")
   private boolean advisory;
 
   @Override
@@ -66,7 +64,7 @@ final class GateCommand extends AckmarkCommand {
     try {
       result = judged(StoredRun.read(run));
     } catch (ResultsException | UsageException e) {
-      // else the result of the last build would be taken for that of this one
+      // otherwise CI would report the previous build's result for this build
       surfaces.show(GateResult.failed("gate", null, e.getMessage()), System.getenv(), terminal);
       throw e;
     }
@@ -99,7 +97,7 @@ final class GateCommand extends AckmarkCommand {
   private static void requireArms(StoredRun candidate) {
     if (candidate.run().arms() == null || candidate.run().arms().isEmpty()) {
       throw new UsageException(
-          "run %s measured one build: compare it with stored runs by --baseline DIR, or measure two builds with run --against"
+          "run %s measured only one build; compare it with stored runs using --baseline DIR, or measure two builds with run --against"
               .formatted(candidate.run().id()));
     }
   }

@@ -22,25 +22,23 @@ import picocli.CommandLine.Parameters;
 
 @Command(
     name = "history",
-    description = "List the runs of a folder by date, and show where a metric changed.",
+    description = "List the runs in a directory by date, and show where a metric changed.",
     exitCodeList = {"0:shown, with or without changes", "3:no series has enough runs"},
     footer = {
       "",
       "Example: ackmark history",
       "         ackmark history nightly/ --variant group --metric p99Ns --min-change 5",
       "",
-      "Runs of different machines, methods or profiles form separate series. A change shows only"
-          + " after several more runs; to judge a single run, use ackmark compare.",
+      "Runs of different machines, methods or profiles form separate series. A change is detected only after several more runs; to check a single run, use ackmark compare.",
       "",
-      "Annotations are a JSON list: [{\"date\": \"2026-01-31\", \"text\": \"kernel 6.19\"}]. An"
-          + " entry about one variant also has \"variant\"."
+      "Annotations are a JSON list: [{\"date\": \"2026-01-31\", \"text\": \"kernel 6.19\"}]. An entry about one variant also has \"variant\"."
     })
 final class HistoryCommand extends ResultCommand {
 
   @Parameters(
       arity = "0..1",
       paramLabel = "DIR",
-      description = "The folder of the runs (default: results/runs in the checkout).")
+      description = "The directory that contains the runs (default: results/runs in the checkout).")
   private Path folder;
 
   @Option(names = "--variant", split = ",", description = "Show only this variant; repeatable.")
@@ -49,8 +47,7 @@ final class HistoryCommand extends ResultCommand {
   @Option(
       names = "--metric",
       description =
-          "Show this metric, such as p99Ns (default: the primary metric that the profile declares"
-              + " for the variant).")
+          "Show this metric, such as p99Ns (default: the primary metric that the profile declares for the variant).")
   private Metric metric;
 
   @Option(
@@ -58,15 +55,13 @@ final class HistoryCommand extends ResultCommand {
       paramLabel = "PERCENT",
       defaultValue = "0",
       description =
-          "Leave out changes up to this percentage (default: ${DEFAULT-VALUE}, which leaves out"
-              + " none).")
+          "Ignore changes up to this percentage (default: ${DEFAULT-VALUE}, which shows all changes).")
   private String minChange;
 
   @Option(
       names = "--annotations",
       description =
-          "Show the notes in this file beside the runs (default: annotations.json in DIR, if it"
-              + " exists).")
+          "Show the notes in this file beside the runs (default: annotations.json in DIR, if it exists).")
   private Path annotations;
 
   @Override
@@ -91,14 +86,14 @@ final class HistoryCommand extends ResultCommand {
       // reported below
     }
     throw new UsageException(
-        "--min-change is " + minChange + ", must be a percentage from 0, below 1000");
+        "--min-change is " + minChange + ", must be a percentage of at least 0 and below 1000");
   }
 
   /** Prints only a warning, because the runs that the note is about may have been deleted. */
   private void warnOfUnknownVariant(Annotation note, List<String> known) {
     if (note.variant() != null && !known.isEmpty() && !known.contains(note.variant())) {
       terminal.note(
-          "the annotation of %s is not shown: no run holds variant '%s'; %s"
+          "the annotation of %s is not shown: no run contains variant '%s'; %s"
               .formatted(note.date(), note.variant(), NearestName.hint(note.variant(), known)));
     }
   }
@@ -108,7 +103,7 @@ final class HistoryCommand extends ResultCommand {
     for (String variant : variants) {
       if (!known.isEmpty() && !known.contains(variant)) {
         throw new UsageException(
-            "no run holds variant '" + variant + "'; " + NearestName.hint(variant, known));
+            "no run contains variant '" + variant + "'; " + NearestName.hint(variant, known));
       }
     }
     return variants.isEmpty() ? history : history.only(variants);
@@ -129,7 +124,7 @@ final class HistoryCommand extends ResultCommand {
     }
     int longest = history.series().stream().mapToInt(s -> s.validSessions().size()).max().orElse(0);
     terminal.error(
-        "no series has the %s runs that are needed to find a change; the longest has %s"
+        "detecting a change requires a series of %s comparable runs; the longest has %s"
             .formatted(Series.MIN_RUNS, longest));
     return ExitCode.INCONCLUSIVE;
   }

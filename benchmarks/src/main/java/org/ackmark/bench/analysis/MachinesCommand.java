@@ -30,10 +30,10 @@ import picocli.CommandLine.Parameters;
 
 @Command(
     name = "machines",
-    description = "Rank the disks of many machines in one table, from a run of each.",
+    description = "Rank the disks of many machines in one table, from one run per machine.",
     exitCodeList = {
       "0:shown",
-      "2:a wrong option or file; if a run can't be read, the others are shown"
+      "2:invalid option or file; if a run can't be read, the others are shown"
     },
     footer = {
       "",
@@ -41,11 +41,9 @@ import picocli.CommandLine.Parameters;
       "         ackmark machines db1=db1.tar.gz db2=db2.zip --prices prices.txt",
       "         ackmark machines db1/ db2/ db3/ --out disks.html",
       "",
-      "Measure each machine with the same profile, such as ackmark run quick. Disks that were"
-          + " measured in different ways stand apart, and are not ranked against each other. Of"
-          + " several runs of one HOST and disk, the newest is shown.",
+      "Measure each machine with the same profile, such as ackmark run quick. Disks that were measured in different ways are listed separately, and are not ranked against each other. If a HOST and disk have several runs, the newest is shown.",
       "",
-      "Prices are lines with a host and its price, in any currency:",
+      "The price file has one line per host, in any currency:",
       "  db1: 40 € a month",
       "  db2: 65.50 € a month"
     })
@@ -54,21 +52,19 @@ final class MachinesCommand extends ResultCommand {
       arity = "1..*",
       paramLabel = "[HOST=]RUN",
       description =
-          "The folder of a run, a folder that holds several, or an archive of either (.tar, .tar.gz"
-              + " or .zip); with HOST= before it, the table calls its machine so.")
+          "A run directory, a directory of runs, or an archive of either (.tar, .tar.gz or .zip). The prefix HOST= sets the machine's name in the table.")
   private List<Path> runs;
 
   @Option(
       names = "--prices",
-      description = "Read from this file what each host costs, and show commits/s per price.")
+      description = "Read each host's price from this file, and show commits/s per unit of price.")
   private Path prices;
 
   @Option(
       names = "--format",
       paramLabel = "FORMAT",
       description =
-          "Format to write: text, html, csv, json or markdown (default: by the end of the name in"
-              + " --out, else text).")
+          "Format to write: text, html, csv, json or markdown (default: from the file extension of --out, else text).")
   @Formerly("--to")
   private String to;
 
@@ -105,7 +101,7 @@ final class MachinesCommand extends ResultCommand {
     Machines machines = Machines.of(reader.disks(), reader.pricesOfHosts(known));
     if (!machines.groups().isEmpty()) {
       warnOfUnknownHosts(known, machines, reader);
-      if (json || format == Format.CSV || format == Format.JSON) { // the others say it themselves
+      if (json || format == Format.CSV || format == Format.JSON) { // the other formats include this warning
         DiskWords.differentUnits(machines)
             .ifPresent(
                 units -> terminal.note("do not compare prices in different units: " + units));
@@ -117,7 +113,7 @@ final class MachinesCommand extends ResultCommand {
 
   private Format format() {
     if (json && to != null && out == null) {
-      throw new UsageException("--json and --format both write to standard output: leave one out");
+      throw new UsageException("--json and --format both write to standard output; use only one of them");
     }
     List<Format> formats = List.of(Format.values());
     return to != null
@@ -147,7 +143,7 @@ final class MachinesCommand extends ResultCommand {
         .filter(host -> !hosts.contains(host) && !reader.foundHost(host))
         .forEach(host ->
             terminal.note(
-                "%s has a price for '%s', but no run is of that host; %s"
+                "%s has a price for '%s', but no run comes from that host; %s"
                     .formatted(prices, host, NearestName.hint(host, hosts))));
   }
 

@@ -20,15 +20,14 @@ import picocli.CommandLine.Parameters;
       "Example: ackmark report results/runs/2026-01-31T120000Z-quick",
       "         ackmark report before after --out comparison.html",
       "",
-      "Without --out the file is report.html in the folder of the run; for two runs it is"
-          + " comparison.html in the folder of the first."
+      "Without --out the file is report.html in the directory of the run; for two runs it is comparison.html in the directory of the first run."
     })
 final class ReportCommand extends AckmarkCommand {
 
-  @Parameters(arity = "1..*", paramLabel = "RUN", description = "The folder of a run; one or two.")
+  @Parameters(arity = "1..*", paramLabel = "RUN", description = "One or two run directories.")
   private List<Path> runs;
 
-  @Option(names = "--out", description = "Write the page to this file.")
+  @Option(names = "--out", description = "Write the HTML report to this file.")
   private Path out;
 
   @Override

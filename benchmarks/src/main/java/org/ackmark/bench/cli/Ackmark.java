@@ -35,7 +35,7 @@ import picocli.CommandLine.Option;
 
 @Command(
     name = "ackmark",
-    description = "What does an acknowledged write cost on this machine, and what is it worth?",
+    description = "Measure the cost and the durability of acknowledged writes on this machine.",
     subcommands = {
       RunCommand.class,
       LoadCommand.class,
@@ -59,12 +59,12 @@ import picocli.CommandLine.Option;
       "Exit codes:",
       "    0  ok",
       "    1  a regression, or an objective that is not met",
-      "    2  a wrong option, profile or directory",
+      "    2  invalid option, profile or directory",
       "    3  inconclusive",
-      "    4  the doctor refused to measure here",
-      "    5  a benchmark failed, or missed its rate",
-      "    6  acknowledged data was lost although the guarantee covers it",
-      "  130  interrupted; what was measured is kept"
+      "    4  the environment checks failed (see ackmark doctor)",
+      "    5  a benchmark failed, or missed its target rate",
+      "    6  acknowledged data was lost in violation of the durability guarantee",
+      "  130  interrupted; the results so far are saved"
     })
 public final class Ackmark extends CommandGroup {
 
@@ -105,7 +105,7 @@ public final class Ackmark extends CommandGroup {
     if (watched.loss() == null) {
       return code;
     }
-    terminal.error("standard output can't be written (" + watched.loss() + "); send it elsewhere");
+    terminal.error("standard output can't be written (" + watched.loss() + "); redirect it elsewhere");
     return code == ExitCode.OK.code() ? ExitCode.USAGE.code() : code;
   }
 
@@ -127,7 +127,7 @@ public final class Ackmark extends CommandGroup {
 
   /**
    * Keeps the first exception of a stream, which a {@link java.io.PrintStream} would hide. As
-   * thread-safe as the stream below.
+   * thread-safe as the underlying stream.
    */
   private static final class WatchedOutput extends OutputStream {
     private static final String READER_LEFT = "Broken pipe";

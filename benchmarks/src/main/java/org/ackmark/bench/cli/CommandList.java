@@ -11,7 +11,8 @@ import picocli.CommandLine.IModelTransformer;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
-/** Lists the commands in the program's help by task, with the first ones to try on top. */
+/**
+ * Renders the command list in {@code ackmark --help}, grouped by task, with the commands for new users first. */
 final class CommandList implements IModelTransformer, IHelpSectionRenderer {
   private record Task(String heading, List<String> commands) {}
 
@@ -20,7 +21,7 @@ final class CommandList implements IModelTransformer, IHelpSectionRenderer {
       List.of(
           new Task("Start here", List.of("run", "tune", "crash")),
           new Task("Measure more", List.of("load", "probe", "quorum", "doctor")),
-          new Task("Judge other systems", List.of("explain", "watch", "check", "systems")),
+          new Task("Evaluate other systems", List.of("explain", "watch", "check", "systems")),
           new Task(
               "Find regressions", List.of("compare", "gate", "calibrate", "baseline", "history")),
           new Task("Share results", List.of("report", "export", "machines")));

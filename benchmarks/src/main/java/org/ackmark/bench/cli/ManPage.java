@@ -9,7 +9,8 @@ import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** The help of one command as a manual page, in the format of man(7). */
+/**
+ * Renders the help of one command as a manual page in man(7) format. */
 record ManPage(CommandSpec command) {
   /** Returns a name such as {@code ackmark-quorum-run}. */
   String name() {
@@ -96,7 +97,7 @@ record ManPage(CommandSpec command) {
     codes.forEach((code, meaning) -> lines.addAll(List.of(".TP", ".B " + code, escaped(meaning))));
   }
 
-  /** Keeps a text from being read as a request, and its quotes and hyphens fit for a shell. */
+  /** Escapes text so that roff does not parse it as a request, and so that quotes and hyphens can be pasted into a shell. */
   static String escaped(String help) {
     StringBuilder text = new StringBuilder(help.startsWith(".") ? "\\&" : "");
     help.replace("%%", "%")

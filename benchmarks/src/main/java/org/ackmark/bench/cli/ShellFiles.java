@@ -10,9 +10,7 @@ import picocli.AutoComplete;
 import picocli.CommandLine;
 
 /**
- * Writes the completion for bash and zsh and the manual pages, from the parser's model of the
- * commands. The Maven profile {@code package} calls this to fill the archives' folder {@code
- * share}.
+ * Generates the bash and zsh completion scripts and the manual pages from the picocli command model. The Maven profile {@code package} runs this class to fill the {@code share} directory of the release archives.
  */
 final class ShellFiles {
   /** Lets zsh call the function for bash, which it loads at the first use. */
@@ -28,7 +26,7 @@ final class ShellFiles {
 
   private ShellFiles() {}
 
-  /** Takes the folder to write to. */
+  /** Takes the directory to write to. */
   public static void main(String[] arguments) throws IOException {
     writeTo(Path.of(arguments[0]));
   }

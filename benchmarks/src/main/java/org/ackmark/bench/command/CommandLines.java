@@ -20,11 +20,11 @@ import picocli.CommandLine.Model.UsageMessageSpec;
  * @param root the command that lists all others
  */
 public record CommandLines(Class<? extends CommandGroup> root, Terminal terminal) {
-  /** The exit codes that any command can end with. It may explain them in its own words. */
+  /** Exit codes common to all commands. A command may override their descriptions. */
   private static final Map<String, String> COMMON_EXIT_CODES =
       Map.of(
-          "2", "a wrong option, file or directory",
-          "5", "the command failed; --verbose shows where",
+          "2", "invalid option, file or directory",
+          "5", "the command failed; --verbose shows the stack trace",
           "130", "interrupted");
 
   /** Returns a parser with new commands, whose options all have their defaults. */

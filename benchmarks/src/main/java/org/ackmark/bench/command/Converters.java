@@ -19,9 +19,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * Converts the values of options to the types of their fields, and names them in the help. For an
- * invalid value, a converter throws an {@link IllegalArgumentException} whose message continues a
- * sentence that begins with the option's name.
+ * Converts command-line option values to their field types, and sets their placeholders in the help. An invalid value causes an {@link IllegalArgumentException}, whose message is printed after the option name.
  */
 final class Converters {
   /** The JVM replaces bytes that the locale can't decode by this character. */
@@ -62,7 +60,7 @@ final class Converters {
     command.subcommands().values().forEach(each -> addTo(line, each.getCommandSpec()));
   }
 
-  /** Returns what the help calls a value of this type. */
+  /** Returns the help placeholder for a value of this type. */
   private static String label(Class<?> type, Within bounds) {
     if (bounds != null) {
       return bounds.max().endsWith("/s") ? "RATE" : bounds.max().endsWith("B") ? "SIZE" : "TIME";
@@ -84,7 +82,7 @@ final class Converters {
   private static Path path(String text) {
     if (text.isBlank()) {
       throw new IllegalArgumentException(
-          "has no value: the path is empty; name one, or leave the option out");
+          "has no value: the path is empty; specify a path, or omit the option");
     }
     try {
       if (!text.contains(UNREADABLE)) {

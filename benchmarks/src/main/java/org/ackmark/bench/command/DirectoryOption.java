@@ -15,8 +15,7 @@ public final class DirectoryOption {
       names = "--dir",
       paramLabel = "DIR",
       description =
-          "Use the disk that holds this directory (default: ackmark-data in the current"
-              + " directory).")
+          "Use the disk that holds this directory (default: ackmark-data in the current directory).")
   private Path directory;
 
   boolean given() {
@@ -24,9 +23,9 @@ public final class DirectoryOption {
   }
 
   /**
-   * Claims the directory for a measurement that stores no results. Ctrl-C ends it with one line.
+   * Claims the directory for a measurement that stores no results. Ctrl-C stops the measurement with a one-line message.
    *
-   * @param name what that line calls the measurement
+   * @param name name of the measurement in that message
    */
   public ExitCode measure(String name, Terminal terminal, Measurement measurement)
       throws IOException, InterruptedException {

@@ -5,7 +5,8 @@ import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.replicas.Protocol;
 import picocli.CommandLine.Option;
 
-/** The option that replaces Ackmark's own replication by that of another project. */
+/**
+ * The {@code --engine} option, which selects a third-party replication engine (Apache Ratis) instead of Ackmark's own replication. */
 public final class EngineOption {
   @Option(
       names = "--engine",

@@ -40,7 +40,7 @@ record ErrorPrinter(Terminal terminal)
         : e.getMessage();
   }
 
-  /** Returns what a user calls an option or a parameter, such as {@code the profile}. */
+  /** Returns the user-visible name of an option or a parameter, such as {@code the profile}. */
   static String name(ArgSpec argument) {
     return argument instanceof OptionSpec option
         ? option.longestName()

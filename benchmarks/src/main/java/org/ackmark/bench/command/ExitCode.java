@@ -7,16 +7,16 @@ public enum ExitCode {
   OK(0),
   /** A regression was confirmed, or an objective is not met. */
   NOT_MET(1),
-  /** The user's mistake: a wrong option, profile, directory or file. */
+  /** A usage error: an invalid option, profile, directory or file. */
   USAGE(2),
   /** The data allow no conclusion, or the runs can't be compared. */
   INCONCLUSIVE(3),
   REFUSED(4),
   /** A benchmark failed, or missed its rate. */
   FAILED(5),
-  /** Acknowledged data was lost although the guarantee covers it. */
+  /** Acknowledged data was lost in violation of the durability guarantee. */
   DATA_LOST(6),
-  /** Stopped by Ctrl-C; what was measured is kept. */
+  /** Stopped by Ctrl-C; the results so far are saved. */
   INTERRUPTED(130);
 
   private final int code;

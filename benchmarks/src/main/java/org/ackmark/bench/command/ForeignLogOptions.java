@@ -14,31 +14,31 @@ import org.ackmark.wal.Variant;
 import org.ackmark.wal.spi.LogProvider;
 import picocli.CommandLine.Option;
 
-/** The options of all commands that can use logs of other projects. */
+/**
+ * The {@code --log} and {@code --log-path} options, which load and select third-party log implementations. */
 public final class ForeignLogOptions {
   private static final String NO_LOG =
-      "no jar or folder of --log-path has a file "
+      "no jar or directory in --log-path contains a file "
           + LogPlaces.SERVICE
           + " that names its LogProvider";
 
   @Option(
       names = "--log",
       description =
-          "Also use this log, your own or one of run peers, by its LogProvider's name; repeatable"
-              + " (default: all that --log-path and the folders named plugins hold).")
+          "Also use the third-party log with this LogProvider name: your own, or one from the peers profile; repeatable (default: all logs in --log-path and the plugins directories).")
   private List<String> names = new ArrayList<>();
 
   @Option(
       names = "--log-path",
       paramLabel = "JAR|DIR",
       description =
-          "Load your own log, or classes that it needs, from this jar or folder; repeatable.")
+          "Load your own log, or classes that it needs, from this jar or directory; repeatable.")
   private List<Path> places = new ArrayList<>();
 
   private final List<Path> known = new ArrayList<>();
 
   /**
-   * Returns the logs of the user's own that are named by {@code --log} or among the variants. Adds
+   * Returns the third-party logs that are named by {@code --log} or among the variants. Adds
    * their classes to the class path of this JVM and of those that it starts.
    *
    * @throws UsageException if {@code --log} names none, or a log can't be loaded
@@ -60,7 +60,7 @@ public final class ForeignLogOptions {
         .toList();
   }
 
-  /** Returns all logs in the jars and folders, which are measured if nothing is named. */
+  /** Returns all logs in the jars and directories, which are measured if nothing is named. */
   public List<String> added() {
     return Logs.added().stream().map(LogProvider::name).toList();
   }
@@ -97,7 +97,7 @@ public final class ForeignLogOptions {
     }
     if (Variant.labelled(name).isPresent()) {
       throw new UsageException(
-          "--log %s is a variant of Ackmark; use --variant for it".formatted(name));
+          "--log %s is a built-in log variant; use --variant instead".formatted(name));
     }
     List<String> known = OwnLogs.names();
     if (!known.contains(name) && !loadPeer(name)) {
@@ -116,7 +116,7 @@ public final class ForeignLogOptions {
     if (!known.isEmpty()) {
       return NearestName.hint(name, known);
     }
-    return places.isEmpty() ? "name its jar or folder with --log-path" : NO_LOG;
+    return places.isEmpty() ? "specify its jar or directory with --log-path" : NO_LOG;
   }
 
   /** Returns the options to repeat when a run is continued, each after a space. */
@@ -124,11 +124,11 @@ public final class ForeignLogOptions {
     return places.stream().map(place -> " --log-path " + place).collect(Collectors.joining());
   }
 
-  /** Takes the places of another command line, because a stored run may have redacted its own. */
+  /** Copies the log paths from another command line, because a stored run may have redacted its own. */
   void usePlacesOf(ForeignLogOptions others) {
     if (!places.isEmpty() && others.places.isEmpty()) {
       throw new UsageException(
-          "the run measured a log whose jar or folder was given: give it again with --log-path");
+          "the run was started with --log-path; specify --log-path again to resume it");
     }
     places = others.places;
   }

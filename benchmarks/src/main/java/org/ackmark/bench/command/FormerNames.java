@@ -10,10 +10,9 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * Replaces the {@linkplain Formerly former names} of a command's options before its words are
- * parsed, so nothing else has to know them.
+ * Replaces {@linkplain Formerly former option names} with the current names before the arguments are parsed, so that no other code has to handle the old names.
  *
- * @param current today's name for each former one
+ * @param current maps each former name to the current name
  */
 record FormerNames(Map<String, String> current) implements IParameterPreprocessor {
   static void addTo(CommandSpec command) {

@@ -6,8 +6,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * The names that an option had in earlier releases. Scripts and stored runs may still use them; the
- * help, hints and messages know only today's name.
+ * Declares the names that a command-line option had in earlier releases. They are still accepted from scripts and stored runs, but help and messages use only the current name.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.FIELD)

@@ -12,9 +12,7 @@ import org.ackmark.bench.process.Checkout;
 import org.ackmark.wal.spi.LogProvider;
 
 /**
- * The jars and folders that may hold logs of the user's own: those given on the command line, and
- * those in the folders {@code plugins} beside the command {@code ackmark} and in the current
- * directory. Reads files, and loads no class.
+ * Finds the jars and directories that may contain third-party logs. Searches the paths given on the command line, and the {@code plugins} directories next to the {@code ackmark} launcher and in the current directory. Loads no classes.
  */
 final class LogPlaces {
   static final String SERVICE = "META-INF/services/" + LogProvider.class.getName();
@@ -22,16 +20,16 @@ final class LogPlaces {
   private LogPlaces() {}
 
   /**
-   * Returns the places for the class path.
+   * Returns the class path entries.
    *
-   * @param given jars and folders from the command line; jars in such a folder are used too
-   * @param homes folders that may hold a folder {@code plugins}
+   * @param given jars and directories from the command line; jars in such a directory are used too
+   * @param homes directories that may contain {@code plugins}
    * @throws UsageException if one does not exist, or Java can't use it
    */
   static List<Path> of(List<Path> given, List<Path> homes) {
     List<Path> all =
         Stream.concat(given.stream().flatMap(LogPlaces::given), plugins(homes))
-            .map(LogPlaces::real) // a given jar may also be in a folder of plugins
+            .map(LogPlaces::real) // a given jar may also be in a directory of plugins
             .distinct()
             .toList();
     all.forEach(LogPlaces::requireNoSeparator);
@@ -44,10 +42,10 @@ final class LogPlaces {
 
   private static Stream<Path> given(Path place) {
     if (!Files.exists(place)) {
-      throw new UsageException("--log-path " + place + ": there is no such jar or folder");
+      throw new UsageException("--log-path " + place + ": there is no such jar or directory");
     }
     if (!Files.isDirectory(place) && !isJar(place)) {
-      throw new UsageException("--log-path " + place + " is neither a jar nor a folder of classes");
+      throw new UsageException("--log-path " + place + " is neither a jar nor a directory of classes");
     }
     List<Path> jars = Files.isDirectory(place) ? jars(place) : List.of(place);
     jars.forEach(LogPlaces::offersLog); // fails for a broken jar, which class loaders ignore
@@ -55,7 +53,7 @@ final class LogPlaces {
   }
 
   /**
-   * Returns what is in the folders {@code plugins} and in the folders there. A folder without a log
+   * Returns the contents of the {@code plugins} directories and their subdirectories. A directory without a log
    * is ignored, because other programs have plugins too.
    */
   private static Stream<Path> plugins(List<Path> homes) {
@@ -97,7 +95,7 @@ final class LogPlaces {
     try (Stream<Path> all = Files.list(folder)) {
       return all.sorted().toList();
     } catch (IOException e) {
-      throw unreadable("the folder " + folder + " can't be read", e);
+      throw unreadable("the directory " + folder + " can't be read", e);
     }
   }
 
@@ -116,7 +114,7 @@ final class LogPlaces {
   private static void requireNoSeparator(Path place) {
     if (place.toString().contains(File.pathSeparator)) {
       throw new UsageException(
-          "%s has a '%s' in its path, which Java can't take; move it"
+          "%s has a '%s' in its path, which is not allowed in a Java class path; move it"
               .formatted(place, File.pathSeparator));
     }
   }

@@ -27,8 +27,7 @@ import org.ackmark.wal.Variant;
 import org.ackmark.wal.spi.LogProvider;
 
 /**
- * Loads the logs of the user's own, and checks them before anything is measured. They are foreign
- * code, which may throw anything.
+ * Loads and validates user-supplied log implementations before a measurement starts. They are third-party code, so any exception or error must be expected.
  */
 final class OwnLogs {
   private static final Pattern CLASS_FILE = Pattern.compile("(\\S+) has been .*?version (\\d+).*");
@@ -61,12 +60,12 @@ final class OwnLogs {
     } catch (UsageException e) {
       throw e;
     } catch (Exception | Error e) {
-      throw new UsageException("a log of your own can't be loaded: " + loaded + why(e), e);
+      throw new UsageException("a third-party log can't be loaded: " + loaded + why(e), e);
     }
   }
 
   /**
-   * Opens and closes each log in an empty folder of the directory to be measured.
+   * Opens and closes each log in an empty subdirectory of the work directory.
    *
    * @throws UsageException if a log throws anything
    */
@@ -97,7 +96,7 @@ final class OwnLogs {
       attempt.cancel(true); // its trials will fail with a thread dump, and the others can go on
     } catch (ExecutionException e) {
       throw new UsageException(
-          "log '%s' can't be opened in a new folder: %s".formatted(log.name(), why(e.getCause())),
+          "log '%s' can't be opened in a new directory: %s".formatted(log.name(), why(e.getCause())),
           e);
     }
   }
@@ -107,15 +106,15 @@ final class OwnLogs {
     String type = log.getClass().getName();
     if (name == null || name.isBlank() || name.matches(".*[/\\p{Cntrl}].*")) { // it names files
       throw new UsageException(
-          "%s returns the name '%s': a log needs one without '/'".formatted(type, name));
+          "%s returns the name '%s'; a log name must not be blank or contain '/' or control characters".formatted(type, name));
     }
     if (Stream.concat(Variant.labels().stream(), Stream.of(LogSpec.RATIS))
         .anyMatch(name::equalsIgnoreCase)) {
       throw new UsageException(
-          "%s is named '%s', like a variant of Ackmark: return another name".formatted(type, name));
+          "%s is named '%s', which is reserved for a built-in log; choose another name".formatted(type, name));
     }
     if (log.guarantee() == null) {
-      throw new UsageException(type + " returns no guarantee");
+      throw new UsageException(type + " returns null from guarantee()");
     }
   }
 
@@ -125,7 +124,7 @@ final class OwnLogs {
     List<URL> copies = Collections.list(ClassPath.loader().getResources(file));
     if (copies.size() > 1) {
       throw new UsageException(
-          "the log %s is there twice: %s and %s; remove one"
+          "the log %s is on the class path twice: %s and %s; remove one"
               .formatted(log.getName(), place(copies.get(0), file), place(copies.get(1), file)));
     }
   }
@@ -136,7 +135,7 @@ final class OwnLogs {
         + place(log.getProtectionDomain().getCodeSource().getLocation(), "");
   }
 
-  /** Returns the jar or folder of a class file, as users write it. */
+  /** Returns the jar or directory of a class file, as users write it. */
   private static Path place(URL found, String file) {
     String jar = found.toString().replaceFirst("^jar:", "");
     return Path.of(URI.create(jar.replaceFirst("!?/" + Pattern.quote(file) + "$", "/")));
@@ -152,9 +151,9 @@ final class OwnLogs {
               Runtime.version().feature());
     }
     if (e instanceof NoClassDefFoundError) {
-      return "the class %s is missing; put its jar beside the log, or set ACKMARK_JAVA_HOME to a"
+      return "the class %s is missing; put its jar next to the log's jar, or set ACKMARK_JAVA_HOME to a"
               .formatted(String.valueOf(e.getMessage()).replace('/', '.'))
-          + " whole JDK if it is one of Java's";
+          + " full JDK if it is a JDK class";
     }
     if (e instanceof ServiceConfigurationError) {
       String what = e.getMessage().replaceFirst("^[\\w.]+: ", "");

@@ -7,25 +7,24 @@ import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.process.Checkout;
 
 /**
- * The logs of other projects, which are an optional part of a checkout, with a profile of their
- * own. The command {@code ackmark} builds them when that profile is asked for.
+ * Locates the optional module of third-party log adapters and its benchmark profile, {@code peers}. The {@code ackmark} launcher builds the module when that profile is requested.
  *
  * @param profile the path of the profile
- * @param logs the folder of their jars
+ * @param logs the directory of the adapter jars
  */
 record Peers(String profile, Path logs) {
   private static final String NAME = "peers";
 
   /**
-   * Returns them if a profile has their name.
+   * Returns the module if the profile is {@code peers}.
    *
-   * @throws UsageException if they are not there
+   * @throws UsageException if the module is not built
    */
   static Optional<Peers> asked(String profile) {
     return NAME.equals(profile) ? Optional.of(required()) : Optional.empty();
   }
 
-  /** Returns them if this is a checkout in which they were built. */
+  /** Returns the module if it has been built in this checkout. */
   static Optional<Peers> built() {
     return Checkout.root()
         .map(root -> root.resolve("benchmarks").resolve(NAME))
@@ -38,7 +37,6 @@ record Peers(String profile, Path logs) {
     return built()
         .orElseThrow(() ->
             new UsageException(
-                "the logs of other projects are not built here: call ./ackmark run peers in a"
-                    + " checkout, which needs Maven"));
+                "the third-party log adapters are not built; run ./ackmark run peers in a source checkout (requires Maven)"));
   }
 }

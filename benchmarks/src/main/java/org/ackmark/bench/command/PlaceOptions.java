@@ -15,7 +15,8 @@ import org.ackmark.bench.replicas.Replication;
 import org.ackmark.quorum.Quorum;
 import picocli.CommandLine.Option;
 
-/** The options of all commands that choose where replicas run and how they are connected. */
+/**
+ * Command-line options that select where replicas run and how they are connected. */
 public final class PlaceOptions {
   private static final String PROCESSES = "--processes";
   private static final String NAMESPACES = "--namespaces";
@@ -32,23 +33,20 @@ public final class PlaceOptions {
   @Option(
       names = NAMESPACES,
       description =
-          "Run N replicas on this machine, each in its own network namespace. Needs root and"
-              + " iproute2.")
+          "Run N replicas on this machine, each in its own network namespace. Needs root and iproute2.")
   private Integer namespaces;
 
   @Option(
       names = HOSTS,
       description =
-          "Run the replicas on the hosts in this YAML file. Start ackmark quorum node on each of"
-              + " them first.")
+          "Run the replicas on the hosts in this YAML file. Start ackmark quorum node on each of them first.")
   Path hostsFile;
 
   @Option(
       names = "--bandwidth",
       paramLabel = "RATE",
       description =
-          "Limit the links between network namespaces to this rate in each direction, such as"
-              + " 8MiB/s.")
+          "Limit the links between network namespaces to this rate in each direction, such as 8MiB/s.")
   String bandwidth;
 
   @Option(
@@ -79,7 +77,7 @@ public final class PlaceOptions {
   Placement placement() {
     if (Stream.of(processes, namespaces, hostsFile).filter(Objects::nonNull).count() > 1) {
       throw new UsageException(
-          "--processes, --namespaces and --hosts all say where replicas are: name one");
+          "--processes, --namespaces and --hosts are mutually exclusive; specify only one");
     }
     if (processes != null) {
       return Placement.PROCESSES;
@@ -105,8 +103,7 @@ public final class PlaceOptions {
   }
 
   /**
-   * Checks that {@code n} replicas can be had. Processes and namespaces must be exactly as many; of
-   * more hosts than needed, the first are used.
+   * Checks that {@code n} replicas are available. The number of processes or namespaces must match exactly. Surplus hosts at the end of the list are ignored.
    *
    * @param words the option that asks for {@code n} replicas, for the error message
    */
@@ -121,7 +118,7 @@ public final class PlaceOptions {
     }
     if (n > named) {
       throw new UsageException(
-          "%s has %s replicas, but --hosts %s has places for %s"
+          "%s has %s replicas, but --hosts %s allows only %s"
               .formatted(words, n, hostsFile, named));
     }
   }
@@ -146,7 +143,7 @@ public final class PlaceOptions {
     Placement placement = placement() == Placement.ONE_PROCESS ? asked.placement() : placement();
     if (asked.placement() != Placement.ONE_PROCESS && asked.placement() != placement) {
       throw new UsageException(
-          "%s and --%s name different places for the replicas: use one"
+          "%s and --%s specify conflicting replica placements; use only one of them"
               .formatted(words, placement.label()));
     }
     if (placement == Placement.ONE_PROCESS && link().emulated()) {

@@ -24,7 +24,8 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
 
-/** A command that records a run, and can continue one that was stopped. */
+/**
+ * Base class of the commands that store their results as a run and can resume an interrupted run. */
 public abstract class RecordingCommand extends ResultCommand {
   @Spec private CommandSpec spec;
 
@@ -35,16 +36,14 @@ public abstract class RecordingCommand extends ResultCommand {
       names = "--out",
       paramLabel = "DIR",
       description =
-          "Store the results in this folder, which must be empty or new (default:"
-              + " results/runs/<time>-<name> in the checkout).")
+          "Store the results in this directory, which must be empty or new (default: results/runs/<time>-<name> in the checkout).")
   private Path out;
 
   @Option(
       names = "--resume",
       paramLabel = "RUN",
       description =
-          "Continue a stopped run with its own options. Only --dir, and a profile that is a file,"
-              + " must be given again.")
+          "Resume an interrupted run with its original options. Only --dir and a profile file must be specified again.")
   private Path resume;
 
   @Option(names = "--seed", description = "Seed for all random choices.")
@@ -67,7 +66,7 @@ public abstract class RecordingCommand extends ResultCommand {
   }
 
   /**
-   * Returns the options of a run whose stored command line has more words than were typed.
+   * Returns the options of a run whose stored command line has more arguments than were typed.
    *
    * @param implied options with values from a file, which {@code --resume} then does not need
    */
@@ -96,8 +95,7 @@ public abstract class RecordingCommand extends ResultCommand {
   }
 
   /**
-   * Returns the command that started the stopped run, as described by its own command line. Takes
-   * from this one only what the run did not store, such as the directory. Other options may be
+   * Returns the command that started the stopped run, as described by its own command line. Takes from the current command only the values that the run did not store, such as the directory. Other options may be
    * repeated, but not changed.
    */
   protected final <C extends RecordingCommand> C stopped(Class<C> type) {
@@ -105,7 +103,7 @@ public abstract class RecordingCommand extends ResultCommand {
     ParseResult stored = parsed(run, run.command());
     if (!type.isInstance(stored.commandSpec().userObject())) {
       throw new UsageException(
-          "run %s was started by %s; continue it with that command"
+          "run %s was started by %s; resume it with that command"
               .formatted(run.id(), stored.commandSpec().qualifiedName()));
     }
     if (run.status() == RunStatus.COMPLETE) { // checked before the doctor spends time on the disk
@@ -136,7 +134,7 @@ public abstract class RecordingCommand extends ResultCommand {
   final void goOn(Run run, RecordingCommand now) {
     if (directory.given() && !now.directory.given()) {
       throw new UsageException(
-          "run " + run.id() + " measured a directory that was given: give it again with --dir");
+          "run " + run.id() + " was started with --dir; specify --dir again to resume it");
     }
     directory = now.directory;
     logs.usePlacesOf(now.logs);

@@ -18,7 +18,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 
-/** The options that replicate the logs and stores of a profile, or the log of a load. */
+/**
+ * Command-line options that configure replication (quorum, acknowledgement level, protocol, faults) for the logs and stores being measured. */
 public final class ReplicationOptions {
 
   @Option(
@@ -26,8 +27,7 @@ public final class ReplicationOptions {
       paramLabel = "N/R/W",
       split = ",",
       description =
-          "Replicate the logs and stores: N replicas, of which R answer a read and W a write, such"
-              + " as 3/2/2; repeatable.")
+          "Replicate the logs and stores: N replicas, of which R answer a read and W a write, such as 3/2/2; repeatable.")
   private List<String> quorums = new ArrayList<>();
 
   @Option(
@@ -35,16 +35,14 @@ public final class ReplicationOptions {
       paramLabel = "LEVEL",
       split = ",",
       description =
-          "When a replica acknowledges a write: as soon as it is received, written or synced;"
-              + " repeatable.")
+          "When a replica acknowledges a write: as soon as it is received, written or synced; repeatable.")
   private List<String> levels = new ArrayList<>();
 
   @Option(
       names = "--protocol",
       split = ",",
       description =
-          "Replication protocol: log, abd, lww, ratis or etcd (all but log only for stores);"
-              + " repeatable.")
+          "Replication protocol: log, abd, lww, ratis or etcd (all but log only for stores); repeatable.")
   private List<String> protocols = new ArrayList<>();
 
   @Mixin private EngineOption engine;
@@ -55,24 +53,21 @@ public final class ReplicationOptions {
       names = "--failures",
       paramLabel = "WHICH",
       description =
-          "With zones: zone also measures while the worst zone is down, none does not (default:"
-              + " zone in the profile quorum-zones, else none).")
+          "Zone failures to measure: zone (also measure with the worst-case zone down) or none (default: zone in the profile quorum-zones, else none).")
   private String failures;
 
   @Option(
       names = "--sync",
       split = ",",
       description =
-          "When Apache Ratis syncs its log: forced, async-flush, unsafe-flush or in-memory;"
-              + " repeatable.")
+          "When Apache Ratis syncs its log: forced, async-flush, unsafe-flush or in-memory; repeatable.")
   private List<String> syncs = new ArrayList<>();
 
   @Option(
       names = "--reads",
       split = ",",
       description =
-          "How Apache Ratis reads: linearizable (the leader asks a majority first) or default (it"
-              + " does not); repeatable. For store-get and store-mix.")
+          "How Apache Ratis reads: linearizable (the leader first confirms with a majority) or default (no confirmation); repeatable. For store-get and store-mix.")
   private List<String> reads = new ArrayList<>();
 
   @Option(
@@ -80,9 +75,7 @@ public final class ReplicationOptions {
       paramLabel = "WHEN",
       split = ",",
       description =
-          "When a read of a register also asks the replicas beyond R: off (at once), after a delay"
-              + " such as 2ms, or after a percentile of recent answers such as p95; repeatable (see"
-              + " profile quorum-hedging).")
+          "When a register read queries more than R replicas: off (all immediately), after a delay such as 2ms, or after a percentile of recent response times such as p95; repeatable (see profile quorum-hedging).")
   private List<String> hedgings = new ArrayList<>();
 
   @Option(
@@ -95,8 +88,7 @@ public final class ReplicationOptions {
       names = "--fault",
       split = ",",
       description =
-          "State of the last replica during the measurement: slow, down or back (restarted);"
-              + " repeatable.")
+          "State of the last replica during the measurement: slow, down or back (restarted); repeatable.")
   private List<String> faults = new ArrayList<>();
 
   /**
@@ -130,7 +122,7 @@ public final class ReplicationOptions {
     if (replication.isPresent()) {
       if (!quorums.isEmpty() || !levels.isEmpty()) {
         throw new UsageException(
-            "--tuned names the replicas and their level: leave out --quorum and --level");
+            "--tuned already sets the quorum and acknowledgement level; omit --quorum and --level");
       }
       Quorum quorum = replication.get().quorum();
       quorums = List.of("%s/%s/%s".formatted(quorum.n(), quorum.r(), quorum.w()));
@@ -195,7 +187,7 @@ public final class ReplicationOptions {
         .max();
   }
 
-  /** If any W outlives the failure of each zone, then a majority does. */
+  /** If any W survives the failure of each zone, then a majority does. */
   private static List<String> impliedQuorums(OptionalInt replicas, Optional<Zones> zoned) {
     if (zoned.isPresent()) {
       int n = replicas.orElse(zoned.get().replicas());

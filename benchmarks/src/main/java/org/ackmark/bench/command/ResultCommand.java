@@ -32,7 +32,7 @@ public abstract class ResultCommand extends AckmarkCommand {
     return recordWithResult(options, experiment, ending).orElse(ExitCode.REFUSED);
   }
 
-  /** Records a run like {@link #record}. Returns empty if the doctor refused to measure. */
+  /** Records a run like {@link #record}. Returns empty if the environment checks failed. */
   protected final <T> Optional<T> recordWithResult(
       SessionOptions options, Experiment experiment, Function<Recorded, T> ending)
       throws IOException, InterruptedException {
@@ -41,7 +41,7 @@ public abstract class ResultCommand extends AckmarkCommand {
     }
   }
 
-  /** Lets the doctor examine the directory. Prints its findings if it refuses. */
+  /** Runs the environment checks on the directory, and prints the findings if they fail. */
   protected final ExitCode dryRunVerdict(SessionOptions options, Experiment experiment)
       throws IOException {
     Diagnosis diagnosis = RecordedSession.examine(options, experiment);

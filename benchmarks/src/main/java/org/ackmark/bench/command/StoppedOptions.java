@@ -16,9 +16,7 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
 /**
- * Compares the options of a stopped run with those given to resume it. Options may be repeated, but
- * not changed. Results hide some parts of a command line, such as the home directory; these are
- * taken from the new options.
+ * Validates the options given with {@code --resume} against the interrupted run's options. Options may be repeated, but not changed. Values that were redacted in the stored command line, such as the home directory, are taken from the new options.
  */
 record StoppedOptions(Run run, Path results, ParseResult stored, List<String> words) {
   /** Options that are checked elsewhere, or below. */
@@ -86,7 +84,7 @@ record StoppedOptions(Run run, Path results, ParseResult stored, List<String> wo
   private void requireSameFolder(Path out) {
     if (!out.toAbsolutePath().normalize().equals(results.toAbsolutePath().normalize())) {
       throw new UsageException(
-          "run %s keeps its results in %s, not in %s: leave out --out"
+          "run %s stores its results in %s, not in %s; omit --out"
               .formatted(run.id(), results, out));
     }
   }
@@ -97,7 +95,7 @@ record StoppedOptions(Run run, Path results, ParseResult stored, List<String> wo
       String all = String.join(", ", was);
       String started = was.isEmpty() ? "without " + name : "with " + name + " " + all;
       throw new UsageException(
-          "run %s was started %s, not with %s: leave that out to resume it, or start a new run"
+          "run %s was started %s, not with %s; omit that argument to resume, or start a new run"
               .formatted(run.id(), started, String.join(", ", is)));
     }
     for (int i = 0; i < was.size(); i++) {
@@ -129,7 +127,7 @@ record StoppedOptions(Run run, Path results, ParseResult stored, List<String> wo
       boolean there = words.stream().anyMatch(w -> w.equals(value) || w.endsWith("=" + value));
       if (there && HIDDEN.matcher(value).find()) {
         throw new UsageException(
-            "run %s was started with %s %s, part of which is not stored: name it again"
+            "run %s was started with %s %s, which is stored partly redacted; specify the option again"
                 .formatted(run.id(), option.longestName(), value));
       }
     }

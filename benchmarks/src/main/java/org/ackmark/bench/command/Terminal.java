@@ -30,7 +30,7 @@ public record Terminal(PrintStream out, PrintStream err, List<String> words) {
     paragraph("ackmark: " + shortened(sentence));
   }
 
-  /** Prints on standard error a remark about a result. */
+  /** Prints a note about a result on standard error. */
   public void note(String sentence) {
     paragraph("Note: " + sentence);
   }

@@ -14,12 +14,13 @@ import org.ackmark.bench.replicas.Replication;
 import org.ackmark.wal.WalOptions;
 import picocli.CommandLine.Option;
 
-/** The option that reads a log's variant and settings from a file. */
+/**
+ * The {@code --tuned} option, which reads a log variant and its settings from a file. */
 public final class TunedOption {
   @Option(
       names = "--tuned",
       description =
-          "Use the setting in this file, such as the tuned.yaml that ackmark tune writes.")
+          "Use the log settings in this file, such as the tuned.yaml that ackmark tune writes.")
   private Path file;
 
   public Optional<WalOptions> setting() {
@@ -50,7 +51,7 @@ public final class TunedOption {
   /** Returns the variant in the file; without a file the named variants, or else the defaults. */
   public List<String> variants(List<String> named, List<String> usual) {
     if (file != null && !named.isEmpty()) {
-      throw new UsageException("--tuned names the variant: leave out --variant");
+      throw new UsageException("--tuned already sets the variant; omit --variant");
     }
     return setting()
         .map(setting -> List.of(setting.variant().label()))

@@ -6,8 +6,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * The bounds of an option that is a size, a duration or a rate, written as a user would write them.
- * The option's field has the value in bytes, nanoseconds or per second.
+ * Declares the valid range of a size, duration or rate option, in command-line syntax such as {@code 100ms}. The annotated field receives the value in bytes, nanoseconds or units per second.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.FIELD)

@@ -17,7 +17,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** The option that reads the rate and the size of records from a workload file. */
+/**
+ * The {@code --workload} option, which reads the record rate and record size from a workload file. */
 public final class WorkloadOption {
   static final String NAME = "--workload";
 
@@ -31,15 +32,14 @@ public final class WorkloadOption {
   @Option(
       names = NAME,
       description =
-          "Take --rate and --record-bytes, unless they are given, from this workload.yaml, which"
-              + " ackmark watch writes.")
+          "Read the defaults for --rate and --record-bytes from this workload.yaml, written by ackmark watch.")
   private Path file;
 
   /** The values that come from the file. Immutable. */
   public record Taken(Optional<Long> rate, Optional<Long> recordBytes) {
     public static final Taken NOTHING = new Taken(Optional.empty(), Optional.empty());
 
-    /** Returns them as a user would have typed them. */
+    /** Returns the values as command-line arguments. */
     public List<String> options() {
       List<String> words = new ArrayList<>();
       rate.ifPresent(each -> words.addAll(List.of(RATE, each + "/s")));
@@ -68,7 +68,7 @@ public final class WorkloadOption {
     if (taken.recordBytes().isPresent() && bytes > MAX_RECORD_BYTES) {
       throw new UsageException(
           Place.of(file.toString()),
-          "a %s of '%s' has %s, but a record at most %s; give %s"
+          "the average %s of '%s' is %s, but the maximum record size is %s; specify %s"
               .formatted(
                   commit,
                   log.name(),
@@ -80,12 +80,12 @@ public final class WorkloadOption {
         Phrases.joined(
             ", ",
             taken.rate().map(each -> Quantities.number(each) + " records/s").orElse(null),
-            taken.recordBytes().map(each -> Quantities.size(each) + " a record").orElse(null));
+            taken.recordBytes().map(each -> Quantities.size(each) + " per record").orElse(null));
     String line =
         values.isEmpty()
-            ? "Nothing is taken from the workload: %s and %s are given."
+            ? "The workload file is not used, because %s and %s are both given."
                 .formatted(RATE, RECORD_BYTES)
-            : "Workload: %s, as the %ss of %s.".formatted(values, commit, log.name());
+            : "Workload: %s, based on the %ss of %s.".formatted(values, commit, log.name());
     style.wrapped(line, 0).forEach(notes::println);
     return taken;
   }

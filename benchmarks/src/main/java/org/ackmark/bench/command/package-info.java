@@ -1,6 +1,5 @@
 /**
- * The base classes of commands, and the options that several features share. This package knows no
- * feature.
+ * Base classes for commands, and the command-line options shared by several commands. This package does not depend on any feature package.
  *
  * <pre>
  *   AckmarkCommand ── ResultCommand ── RecordingCommand     add --verbose; --json; --dir, --out, --resume

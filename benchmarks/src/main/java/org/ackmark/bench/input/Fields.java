@@ -12,8 +12,7 @@ import org.ackmark.bench.input.YamlNode.Scalar;
 import org.ackmark.bench.input.YamlNode.Sequence;
 
 /**
- * Reads the keys of one mapping strictly: an unknown key, a value of the wrong type or outside its
- * range, an empty list and a repeated value are errors that name their place. Immutable.
+ * Reads and validates the keys of a YAML mapping. Unknown keys, values of the wrong type or out of range, empty lists and duplicate values are reported with their source location. Immutable.
  */
 public record Fields(Mapping mapping) {
   /** Creates the fields of a mapping. Fails if it has other keys than these. */

@@ -2,7 +2,8 @@ package org.ackmark.bench.input;
 
 import java.util.Locale;
 
-/** A constant with a name in profiles, files and reports: {@code ZERO_FILLED} is zero-filled. */
+/**
+ * Gives an enum constant a lowercase, hyphenated name for profiles, files and reports: {@code ZERO_FILLED} becomes {@code zero-filled}. */
 public interface Label {
   default String label() {
     return of((Enum<?>) this);

@@ -6,8 +6,7 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
- * Suggests a valid form for a mistyped text: applies small repairs one after another until the text
- * can be read. Pure.
+ * Suggests a correction for a mistyped rate or latency bound, by applying small fixes in sequence until the text parses. Has no side effects.
  */
 public final class NearestForm {
   /** Messages with these words already contain a suggestion. */

@@ -7,9 +7,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Finds the valid name that is nearest to a mistyped one. Compares names without regard to case, by
- * the number of letters inserted, left out, replaced or swapped with their neighbour. The first
- * three letters or more also suffice if only one valid name begins with them. Pure.
+ * Finds the valid name closest to a mistyped name, by case-insensitive Damerau-Levenshtein distance. A unique prefix of at least three letters also matches. Has no side effects.
  */
 public final class NearestName {
   /** One error in three letters is a typing error; more make another word. */
@@ -42,7 +40,7 @@ public final class NearestName {
   public static String hint(String name, Collection<String> valid) {
     return of(name, valid)
         .map(nearest -> "did you mean '" + nearest + "'?")
-        .orElseGet(() -> "valid are " + String.join(", ", valid));
+        .orElseGet(() -> "valid values: " + String.join(", ", valid));
   }
 
   /**

@@ -1,8 +1,7 @@
 package org.ackmark.bench.input;
 
 /**
- * The place of a part of a profile: a file with line and column counted from 1, or a command-line
- * option, which has neither. Immutable.
+ * A source location for error messages: a file with a 1-based line and column, or a command-line option, which has no line or column. Immutable.
  */
 public record Place(String source, int line, int column) {
 

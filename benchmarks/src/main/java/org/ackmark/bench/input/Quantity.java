@@ -13,12 +13,10 @@ import java.util.stream.Stream;
 import org.ackmark.results.text.Numeral;
 
 /**
- * Parses and writes sizes, durations and rates: {@code 1KiB}, {@code 64 MiB}, {@code 200us}, {@code
- * 1.5s}, {@code 32MiB/s}. The unit is always required, even for zero. A number such as 20.000 is
- * refused, because its mark may be one of thousands. Pure.
+ * Parses and formats sizes, durations and rates: {@code 1KiB}, {@code 64 MiB}, {@code 200us}, {@code
+ * 1.5s}, {@code 32MiB/s}. The unit is always required, even for zero. A number such as 20.000 is rejected, because the dot could be a decimal point or a thousands separator. Has no side effects.
  *
- * <p>For an invalid text, throws an {@link IllegalArgumentException} whose message continues a
- * sentence that begins with the name of the key or option.
+ * <p>For an invalid text, throws an {@link IllegalArgumentException} whose message is printed after the name of the key or option.
  */
 public final class Quantity {
   private static final Pattern NUMBER_AND_UNIT =
@@ -144,7 +142,7 @@ public final class Quantity {
     requireOneReading(typed);
     if (COMMA.matcher(typed).matches()) {
       throw new IllegalArgumentException(
-          "has a comma in '" + text + "'; write decimals as in 1.5, and thousands without a mark");
+          "has a comma in '" + text + "'; use a decimal point, as in 1.5, and no thousands separator");
     }
     Matcher matcher = NUMBER_AND_UNIT.matcher(typed);
     if (!matcher.matches()) {
@@ -157,7 +155,7 @@ public final class Quantity {
     String first = matcher.group(2).replaceFirst("[0-9].*", "");
     if (!first.equals(matcher.group(2)) && find(first).isPresent()) {
       throw new IllegalArgumentException(
-          "has several units in '" + text + "'; write it in one, as 90s for 1m30s");
+          "has several units in '" + text + "'; use a single unit, such as 90s for 1m30s");
     }
     String unit = matcher.group(2);
     long factor = find(unit).orElseThrow(() -> unknownUnit(unit)).factor;
@@ -167,14 +165,14 @@ public final class Quantity {
     return whole(new BigDecimal(matcher.group(1)), factor, text);
   }
 
-  /** Fails with both readings if the mark in a quantity may be one of decimals or thousands. */
+  /** Fails, naming both interpretations, if a separator could mark either decimals or thousands. */
   public static void requireOneReading(String text) {
     Matcher marked = MARKED.matcher(text);
     List<String> readings = marked.matches() ? Numeral.readings(marked.group(1)) : List.of();
     if (readings.size() > 1) {
       String unit = marked.group(2);
       throw new IllegalArgumentException(
-          "can be read in two ways: '%s'; did you mean '%s' or '%s'?"
+          "is ambiguous: '%s'; did you mean '%s' or '%s'?"
               .formatted(text, readings.getFirst() + unit, readings.getLast() + unit));
     }
   }

@@ -10,8 +10,7 @@ import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
 /**
- * Parses and checks one value. For an invalid value, throws an {@link IllegalArgumentException}
- * whose message continues a sentence that begins with the key.
+ * Parses and validates one configuration value. An invalid value causes an {@link IllegalArgumentException}, whose message is printed after the name of the key.
  */
 @FunctionalInterface
 public interface Rule<T> {
@@ -63,7 +62,7 @@ public interface Rule<T> {
     return choice(constants, Label::of);
   }
 
-  /** Accepts the label of one of the given things; one without capital letters in any case. */
+  /** Accepts the label of one of the given values. Lowercase labels match case-insensitively. */
   static <T> Rule<T> choice(Collection<T> things, Function<T, String> label) {
     Map<String, T> byLabel = new LinkedHashMap<>();
     things.forEach(thing -> byLabel.put(label.apply(thing), thing));

@@ -12,7 +12,8 @@ import java.util.HexFormat;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Reads a text file that a user wrote, in the encodings in which editors save. */
+/**
+ * Reads a user-written text file, detecting its encoding: UTF-8, UTF-16, UTF-32 or Windows-1252. */
 public final class TextFile {
   /** Larger than any such file; the limit rejects files named by mistake, such as segments. */
   private static final int MAX_BYTES = 1 << 20;
@@ -29,19 +30,19 @@ public final class TextFile {
    * Returns the text without a byte order mark, and with {@code \n} for each line end. Blocks while
    * it reads.
    *
-   * @param noun what messages call such a file
+   * @param noun the kind of file, for error messages
    * @throws UsageException if the file is missing, unreadable, too large, or not text
    */
   public static String read(Path file, String noun) {
     Place place = Place.of(file.toString());
     if (!Files.exists(file) || Files.isDirectory(file)) {
       throw new UsageException(
-          place, Files.exists(file) ? "that is no " + noun : "there is no such " + noun);
+          place, Files.exists(file) ? "is a directory, not a " + noun : "there is no such " + noun);
     }
     try (InputStream in = Files.newInputStream(file)) {
       byte[] bytes = in.readNBytes(MAX_BYTES + 1);
       if (bytes.length > MAX_BYTES) {
-        throw new UsageException(place, "the file has more than 1MiB and can't be a " + noun);
+        throw new UsageException(place, "the file is larger than 1MiB and can't be a " + noun);
       }
       return decoded(bytes, unicode(bytes))
           .or(() -> decoded(bytes, WESTERN).filter(TextFile::isWestern))
@@ -51,7 +52,7 @@ public final class TextFile {
     }
   }
 
-  /** Tells the encoding by the byte order mark or the zeros of the first letter, as YAML does. */
+  /** Detects the encoding from the byte order mark or the zeros of the first letter, as YAML does. */
   private static Charset unicode(byte[] bytes) {
     String first = HexFormat.of().formatHex(bytes, 0, Math.min(bytes.length, 4));
     if (first.matches("0000(feff|00[0-7].)")) {

@@ -1,6 +1,7 @@
 package org.ackmark.bench.input;
 
-/** The user's mistake, such as a name that does not exist. The message is one sentence. */
+/**
+ * Signals invalid user input, such as an unknown name. The message is one sentence. */
 public final class UsageException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
@@ -8,12 +9,12 @@ public final class UsageException extends RuntimeException {
     super(sentence);
   }
 
-  /** Creates the exception for a mistake in a file. The message begins with its place. */
+  /** Creates the exception for a mistake in a file. The message begins with the source location. */
   public UsageException(Place place, String sentence) {
     super(place + ": " + sentence);
   }
 
-  /** Creates the exception with the one that it explains, which {@code --verbose} shows. */
+  /** Creates the exception with a cause, which {@code --verbose} shows. */
   public UsageException(String sentence, Throwable cause) {
     super(sentence, cause);
   }

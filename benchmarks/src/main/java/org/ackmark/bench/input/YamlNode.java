@@ -5,15 +5,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A part of a YAML file, with its place. Scalars keep their text. Immutable. */
+/**
+ * A parsed YAML node with its source location. Scalars are kept as text, without type conversion. Immutable. */
 public sealed interface YamlNode {
 
   Place place();
 
-  /** Describes it for messages. */
+  /** Describes this node for messages. */
   String kind();
 
-  /** Returns it as a mapping. Fails if it is none; {@code what} names it in the message. */
+  /** Returns this node as a mapping, or fails if it is not a mapping; {@code what} names it in the message. */
   default Mapping mapping(String what) {
     if (this instanceof Mapping mapping) {
       return mapping;

@@ -21,8 +21,7 @@ import org.yaml.snakeyaml.nodes.SequenceNode;
 import org.yaml.snakeyaml.nodes.Tag;
 
 /**
- * Parses the text of a file. Does not guess types, so {@code off} remains a text of three letters.
- * Rejects anchors and tags, and therefore also nodes that contain themselves. For one thread, once.
+ * Parses YAML text into {@link YamlNode}s. Does not infer types, so {@code off} remains a string. Rejects anchors and tags, which also rules out cyclic nodes. Not thread-safe; single use.
  */
 public record YamlReader(String file, String noun) {
   private static final int MAX_DEPTH = 50;
@@ -30,7 +29,7 @@ public record YamlReader(String file, String noun) {
   /**
    * Reads a file that consists of one mapping. Blocks only while it reads.
    *
-   * @param noun what messages call such a file
+   * @param noun the kind of file, for error messages
    * @throws UsageException if the file is missing, or is not a mapping
    */
   public static Mapping read(Path file, String noun) {
@@ -61,15 +60,14 @@ public record YamlReader(String file, String noun) {
       throw new UsageException(
           place(e.getProblemMark()),
           odd
-              ? "there is a no-break space here or in the line before, as copied from a web page;"
-                  + " replace it by a plain one"
-              : "not YAML: " + oneLine(context + e.getProblem()));
+              ? "this or the previous line contains a no-break space, perhaps copied from a web page; replace it with a normal space"
+              : "invalid YAML: " + oneLine(context + e.getProblem()));
     } catch (YAMLException e) {
       throw new UsageException(
           Place.of(file),
           e.getMessage().startsWith("Nesting Depth")
               ? "lists and mappings are nested more than " + MAX_DEPTH + " deep"
-              : "not YAML: " + oneLine(e.getMessage()));
+              : "invalid YAML: " + oneLine(e.getMessage()));
     }
   }
 

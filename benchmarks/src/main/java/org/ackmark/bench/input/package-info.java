@@ -1,5 +1,5 @@
 /**
- * Reads what users type and save: quantities with units, names, and YAML files.
+ * Parses user input: quantities with units, names, and YAML files.
  *
  * <pre>
  *   TextFile ── YamlReader ── YamlNode ── Fields     the keys of a mapping, each with its Place
@@ -7,7 +7,6 @@
  *   NearestName, NearestForm                         the hint in an error message
  * </pre>
  *
- * <p>A mistake becomes a {@link UsageException}, with its place if it is in a file. It ends the
- * program with one sentence and exit code 2.
+ * <p>Invalid input causes a {@link UsageException}, with the source location if it is in a file. The program then prints a one-sentence error and exits with code 2.
  */
 package org.ackmark.bench.input;

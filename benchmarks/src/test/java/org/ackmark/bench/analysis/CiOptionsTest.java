@@ -59,7 +59,7 @@ class CiOptionsTest {
   void shouldReportThatTheSummaryCannotBeWritten() throws IOException {
     String missing = folder.resolve("missing/summary.md").toString();
     String said = shown(Map.of("GITHUB_STEP_SUMMARY", missing));
-    assertTrue(said.startsWith("Note: the step summary can't be written: "), said);
+    assertTrue(said.startsWith("Note: the GitHub step summary can't be written: "), said);
   }
 
   private String shown(Map<String, String> environment) throws IOException {

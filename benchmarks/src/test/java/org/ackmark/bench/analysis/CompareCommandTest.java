@@ -168,9 +168,9 @@ class CompareCommandTest {
     Path empty = Files.createDirectory(folder.resolve("empty"));
     assertFault("no run", "compare", empty.toString(), run.toString());
     assertFault("no such directory", "compare", folder.resolve("x").toString(), run.toString());
-    assertFault("no arm 'candidat'", "compare", run.toString(), "--arm", "candidat");
+    assertFault("no build (arm) 'candidat'", "compare", run.toString(), "--arm", "candidat");
     assertFault("not a percentage", "compare", run.toString(), "--margin", "five");
-    assertFault("measured one build", "compare", single("s", Duration.ZERO, 1e5).toString());
+    assertFault("measured only one build", "compare", single("s", Duration.ZERO, 1e5).toString());
     assertFault("environment", "compare", "--across", "disk", run.toString(), run.toString());
     Path torn = paired("torn", 1);
     Path file = torn.resolve("observations.jsonl");
@@ -231,7 +231,7 @@ class CompareCommandTest {
       Invocation invocation = Invocation.of(command, run.toString());
       assertEquals(ExitCode.NOT_MET.code(), invocation.code(), invocation::err);
       assertTrue(invocation.out().contains("REGRESSED: group"), invocation::out);
-      assertTrue(invocation.err().startsWith("Note: the comparison was not kept"), invocation::err);
+      assertTrue(invocation.err().startsWith("Note: the comparison was not saved"), invocation::err);
     }
     Invocation asked =
         Invocation.of("gate", run.toString(), "--out", run.resolve("compare.json").toString());
@@ -243,10 +243,10 @@ class CompareCommandTest {
   void shouldSayWhatToDoInstead() throws Exception {
     String run = paired("run", 1).toString();
     String single = single("single", Duration.ZERO, 1e5).toString();
-    assertFault("takes one run or two, base and candidate, not 3", "compare", run, single, run);
-    assertFault("margin '0.05' needs its sign: 0.05% or 5%?", "gate", run, "--margin", "0.05");
+    assertFault("takes one run, or a base and a candidate, not 3", "compare", run, single, run);
+    assertFault("margin '0.05' needs a percent sign: 0.05% or 5%?", "gate", run, "--margin", "0.05");
     assertEquals(ExitCode.OK.code(), Invocation.of("gate", run, "--margin", "5").code());
-    assertFault("compare it with stored runs by --baseline", "gate", single);
+    assertFault("compare it with stored runs using --baseline", "gate", single);
     assertFault("a run is the folder in which", "compare", run + "/run.json", single);
   }
 
@@ -255,7 +255,7 @@ class CompareCommandTest {
     String[] words = {"calibrate", "--to", folder.resolve("kept").toString(), "--from"};
     Invocation wild = Invocation.of(with(words, control("wild", 0.5)));
     assertEquals(ExitCode.INCONCLUSIVE.code(), wild.code(), wild::err);
-    assertTrue(wild.err().contains("not kept"), wild::err);
+    assertTrue(wild.err().contains("not saved"), wild::err);
     assertFalse(Files.exists(folder.resolve("kept")));
     Invocation quiet = Invocation.of(with(words, control("quiet", 0.02)));
     assertEquals(ExitCode.OK.code(), quiet.code(), quiet::err);

@@ -102,7 +102,7 @@ class ExportCommandTest {
     assertRefused(wrong, "did you mean 'candidate'?");
     Invocation none =
         Invocation.of("export", valid("run").path(), "--format", "jmh", "--arm", "base");
-    assertRefused(none, "has no arms");
+    assertRefused(none, "measured only one build");
   }
 
   @Test
@@ -122,7 +122,7 @@ class ExportCommandTest {
     byte[] before = Files.readAllBytes(observations);
     assertRefused(
         Invocation.of("export", run, "--format", "jmh", "--out", observations.toString()),
-        "never changed");
+        "must not be overwritten");
     assertOk(Invocation.of("export", run, "--format", "jmh", "--out", run));
     assertEquals(-1, Arrays.mismatch(before, Files.readAllBytes(observations)));
     assertFalse(Files.exists(Path.of(run, "jmh.json")), "the name of what JMH itself wrote");

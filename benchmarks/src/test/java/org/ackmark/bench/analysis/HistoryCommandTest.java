@@ -115,7 +115,7 @@ class HistoryCommandTest {
         invocation
             .err()
             .contains(
-                "no series has the 6 runs that are needed to find a change; the longest has 4"),
+                "detecting a change requires a series of 6 comparable runs; the longest has 4"),
         invocation.err());
     assertTrue(invocation.out().contains("2026-02-03T120000Z-nightly"), invocation.out());
   }
@@ -137,11 +137,11 @@ class HistoryCommandTest {
       value = {
         "--variant grup            | did you mean 'group'?",
         "--metric p99ns            | did you mean 'p99Ns'?",
-        "--metric latency          | valid are commitsPerSecond",
+        "--metric latency          | valid values: commitsPerSecond",
         "--min-change few          | --min-change",
         "--min-change -3           | --min-change is -3, must be",
         "--min-change NaN          | --min-change is NaN, must be",
-        "--min-change 0.05         | --min-change '0.05' needs its sign: 0.05% or 5%?",
+        "--min-change 0.05         | --min-change '0.05' needs a percent sign: 0.05% or 5%?",
         "--annotations none.json   | none.json: there is no such file",
         "--varant group            | did you mean '--variant'?",
         "another                   | unexpected argument 'another'",
@@ -190,7 +190,7 @@ class HistoryCommandTest {
         "[{\"date\": \"2026-02-01\", \"text\": \"new disk\", \"variant\": \"Group\"}]");
     Invocation invocation = Invocation.of("history", folder.toString());
     assertEquals(ExitCode.OK.code(), invocation.code(), invocation.err());
-    assertTrue(invocation.err().contains("no run holds variant 'Group'"), invocation.err());
+    assertTrue(invocation.err().contains("no run contains variant 'Group'"), invocation.err());
     assertTrue(invocation.err().contains("did you mean 'group'?"), invocation.err());
   }
 

@@ -84,7 +84,7 @@ class MachinesCommandTest {
   void shouldRefuseAWrongOptionInOneSentence() throws IOException {
     String run = run("a").toString();
     refused("did you mean 'html'?", run, "--format", "htm");
-    refused("leave one out", run, "--format", "csv", "--json");
+    refused("use only one of them", run, "--format", "csv", "--json");
     refused("prices.txt: there is no such file", run, "--prices", folder + "/prices.txt");
     Path prices = Files.writeString(folder.resolve("prices.txt"), "a: 1.200 €");
     refused("prices.txt:1: '1.200 €' can be read in two ways", run, "--prices", prices.toString());
@@ -142,7 +142,7 @@ class MachinesCommandTest {
         Invocation.of(
             "machines", "db1=" + run("a"), "db2=" + run("b"), "--prices", prices.toString());
     assertEquals(ExitCode.OK.code(), call.code(), call::err);
-    assertTrue(call.err().contains("'db11', but no run is of that host; did you mean 'db1'?"));
+    assertTrue(call.err().contains("'db11', but no run comes from that host; did you mean 'db1'?"));
     assertTrue(call.out().contains("2,000"), call::out); // 40,000 commits/s for 20 €
   }
 }

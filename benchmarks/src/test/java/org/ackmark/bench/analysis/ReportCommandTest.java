@@ -46,7 +46,7 @@ class ReportCommandTest {
     Files.writeString(run.resolve("logs.json"), "torn");
     Invocation call = Invocation.of("report", run.toString());
     assertEquals(ExitCode.OK.code(), call.code(), call.err());
-    assertTrue(call.err().contains("newer losses are not shown"), call.err());
+    assertTrue(call.err().contains("newer crash test results are not shown"), call.err());
   }
 
   @Test

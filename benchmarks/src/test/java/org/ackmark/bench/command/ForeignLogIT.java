@@ -106,19 +106,19 @@ class ForeignLogIT {
     assertRefused("did you mean 'outside'?", "--log", "outsid");
     assertRefused("did you mean 'outside'?", "--variant", "outsid");
     Files.delete(folder.resolve(LogPlaces.SERVICE));
-    assertRefused("no jar or folder of --log-path has a file " + LogPlaces.SERVICE);
+    assertRefused("no jar or directory in --log-path contains a file " + LogPlaces.SERVICE);
   }
 
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
       value = {
-        "return \"outside\" | return \"group\" | Outside is named 'group', like a variant",
-        "return \"outside\" | return \"ratis\" | Outside is named 'ratis', like a variant",
+        "return \"outside\" | return \"group\" | Outside is named 'group', which is reserved",
+        "return \"outside\" | return \"ratis\" | Outside is named 'ratis', which is reserved",
         "return \"outside\" | return \"a/b\" | Outside returns the name 'a/b'",
         "return \"outside\" | return \"plain-file\" | two logs are named 'plain-file'",
         "return \"outside\" | throw new IllegalStateException(\"why\") | Outside: java.lang.Ill",
-        "return Guarantee.NOTHING | return null | Outside returns no guarantee",
+        "return Guarantee.NOTHING | return null | Outside returns null from guarantee()",
         "public static | public Outside() { throw new Error(\"no\"); } public static | Error: no",
       })
   void shouldRefuseAProviderThatCannotBeUsed(String part, String other, String sentence)
@@ -143,7 +143,7 @@ class ForeignLogIT {
     Files.delete(jar);
     Path copy = SOURCE.compile(Files.createDirectory(folder.resolve("copy")));
     assertRefused(
-        "the log Outside is there twice: %s and %s".formatted(folder.toRealPath(), copy),
+        "the log Outside is on the class path twice: %s and %s".formatted(folder.toRealPath(), copy),
         "--log-path",
         copy.toString());
   }

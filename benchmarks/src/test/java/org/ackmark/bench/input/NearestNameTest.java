@@ -53,7 +53,7 @@ class NearestNameTest {
 
   @Test
   void listsTheValidNamesWhenNoneIsNear() {
-    assertEquals("valid are a, b", NearestName.hint("xyz", List.of("a", "b")));
+    assertEquals("valid values: a, b", NearestName.hint("xyz", List.of("a", "b")));
   }
 
   @ParameterizedTest

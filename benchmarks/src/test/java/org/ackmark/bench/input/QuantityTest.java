@@ -68,10 +68,10 @@ class QuantityTest {
   @Test
   void refusesAMarkThatMayBeOneOfThousands() {
     assertRefused(
-        "can be read in two ways: '20.000/s'; did you mean '20/s' or '20000/s'?",
+        "is ambiguous: '20.000/s'; did you mean '20/s' or '20000/s'?",
         () -> Quantity.perSecond("20.000/s"));
     assertRefused(
-        "can be read in two ways: '4.000KiB'; did you mean '4KiB' or '4000KiB'?",
+        "is ambiguous: '4.000KiB'; did you mean '4KiB' or '4000KiB'?",
         () -> Quantity.bytes("4.000KiB"));
   }
 
@@ -86,15 +86,15 @@ class QuantityTest {
       value = {
         "2       | needs a unit (ns, us, ms, s, min, h) and '2' has none",
         "0       | needs a unit (ns, us, ms, s, min, h) and '0' has none",
-        "2weeks  | has the unknown unit 'weeks'; valid are ns, us, ms, s, min, h",
+        "2weeks  | has the unknown unit 'weeks'; valid values: ns, us, ms, s, min, h",
         "2 mni   | has the unknown unit 'mni'; did you mean 'min'?",
-        "1.500ms | can be read in two ways: '1.500ms'; did you mean '1.5ms' or '1500ms'?",
-        "1,125 s | can be read in two ways: '1,125 s'; did you mean '1.1250 s' or '1125 s'?",
+        "1.500ms | is ambiguous: '1.500ms'; did you mean '1.5ms' or '1500ms'?",
+        "1,125 s | is ambiguous: '1,125 s'; did you mean '1.1250 s' or '1125 s'?",
         "-2s     | must not be negative, but is -2s",
         "0.1ns   | must be a whole number of nanoseconds, but is 0.1ns",
         "9999999999h | is too large: 9999999999h",
         "soon    | must be a duration such as 200us, not 'soon'",
-        "1e3s    | has the unknown unit 'e3s'; valid are ns, us, ms, s, min, h",
+        "1e3s    | has the unknown unit 'e3s'; valid values: ns, us, ms, s, min, h",
         "1s 5ms  | must be a duration such as 200us, not '1s 5ms'",
         "''      | must be a duration such as 200us, not ''"
       })

@@ -46,7 +46,7 @@ class YamlReaderTest {
   @Test
   void shouldRefuseAHugeFile() throws IOException {
     assertRefused(
-        "the file has more than 1MiB and can't be a profile",
+        "the file is larger than 1MiB and can't be a profile",
         saved("a: b\n" + "\n".repeat(1 << 20), "UTF-8"));
   }
 }
