@@ -5,7 +5,8 @@ import java.util.Optional;
 import org.ackmark.results.Cost;
 import org.ackmark.results.answer.Engines;
 
-/** The metrics of a measured iteration besides JMH's score; they are JMH's secondary results. */
+/**
+ * The metrics that a benchmark iteration reports as JMH secondary results, in addition to the primary score. */
 public enum ForkMetric {
   COMMITS("commits", "commits"),
   /** Operations without a commit: gets, and appends without waiting for the acknowledgement. */
@@ -16,7 +17,7 @@ public enum ForkMetric {
   ACTIVE_NS("activeNs", "ns"),
   /** 1 if the iteration ended at its size limit, 0 if at its time limit. */
   ENDED_AT_BYTES("endedAtBytes", "flag"),
-  /** The factor that corrects JMH's score for the time in which the writers rested. */
+  /** The factor that corrects JMH's score for the time in which the writers were idle. */
   SCORE_CORRECTION("scoreCorrection", "ratio"),
   /** Write calls, or stores into a mapping. */
   WRITES("writes", "writes"),
@@ -39,16 +40,16 @@ public enum ForkMetric {
   P99_NS("p99Ns", "ns"),
   P999_NS("p999Ns", "ns"),
   MAX_NS("maxNs", "ns"),
-  /** Share of the requested processor time that other processes used. */
+  /** Share of the requested CPU time that other processes used. */
   LOST_CPU_PERCENT("lostCpuPercent", "percent"),
-  /** Processor time that a quota of the control group withheld. */
+  /** CPU time that a quota of the control group withheld. */
   THROTTLED_NS("throttledNs", "ns"),
   /** Cores that the JIT compilers of all JVMs used. */
   COMPILER_CORES("compilerCores", "cores"),
   WARM_UP_NS("warmUpNs", "ns"),
   /** Operations of this kind that the JVM had completed before. */
   WARM_UP_COMMITS("warmUpCommits", "commits"),
-  /** 1 if the limit on bytes made the warm-up idle or end early. */
+  /** 1 if the byte limit made the warm-up idle or end early. */
   WARM_UP_CUT_SHORT("warmUpCutShort", "flag"),
   /** Bytes that the JVM read from devices. */
   READ_BYTES_PER_SECOND("readBytesPerSecond", "bytes/s"),
@@ -64,7 +65,7 @@ public enum ForkMetric {
   NETWORK_P50_NS("networkP50Ns", "ns"),
   /** The share of the syncs in the predicted median. */
   SYNC_P50_NS("syncP50Ns", "ns"),
-  /** Share of the processor time that this process took, where it is only a client. */
+  /** Share of the CPU time that this process took, where it is only a client. */
   CLIENT_CPU_PERCENT(Engines.CLIENT_CPU_PERCENT, "percent"),
   /** Time at which a replica was slowed or stopped, since the start of the measured time. */
   FAULT_AT_NS("faultAtNs", "ns"),

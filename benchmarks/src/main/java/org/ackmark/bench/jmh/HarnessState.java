@@ -23,12 +23,10 @@ import org.openjdk.jmh.infra.IterationParams;
 import org.openjdk.jmh.runner.IterationType;
 
 /**
- * The common part of the benchmarks' states: lets JMH's iterations drive a {@link Trial}. Takes the
- * JVM's assignment, or the state's own parameters if started by hand. Runs each iteration as a
- * whole, or in turns with the logs of other JVMs.
+ * Base class of the JMH benchmark states, which drives a {@link Trial} from JMH's iteration callbacks. Its settings come from the {@link Assignment} passed to this JVM, or from JMH parameters in a manual run. An iteration runs either continuously or in time slices that alternate with other JVMs.
  */
 class HarnessState {
-  /** The folder for benchmarks that are started by hand; default is the current directory. */
+  /** The directory for benchmarks that are started by hand; default is the current directory. */
   private static final String DIRECTORY_PROPERTY = "ackmark.dir";
 
   private Path workspace; // null unless started by hand

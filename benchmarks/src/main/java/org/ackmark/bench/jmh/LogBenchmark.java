@@ -18,7 +18,7 @@ import org.openjdk.jmh.infra.Control;
 import org.openjdk.jmh.infra.ThreadParams;
 
 /**
- * Measures the cost of an acknowledged record if each writer is a thread that blocks. JMH's threads
+ * JMH benchmark of log commits and appends, with one blocking platform thread per writer. JMH's threads
  * are the writers.
  *
  * <pre>

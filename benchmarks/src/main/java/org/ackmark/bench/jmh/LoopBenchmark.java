@@ -12,8 +12,7 @@ import org.openjdk.jmh.annotations.Warmup;
 import org.openjdk.jmh.infra.Control;
 
 /**
- * Measures the cost of an acknowledged record if no thread, or only a virtual one, blocks for it.
- * JMH has a single thread, which only observes the load: a closed loop that runs by itself.
+ * JMH benchmark for writers that use callbacks, an event loop or virtual threads. The writers run in their own closed loop, and JMH's single thread only counts completed operations.
  *
  * <pre>
  *   ackmark jmh LoopBenchmark -p variant=group -p threadKind=callbacks -p writers=64

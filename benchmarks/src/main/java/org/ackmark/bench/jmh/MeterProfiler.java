@@ -17,7 +17,7 @@ import org.openjdk.jmh.results.ScalarResult;
 import org.openjdk.jmh.runner.IterationType;
 
 /**
- * Reports the meter's metrics as JMH's secondary results, and writes the histogram files. To use it
+ * JMH profiler that reports Ackmark's metrics as secondary results and writes the latency histogram files. To use it
  * by hand: {@code ackmark jmh LogBenchmark -prof org.ackmark.bench.jmh.MeterProfiler}.
  */
 public final class MeterProfiler implements InternalProfiler {
@@ -30,7 +30,7 @@ public final class MeterProfiler implements InternalProfiler {
 
   @Override
   public String getDescription() {
-    return "What Ackmark's logs cost beside time: syncs, writes, bytes, and percentiles of latency";
+    return "Ackmark log metrics: syncs, writes, bytes and latency percentiles";
   }
 
   @Override

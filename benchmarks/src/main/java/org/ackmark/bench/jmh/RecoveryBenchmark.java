@@ -78,7 +78,7 @@ public class RecoveryBenchmark {
       writeCrashed(assignment, directory.resolve("log"), crashed);
       if (!rules.compatible() && !PageCache.evict(crashed)) {
         assignment.leaveRemark(
-            "its files stayed in the page cache; after a reboot it takes longer");
+            "the log files stayed in the page cache; recovery after a reboot takes longer");
       }
     }
 

@@ -6,7 +6,8 @@ import org.ackmark.bench.measure.Sample;
 import org.ackmark.results.Latency;
 import org.ackmark.results.latency.Timing;
 
-/** A sample as named numbers, which is all that JMH transfers. */
+/**
+ * Converts the results of a benchmark iteration to named numbers, the only form in which JMH can report them. */
 record SampleMetrics(Sample sample) {
   /** Returns the results as named numbers; unknown ones are absent. */
   Map<ForkMetric, Double> metrics() {

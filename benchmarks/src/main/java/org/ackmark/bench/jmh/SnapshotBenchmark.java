@@ -23,7 +23,7 @@ import org.openjdk.jmh.infra.BenchmarkParams;
 
 /**
  * Measures how long a store needs for a durable snapshot, after which its log can be truncated.
- * Written once, in a new JVM.
+ * The snapshot is written once, in a new JVM.
  *
  * <pre>
  *   ackmark jmh SnapshotBenchmark -p keys=100000

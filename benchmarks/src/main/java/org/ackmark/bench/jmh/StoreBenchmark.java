@@ -19,7 +19,7 @@ import org.openjdk.jmh.infra.Control;
 import org.openjdk.jmh.infra.ThreadParams;
 
 /**
- * Measures what the log's guarantee costs a key-value store. JMH's threads are the writers.
+ * JMH benchmark of puts and gets on the key-value store, showing the cost of the underlying log's durability guarantee. JMH's threads are the writers.
  *
  * <pre>
  *   ackmark jmh StoreBenchmark.put -p variant=group -t 8

@@ -17,8 +17,7 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /**
- * Lets several JVMs take turns while they are measured. If one ends or fails, the others continue.
- * For one thread, once.
+ * Coordinates several benchmark JVMs so that they run in alternating time slices. If one JVM exits or fails, the others continue. Not thread-safe; single use.
  */
 public final class TurnTable implements AutoCloseable {
   public static final long SLICE_NS = 100_000_000;
@@ -44,7 +43,7 @@ public final class TurnTable implements AutoCloseable {
     return open(Path.of(System.getProperty("java.io.tmpdir")));
   }
 
-  /** Opens the socket below the temporary folder, or else below one with a shorter path. */
+  /** Opens the socket below the temporary directory, or else below one with a shorter path. */
   static TurnTable open(Path temporary) throws IOException {
     try {
       return openIn(temporary);
@@ -57,7 +56,7 @@ public final class TurnTable implements AutoCloseable {
         }
       }
       throw new IOException(
-          "no socket can be made in %s (%s): set TMPDIR to a writable folder with a short path"
+          "can't create a Unix socket in %s (%s): set TMPDIR to a writable directory with a short path"
               .formatted(temporary, first.getMessage()),
           first);
     }

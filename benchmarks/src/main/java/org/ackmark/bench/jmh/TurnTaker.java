@@ -13,8 +13,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.ackmark.wal.io.Joining;
 
 /**
- * The part of a {@link TurnTable} in one measured JVM. Created when the log is warm and at rest.
- * From {@link #start} to {@link #close}, a separate thread runs its slices.
+ * Runs, in a benchmark JVM, the time slices that the {@link TurnTable} coordinator grants. Created when the log is warmed up and idle. A separate thread runs the slices from {@link #start} to {@link #close}.
  */
 final class TurnTaker implements AutoCloseable {
   static final String READY = "ready";
@@ -40,7 +39,7 @@ final class TurnTaker implements AutoCloseable {
     String word = taker.words.readLine();
     if (!BEGIN.equals(word)) {
       taker.channel.close();
-      throw new IOException("the turn table sent '" + word + "' instead of '" + BEGIN + "'");
+      throw new IOException("the time slice coordinator sent '" + word + "' instead of '" + BEGIN + "'");
     }
     return taker;
   }
@@ -92,7 +91,7 @@ final class TurnTaker implements AutoCloseable {
     }
     Joining.uninterruptibly(thread);
     if (failure != null) {
-      throw new IOException("a slice failed: " + failure.getMessage(), failure);
+      throw new IOException("a measurement time slice failed: " + failure.getMessage(), failure);
     }
   }
 

@@ -21,7 +21,8 @@ import org.openjdk.jmh.infra.Control;
 import org.openjdk.jmh.infra.IterationParams;
 import org.openjdk.jmh.infra.ThreadParams;
 
-/** A log or store that all writers share. JMH's threads are the writers. */
+/**
+ * JMH state that holds the log or store shared by all writers, for benchmarks in which each JMH thread is a writer. */
 @State(Scope.Benchmark)
 public abstract class WritersState extends HarnessState {
   /** Label of a variant, or another name if an assignment is given. */
@@ -94,7 +95,7 @@ public abstract class WritersState extends HarnessState {
   }
 
   /**
-   * Lets JMH's threads rest while the group is closed: because the iteration has reached its size
+   * Parks JMH's threads while the group is closed: because the iteration has reached its size
    * limit before JMH's time is over, or because it is another log's turn.
    */
   private static final class IdleThreads implements Load {

@@ -1,5 +1,5 @@
 /**
- * The JMH benchmarks. Each is written once, for every variant and every foreign log.
+ * The JMH benchmarks. The same benchmark code measures every log variant and every third-party log.
  *
  * <pre>
  *   LogBenchmark    one JMH thread per writer        ─┐
@@ -21,7 +21,7 @@
  * blocks than if they ran one after another.
  *
  * <pre>
- *   TurnTable (the run)  &lt;--ready--  TurnTaker (a fork, warm and at rest)
+ *   TurnTable (the run)  &lt;--ready--  TurnTaker (a fork, warm and idle)
  *                        --begin--&gt;                  to all, when all are ready
  *                        ---go----&gt;  Slices.begin    one at a time, in mirrored and shifted order
  *                        &lt;--done---  Slices.end

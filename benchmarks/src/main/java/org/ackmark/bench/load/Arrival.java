@@ -4,7 +4,8 @@ import java.util.SplittableRandom;
 import java.util.function.LongSupplier;
 import org.ackmark.bench.input.Label;
 
-/** How the times between records are distributed. */
+/**
+ * The distribution of the inter-arrival times of records in an open-loop load. */
 enum Arrival implements Label {
   /** Exponentially distributed, as from many independent clients. */
   POISSON,
@@ -15,7 +16,7 @@ enum Arrival implements Label {
 
   /**
    * Returns the intended send times at this rate, in nanoseconds since the load began. They never
-   * decrease, and equal seeds give equal times. For one thread.
+   * decrease, and equal seeds give equal times. Not thread-safe.
    */
   LongSupplier at(long perSecond, long seed) {
     if (perSecond < 1) {

@@ -11,9 +11,7 @@ import org.ackmark.bench.measure.Target;
 import org.ackmark.bench.measure.WriterGroup;
 
 /**
- * Callers that block: one thread for each record that may be in flight appends a record and waits
- * until it is acknowledged. The response time therefore includes the time until the thread gets a
- * processor again.
+ * Sends the records of an open-loop load through blocking threads, one per in-flight record. Each thread appends a record and waits for its acknowledgement, so the response time includes the delay until the thread is scheduled again.
  */
 final class BlockedCallers implements InFlight.Callers {
   private static final long NOTHING = Long.MIN_VALUE;
@@ -87,7 +85,7 @@ final class BlockedCallers implements InFlight.Callers {
       } catch (RuntimeException e) {
         return new IOException(e.toString(), e);
       } catch (InterruptedException e) {
-        return new IOException("a caller was interrupted", e);
+        return new IOException("a writer thread was interrupted", e);
       }
     }
   }

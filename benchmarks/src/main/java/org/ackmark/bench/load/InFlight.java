@@ -12,12 +12,9 @@ import org.ackmark.results.latency.LatencyRecorder;
 import org.ackmark.wal.AckListener;
 
 /**
- * Tracks the records in flight, and records the times of those that are acknowledged. The number in
- * flight is bounded: at the bound the sender waits. Records that become due meanwhile are sent
- * late, and timed from when they were due.
+ * Tracks the in-flight records of an open-loop load, and records their latency on acknowledgement. The sender blocks when the in-flight limit is reached. Records scheduled meanwhile are sent late, but are timed from their scheduled send time.
  *
- * <p>Only the sender calls {@link #send}, {@link #giveUp} and {@link #drain}. The threads that
- * learn of acknowledgements call {@link #completed}. Allocates nothing per record.
+ * <p>Only the sender calls {@link #send}, {@link #giveUp} and {@link #drain}. The threads that receive acknowledgements call {@link #completed}. Allocates nothing per record.
  */
 final class InFlight implements OpenLoop.Sender, AutoCloseable {
 

@@ -26,19 +26,18 @@ import picocli.CommandLine.Option;
     name = LoadCommand.NAME,
     description = {
       "Measure response times at fixed rates.",
-      "Each write counts from the time at which it was due, even if it was sent later.",
-      "Tries rates up to the capacity, or the rates you give, or finds the highest rate that meets"
-          + " an objective.",
-      "The log is on this machine, or replicated; then this machine has the leader."
+      "Each write is timed from its scheduled send time, even if it was sent later.",
+      "Measures rates up to the log's maximum throughput, or the rates you specify, or finds the highest rate that meets a latency objective.",
+      "The log runs on this machine. For a replicated log, this machine runs the leader."
     },
     modelTransformer = ReplicationOptions.OnlySteadyLogs.class,
     exitCodeList = {
       "0:measured; with --slo, a rate meets the objective",
       "1:no rate meets the objective",
-      "3:inconclusive: too few values, or a disturbed machine",
-      "4:the doctor refused to measure",
-      "5:a load or the command failed, or a given --rate was missed",
-      "130:interrupted; what was measured is kept"
+      "3:inconclusive: too few samples, or interference on the machine",
+      "4:the environment checks failed (see ackmark doctor)",
+      "5:a measurement or the command failed, or a given --rate was missed",
+      "130:interrupted; the results so far are saved"
     },
     footer = {
       "",
@@ -70,8 +69,7 @@ public final class LoadCommand extends RecordingCommand {
   @Option(
       names = "--rate",
       description =
-          "Measure at this rate, such as 20k/s; repeatable (default: several rates up to the"
-              + " capacity).")
+          "Measure at this rate, such as 20k/s; repeatable (default: several rates up to the capacity).")
   @Within(min = "1/s", max = "100M/s")
   private List<Long> rates = new ArrayList<>();
 
@@ -87,7 +85,7 @@ public final class LoadCommand extends RecordingCommand {
       paramLabel = "KIND",
       defaultValue = "poisson",
       description =
-          "Times between records: poisson (random) or constant (default: ${DEFAULT-VALUE}).")
+          "Distribution of record arrivals: poisson (random) or constant (default: ${DEFAULT-VALUE}).")
   private Arrival arrival;
 
   @Option(
@@ -101,7 +99,7 @@ public final class LoadCommand extends RecordingCommand {
   @Option(
       names = "--warm-up",
       description =
-          "Run each rate for this long before measuring (default: until the JIT compiler rests).")
+          "Run each rate for this long before measuring (default: until the JIT compiler is idle).")
   @Within(min = "0ns", max = "24h")
   private Long warmUp;
 
@@ -117,15 +115,13 @@ public final class LoadCommand extends RecordingCommand {
       paramLabel = "KIND",
       defaultValue = "callbacks",
       description =
-          "What waits for acknowledgements: callbacks, or one virtual or platform thread for each"
-              + " record in flight (default: ${DEFAULT-VALUE}).")
+          "How writers wait for acknowledgements: callbacks, or one virtual or platform thread for each record in flight (default: ${DEFAULT-VALUE}).")
   private ThreadKind threads;
 
   @Option(
       names = "--writers",
       description =
-          "Most records in flight. At this limit the sender waits, and records that become due"
-              + " meanwhile are late (default: 4096, or 64 if threads wait).")
+          "Maximum number of records in flight. At this limit the sender blocks, and further records are sent late (default: 4096, or 64 with virtual or platform threads).")
   @Formerly("--outstanding")
   private Integer writers;
 
@@ -159,7 +155,7 @@ public final class LoadCommand extends RecordingCommand {
   private LoadPlan plan(WorkloadOption.Taken taken) {
     if (replication.hasEngine()) { // no store reports when it acknowledges a record
       throw new UsageException(
-          "--engine replicates stores, and load measures logs; use ackmark quorum run --engine");
+          "--engine applies only to key-value stores, but load measures logs; use ackmark quorum run --engine");
     }
     List<String> given = tuned.variants(variants, List.of());
     List<String> settings = tuned.overrides(overrides);

@@ -13,7 +13,7 @@ import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.Quantities;
 
 /**
- * The measurements beside a load from which its limit is named. Immutable.
+ * Machine and disk measurements taken during a load test, used to identify its bottleneck. Immutable.
  *
  * @param slow the commits beyond each percentile that had enough values, and the slowest one
  */
@@ -25,15 +25,14 @@ record LoadEvidence(
   /** A percentile nearer to the median is set by what every commit waits for, plus chance. */
   private static final int MIN_TAIL_FACTOR = 3;
 
-  /** Returns the limit of a load that missed its rate. */
+  /** Returns the bottleneck of a load that missed its rate. */
   Limit ofMissedRate(LogUse log, boolean senderWasBlocked) {
 
     return senderWasBlocked ? machine.limitOfRate(log) : machine.limitOfLateSender(log);
   }
 
   /**
-   * Returns the limit of a load that kept its rate: that of the lowest percentile that breaks the
-   * objective, or else that of the p99; of the median if there are too few values for a p99.
+   * Returns the bottleneck of a load that sustained its rate. Analyses the lowest percentile that violates the objective, otherwise the p99, or the median if there are too few samples for a p99.
    */
   Limit ofResponse(LogUse log, Latency response, Optional<Slo> slo) {
     Optional<Slo.Statistic> broken =
@@ -50,12 +49,12 @@ record LoadEvidence(
     if (commits == null || commits.count() == 0) {
       return new Limit(
           Limit.Cause.UNKNOWN,
-          "There were too few commits to judge; a longer --time gives more.",
+          "There were too few commits to identify the bottleneck; increase --time.",
           null);
     }
     if (broken.isEmpty() && commits.fromNs() < QUICK_NS) {
       String evidence =
-          "The log kept its rate, with %s %s."
+          "The log sustained the target rate, with %s %s."
               .formatted(metric.label(), Quantities.time(metric.of(response)));
       return new Limit(Limit.Cause.NONE, evidence, null);
     }

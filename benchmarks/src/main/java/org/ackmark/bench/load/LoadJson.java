@@ -6,7 +6,8 @@ import org.ackmark.bench.replicas.Replication;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.json.JsonText;
 
-/** Renders the outcome of a load as JSON. Pure. */
+/**
+ * Renders the results of {@code ackmark load} as JSON. Has no side effects. */
 final class LoadJson {
   private LoadJson() {}
 

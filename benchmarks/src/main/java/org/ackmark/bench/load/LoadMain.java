@@ -29,12 +29,13 @@ import org.ackmark.results.latency.Timing;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.io.PosixDisk;
 
-/** The main class of a worker that measures open loads: one trial for each request. */
+/**
+ * Main class of the worker JVM for open-loop load tests. Runs one trial per request from the parent process. */
 final class LoadMain {
   /**
    * One load to measure.
    *
-   * @param likelyBytes bytes of records for which a foreign log should prepare
+   * @param likelyBytes bytes of records for which a third-party log should prepare
    */
   record Request(
       Assignment assignment,
@@ -87,7 +88,7 @@ final class LoadMain {
     return OpenedLog.log(log, each -> each.equals(own) ? watched : new PosixDisk(each));
   }
 
-  /** One run of the load beside a watch of the machine, which finds what delays slow commits. */
+  /** Runs the load while monitoring the machine, to find the causes of slow commits. */
   private final class WatchedLoad implements Load {
     private final OpenLoad load;
     private final MeasuredDirectory directory =

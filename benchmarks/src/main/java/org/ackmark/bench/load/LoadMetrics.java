@@ -23,13 +23,12 @@ import org.ackmark.wal.Level;
 import org.ackmark.wal.io.FileMethod;
 
 /**
- * The measurement of one rate as an observation. The point's number of writers is the largest
- * number of records in flight. Immutable.
+ * Converts the load test result for one target rate to a stored {@link Observation}. The in-flight limit is stored as the number of writers. Immutable.
  *
  * @param subject the log with the options that took effect
  * @param capacityPerSecond capacity of the log; 0 if not measured
  * @param number place in the run, counted from 0: each observation is a block of its own
- * @param lostCpuPercent share of the processor time that other processes used; null if not known
+ * @param lostCpuPercent share of the CPU time that other processes used; null if not known
  */
 record LoadMetrics(
     LoadPlan plan,
@@ -110,11 +109,11 @@ record LoadMetrics(
     long writeBackNs = result.counts().getOrDefault(WRITE_BACK, 0L);
     if (!verdict.missed() && writeBackNs > result.windowNs() + WRITE_BACK_SLACK_NS) {
       String times =
-          "the device needed %s for the records of %s"
+          "the device needed %s to write the records sent in %s"
               .formatted(Quantities.time(writeBackNs), Quantities.exactTime(result.windowNs()));
       return builder
           .limit(new Limit(Limit.Cause.BANDWIDTH, "The log never syncs, and " + times + ".", null))
-          .missed("missed its rate, which only the page cache held: " + times);
+          .missed("missed its rate, because only the page cache kept up: " + times);
     }
     return verdict.missed()
         ? builder.missed(verdict.reason())
@@ -144,7 +143,7 @@ record LoadMetrics(
 
   private String failure() {
     return result.failure() == null && result.acknowledgedInTime() == 0
-        ? "nothing was acknowledged in the measured time"
+        ? "nothing was acknowledged during the measurement"
         : result.failure();
   }
 

@@ -9,10 +9,10 @@ import org.ackmark.results.Observation;
 import org.ackmark.results.RunStatus;
 
 /**
- * The outcome of a load.
+ * The results of an {@code ackmark load} run, for all measured logs.
  *
- * @param status whether it is complete
- * @param results folder of the results
+ * @param status whether the run is complete
+ * @param results directory of the results
  */
 record LoadOutcome(
     LoadPlan plan,

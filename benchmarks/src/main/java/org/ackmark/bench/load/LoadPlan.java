@@ -29,7 +29,7 @@ import org.ackmark.wal.Preallocation;
 import org.ackmark.wal.spi.LogProvider;
 
 /**
- * The plan of a load, made before any file is touched. Immutable.
+ * The plan of an open-loop load test: its logs, target rates and durations. Built before any file is written. Immutable.
  *
  * @param subjects the logs to measure: each variant, on each quorum if there are any
  * @param overrides settings of the logs, each {@code key=value}
@@ -126,8 +126,7 @@ public record LoadPlan(
   public static int maxInFlight(String option, Integer asked, ThreadKind threads) {
     if (threads == ThreadKind.EVENT_LOOP) {
       throw new UsageException(
-          "--threads event-loop is for closed loops; under an open load, callbacks already are one"
-              + " application thread that sends all records");
+          "--threads event-loop is only for closed-loop benchmarks; use callbacks, which here also sends all records from one thread");
     }
     boolean callbacks = threads == ThreadKind.CALLBACKS;
     int byDefault = callbacks ? 4096 : 64;
@@ -141,11 +140,11 @@ public record LoadPlan(
   /**
    * Returns the logs to measure.
    *
-   * @param names names of variants, and of providers of foreign logs
+   * @param names names of variants, and of providers of third-party logs
    * @param overrides settings of the variants, each {@code key=value}
    * @param replication how to replicate the variants, as keys of a profile's workloads, each {@code
    *     key=value}; empty for single logs
-   * @param foreignLogs names of providers of foreign logs, which may also be among the variants
+   * @param foreignLogs names of providers of third-party logs, which may also be among the variants
    * @throws UsageException if a variant or a setting is wrong, or the replicas can't be loaded like
    *     this
    */
@@ -158,7 +157,7 @@ public record LoadPlan(
     overrides.forEach(LoadPlan::requireKnob);
     if (!foreignLogs.isEmpty() && !replication.isEmpty()) {
       throw new UsageException(
-          "--log can't be replicated; leave out --quorum and the other options for replicas");
+          "a log given with --log can't be replicated; omit --quorum and the other replication options");
     }
     List<String> variants = names.stream().filter(name -> !foreignLogs.contains(name)).toList();
     List<LogSpec> subjects = new ArrayList<>();
@@ -175,7 +174,7 @@ public record LoadPlan(
       }
     } else if (!overrides.isEmpty()) {
       throw new UsageException(
-          "-p " + overrides.getFirst() + " has no effect on a log of your own");
+          "-p " + overrides.getFirst() + " has no effect on a third-party log");
     }
     foreignLogs.forEach(name -> subjects.add(foreign(name)));
     return subjects;
@@ -184,7 +183,7 @@ public record LoadPlan(
   private static LogSpec foreign(String name) {
     LogProvider provider =
         Logs.foreign(name)
-            .orElseThrow(() -> new UsageException("there is no foreign log '" + name + "'"));
+            .orElseThrow(() -> new UsageException("there is no third-party log '" + name + "'"));
     return LogSpec.of(provider);
   }
 
@@ -192,8 +191,7 @@ public record LoadPlan(
     ReplicaHosts.require(replication, hosts);
     if (replication.filter(each -> each.fault() != Fault.NONE).isPresent()) {
       throw new UsageException(
-          "--fault can't be combined with load, which needs a steady log; use ackmark quorum run"
-              + " quorum-faults");
+          "--fault can't be combined with load, which measures a steady state; use ackmark quorum run quorum-faults");
     }
   }
 
@@ -205,7 +203,7 @@ public record LoadPlan(
             .toList();
     if (ProfileReader.overrideKeys().contains(key) && !knobs.contains(key)) {
       throw new UsageException(
-          "-p %s is not a setting of a log; load takes %s"
+          "-p %s is not a log setting; load accepts %s"
               .formatted(key, String.join(", ", knobs)));
     }
   }
@@ -262,13 +260,13 @@ public record LoadPlan(
     return (long) (records * (recordBytes + BESIDE_RECORD_BYTES));
   }
 
-  /** Returns the most bytes that a log writes at each of the given rates. */
+  /** Returns the maximum number of bytes that a log writes at each of the given rates. */
   private LongStream bytesAtRates(LogSpec log) {
     return ratesPerSecond.stream()
         .mapToLong(rate -> warmUpBytes(log, rate) + logBytes(rate * (windowNs(rate) / 1e9)));
   }
 
-  /** Returns the most bytes that a log writes while it warms up for a rate. */
+  /** Returns the maximum number of bytes that a log writes while it warms up for a rate. */
   long warmUpBytes(LogSpec log, long ratePerSecond) {
     long atRate = logBytes(ratePerSecond * (warmUp.expectedNs(log, true) / 1e9));
     if (!warmUp.automatic()) {

@@ -6,7 +6,7 @@ import org.ackmark.bench.measure.Warmth;
 import org.ackmark.results.Latency;
 
 /**
- * The result of one load, which its worker returns as JSON.
+ * The result of a load test at one target rate, which the worker JVM returns as JSON.
  *
  * @param failure why there are no metrics; null if there are
  * @param startedAtMs start of the window, in milliseconds since 1970
@@ -18,7 +18,7 @@ import org.ackmark.results.Latency;
  * @param deviceFlushes number of flushes that the kernel counted; null if it counts none
  * @param perSecond acknowledgements per second, one value for each second
  * @param counts metrics of the observation, such as how often the sender waited
- * @param evidence the measurements from which the limit is named; null if there are no metrics
+ * @param evidence the measurements used to identify the bottleneck; null if there are no metrics
  */
 record LoadResult(
     String failure,

@@ -18,7 +18,8 @@ import org.ackmark.results.Observation;
 import org.ackmark.results.RunStatus;
 import org.ackmark.results.Status;
 
-/** Measures one log after another at several rates. For one thread, once. */
+/**
+ * Runs an open-loop load test: measures each log in sequence at several target rates. Not thread-safe; single use. */
 public final class LoadSession implements Experiment {
   private static final int METHOD_VERSION = 4;
 

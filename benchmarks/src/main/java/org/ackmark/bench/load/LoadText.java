@@ -19,7 +19,8 @@ import org.ackmark.results.text.Columns;
 import org.ackmark.results.text.Paragraphs;
 import org.ackmark.results.text.TableStyle;
 
-/** Renders a load as text. Pure. */
+/**
+ * Renders the plan and the results of {@code ackmark load} as text. Has no side effects. */
 final class LoadText {
   private LoadText() {}
 
@@ -55,14 +56,14 @@ final class LoadText {
           ", ", plan.ratesPerSecond().stream().map(r -> Quantities.number(r) + "/s").toList());
     }
     return plan.slo().isPresent()
-        ? "its capacity, then the highest rate with " + plan.slo().get()
-        : "its capacity, then from 10 % to 110 % of it";
+        ? "maximum throughput, then the highest rate with " + plan.slo().get()
+        : "maximum throughput, then rates from 10 % to 110 % of it";
   }
 
   static String capacity(LoadPlan plan, LogSpec subject, long perSecond) {
     return String.format(
         Locale.ROOT,
-        "%s: at most about %,d/s, in a closed loop of %,d records in flight",
+        "%s: capacity about %,d/s, in a closed loop with %,d records in flight",
         subject.label(),
         perSecond,
         plan.bound());
@@ -155,8 +156,7 @@ final class LoadText {
       if (outcome.subject().replication().isPresent()) {
         add(
             Status.OK,
-            "syncs are those of all replicas; device calls and segment rolls only those of the"
-                + " leader");
+            "syncs are counted on all replicas; device calls and segment rolls only on the leader");
       }
       for (RateTrial trial : outcome.trials()) {
         addPlateaus(trial);
@@ -195,7 +195,7 @@ final class LoadText {
                 ? ""
                 : " (also at " + String.join(", ", rates.subList(1, rates.size())) + ")";
         text.paragraph(
-            "Limit at %s/s%s: %s"
+            "Bottleneck at %s/s%s: %s"
                 .formatted(
                     rates.getFirst(), also, trials.getLast().observation().limit().details()));
       }
@@ -209,8 +209,7 @@ final class LoadText {
             trial,
             String.format(
                 Locale.ROOT,
-                "the rate changed, so no mean describes it: %,.0f/s for %.0f s, then %,.0f/s"
-                    + " (burst credits or a write cache ran out)",
+                "throughput dropped, so its mean is misleading: %,.0f/s for %.0f s, then %,.0f/s (burst credits or a write cache ran out)",
                 first,
                 trial.count("plateauChangeAtSeconds"),
                 second));
@@ -227,27 +226,26 @@ final class LoadText {
         String bound = Quantities.number(plan.bound());
         add(
             trial,
-            "the sender waited %s times because %s records were in flight; records that became due"
+            "the sender waited %s times because %s records were in flight; the delayed records"
                     .formatted(Quantities.number(Math.round(blocked)), bound)
-                + " meanwhile are timed from when they were due");
+                + " are timed from their scheduled send time");
       } else if (responseNs != null && 2 * late >= responseNs) {
         add(
             trial,
             ("1 % of the records were sent more than " + Quantities.time(late) + " late,")
-                + " which is in their response time");
+                + " which is included in their response time");
       }
       if (givenUp > 0) {
         add(
             trial,
             Quantities.number(Math.round(givenUp))
-                + " records were never sent: they count only with the time they had waited, so the"
-                + " response times are too short");
+                + " records were never sent; only their waiting time is counted, so response times are underestimated");
       }
       if (clamped > 0) {
         add(
             trial,
             Quantities.number(Math.round(clamped))
-                + " times of more than an hour count as an hour");
+                + " latencies above one hour were recorded as one hour");
       }
     }
 
@@ -255,7 +253,7 @@ final class LoadText {
       add(Status.OK, Quantities.number(trial.ratePerSecond()) + "/s: " + sentence);
     }
 
-    /** Adds a remark after the sign of the rows that it explains. */
+    /** Adds a note, prefixed with the marker of the rows that it explains. */
     private void add(Status status, String remark) {
       text.beside(status.sign() + " ", remark);
     }

@@ -5,8 +5,7 @@ import java.util.function.LongSupplier;
 import org.ackmark.results.latency.LatencyHistogram;
 
 /**
- * Sends records at their intended times. If the sender is late, it sends all due records at once;
- * an intended time is never moved. For one thread, once.
+ * Sends records at their scheduled times. A sender that falls behind sends all overdue records immediately, and the schedule never shifts. Not thread-safe; single use.
  */
 final class OpenLoop {
   interface Sender {

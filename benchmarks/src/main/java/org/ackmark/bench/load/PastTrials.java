@@ -7,8 +7,7 @@ import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.Observation;
 
 /**
- * The observations of an earlier attempt at the run, which are used again in the same order. As
- * soon as the load asks for another log or rate than before, the rest is dropped. For one thread.
+ * Replays the stored observations of an interrupted load test, in order, when it is resumed. The remaining observations are discarded as soon as a different log or rate is requested. Not thread-safe.
  */
 final class PastTrials {
   private final LoadPlan plan;

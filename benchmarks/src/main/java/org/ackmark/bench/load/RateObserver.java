@@ -17,9 +17,7 @@ import org.ackmark.results.ProbePoint;
 import org.ackmark.results.Quantities;
 
 /**
- * Measures one rate after another, and probes the device in between; each rate is its own block.
- * Observations of an earlier attempt at the run are read from its files in the same order. For one
- * thread.
+ * Measures the target rates of a load test in sequence, and probes the disk between them. Each rate is a separate measurement block. A resumed run reuses its stored observations in order. Not thread-safe.
  */
 public final class RateObserver implements AutoCloseable {
   private final LoadPlan plan;

@@ -22,8 +22,7 @@ import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.bench.subject.MeasuredLog;
 
 /**
- * Runs one load after another: prepares the segments of a log, calls a worker, and lets the device
- * settle. Blocks for each load. For one thread.
+ * Runs a load test at one rate at a time: prepares the log's segment files, calls a worker JVM, and waits for the disk to become idle. Calls block. Not thread-safe.
  */
 final class RateRunner implements AutoCloseable {
   private static final JsonMapper JSON = new JsonMapper();
@@ -31,13 +30,13 @@ final class RateRunner implements AutoCloseable {
   /** Size of the segments for a log whose rates are not known yet. */
   static final long UNKNOWN_BYTES = 1L << 30;
 
-  /** A foreign log may need as much memory as the bytes that it prepares for. */
+  /** A third-party log may need as much memory as the bytes that it prepares for. */
   private static final long MAX_PREPARED_BYTES = 1L << 30;
 
   private final Recording recording;
   private final WarmWorkers workers = new WarmWorkers(LoadMain.class);
   private final LoadPlan plan;
-  private final Map<Path, Integer> used = new HashMap<>(); // the replicas in each folder
+  private final Map<Path, Integer> used = new HashMap<>(); // the replicas in each directory
 
   RateRunner(LoadPlan plan, Recording recording) {
     this.plan = plan;
@@ -46,7 +45,7 @@ final class RateRunner implements AutoCloseable {
 
   /**
    * The result of a load, and the log with the options that took effect. The lost share of the
-   * processor time is null if not known.
+   * CPU time is null if not known.
    */
   record Ended(LoadResult result, LogSpec log, Double lostCpuPercent) {}
 

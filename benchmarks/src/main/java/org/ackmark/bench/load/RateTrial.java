@@ -10,8 +10,7 @@ import org.ackmark.results.Quantities;
 import org.ackmark.results.Status;
 
 /**
- * The result of one rate, read from its observation, so that a continued load knows the same as the
- * one that measured it. Immutable.
+ * The load test result for one target rate. All values come from the stored observation, so a resumed run sees the same data as the original run. Immutable.
  *
  * @param disturbed whether conditions were unusual during the measurement
  */

@@ -3,10 +3,7 @@ package org.ackmark.bench.load;
 import java.util.Locale;
 
 /**
- * Decides whether a load kept its rate. No record is in flight when the window begins, so the log
- * fell behind by the records that were due in the window but not acknowledged at its end. Up to 1 %
- * of the due records may be missing, but never more than are due in one second. In a short window 1
- * % is less than what is always in flight, so the records of 50 ms (or ten) are allowed. Pure.
+ * Decides whether a log sustained the target rate, from its backlog: the records scheduled in the measurement window but not acknowledged by its end. The window starts with no backlog. The allowed backlog is 1 % of the scheduled records, capped at one second's worth. At least 50 ms' worth or ten records are allowed, because some records are always in flight. Has no side effects.
  *
  * @param ratePerSecond the offered rate
  * @param offered number of records due in the window
@@ -38,8 +35,7 @@ record RateVerdict(long ratePerSecond, long offered, long acknowledged) {
   String reason() {
     return String.format(
         Locale.ROOT,
-        "missed its rate: %.1f %% of what was due was acknowledged in time (needs %.0f %%), and it"
-            + " was %,d records, or %.2f s, behind at the end",
+        "missed its rate: %.1f %% of the scheduled records were acknowledged in time (needs %.0f %%); the final backlog was %,d records, or %.2f s",
         100.0 * acknowledged / Math.max(1, offered),
         100.0 * (offered - allowed()) / Math.max(1, offered),
         behind(),

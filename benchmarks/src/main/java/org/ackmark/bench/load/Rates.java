@@ -2,7 +2,8 @@ package org.ackmark.bench.load;
 
 import java.util.OptionalLong;
 
-/** Chooses the rates to try, one after another. For one thread. */
+/**
+ * Strategy that chooses the next target rate of a load test. Not thread-safe. */
 interface Rates {
   /** Returns the next rate in records per second; empty if there are no more. */
   OptionalLong next();

@@ -5,10 +5,7 @@ import static org.ackmark.bench.load.LoadPlan.roundedRate;
 import java.util.OptionalLong;
 
 /**
- * Searches for the highest rate that passes. Brackets it, narrows the bracket until its ends are 5
- * % apart, and tries the lower end again. If that fails, steps down by 5 % and requires two passes
- * there. Assumes that, apart from chance, a log that keeps up at one rate keeps up at every lower
- * one.
+ * Finds by bisection the highest target rate at which a load test passes. Narrows the interval to 5 %, then repeats its lower bound as confirmation. If that fails, lowers the rate by 5 % and requires two passes. Assumes that, apart from noise, a log that sustains a rate also sustains all lower rates.
  */
 final class Search implements Rates {
   private static final double RESOLUTION = 1.05;

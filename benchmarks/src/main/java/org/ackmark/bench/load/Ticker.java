@@ -1,6 +1,7 @@
 package org.ackmark.bench.load;
 
-/** The clock of a load; tests replace it. Thread-safe. */
+/**
+ * The clock of the load generator, replaceable in tests. Thread-safe. */
 interface Ticker {
   /** Returns the nanoseconds since this ticker was created. */
   long nowNs();

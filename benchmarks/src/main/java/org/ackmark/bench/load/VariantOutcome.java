@@ -15,7 +15,7 @@ import org.ackmark.results.Quantities;
 import org.ackmark.results.Status;
 
 /**
- * The loads of one variant, on one log or several replicas.
+ * The load test results of one log variant, single or replicated, at all tested rates.
  *
  * @param capacityPerSecond capacity of the log; 0 if not measured
  * @param trials the rates, in the order in which they were tried
@@ -35,8 +35,7 @@ record VariantOutcome(
   }
 
   /**
-   * Returns a trial beyond a bound on the maximum that a pass at this rate can't outvote: it had no
-   * higher rate, or it was not overloaded and the machine paused.
+   * Returns a trial that exceeded the maximum latency bound and so invalidates a pass at this rate. Either its rate was no higher, or the machine paused while the log was not overloaded.
    */
   private static Optional<RateTrial> stall(
       List<RateTrial> trials, Optional<Slo> slo, long ratePerSecond) {
@@ -95,16 +94,16 @@ record VariantOutcome(
       case MET ->
           String.format(
               Locale.ROOT,
-              "%s meets %s by response time up to %,d/s here%s%s%s.",
+              "%s meets the response time objective %s at up to %,d/s here%s%s%s.",
               subject.label(),
               bounds,
               foundPerSecond.getAsLong(),
-              confirmations().size() > 1 ? ", seen twice" : ", seen once",
+              confirmations().size() > 1 ? ", measured twice" : ", measured once",
               confirmations().stream().anyMatch(RateTrial::disturbed)
-                  ? ", though the machine was disturbed meanwhile"
+                  ? ", despite interference on the machine"
                   : "",
               lowerMiss(bounds));
-      case NOT_MET -> subject.label() + ": no rate that was tried meets " + bounds + ".";
+      case NOT_MET -> subject.label() + ": no tested rate meets " + bounds + ".";
       case INCONCLUSIVE ->
           subject.label() + ": inconclusive whether a rate meets " + bounds + ": " + why() + ".";
     };
@@ -128,11 +127,11 @@ record VariantOutcome(
     if (passed.isPresent()) {
       return stall(trials, slo, passed.getAsLong())
           .map(trial ->
-              "one met it, but a commit took %s at %s/s"
+              "one rate passed, but a commit took %s at %s/s"
                   .formatted(
                       Quantities.time(trial.response().maxNs()),
                       Quantities.number(trial.ratePerSecond())))
-          .orElse("one met it once, but not again");
+          .orElse("one rate passed once, but not when repeated");
     }
     long disturbed = trials.stream().filter(RateTrial::disturbed).count();
     long tooFew =
@@ -142,14 +141,14 @@ record VariantOutcome(
             .count();
     List<String> reasons = new ArrayList<>();
     if (trials.stream().anyMatch(trial -> had(trial, Interference.COMPILER))) {
-      reasons.add("the JIT compiler was still at work");
+      reasons.add("the JIT compiler was still active");
     }
     if (disturbed > 0) {
       reasons.add("the machine was disturbed at " + disturbed + " of " + trials.size() + " rates");
     }
     if (tooFew > 0) {
       reasons.add(
-          tooFew + " of " + trials.size() + " gave too few values; a longer --time gives more");
+          tooFew + " of " + trials.size() + " rates had too few samples; increase --time");
     }
     return reasons.isEmpty() ? "the load failed" : String.join(", ", reasons);
   }

@@ -17,9 +17,7 @@ import org.ackmark.wal.io.ForwardingFile;
 import org.ackmark.wal.io.LogFile;
 
 /**
- * Times the writes and syncs of a log's segments, and the changes from one segment to the next.
- * Ignores files that are still being prepared. Costs two clock readings per call. As thread-safe as
- * the disk below.
+ * A disk wrapper that times a log's segment writes, syncs and segment switches. Ignores files that are still being preallocated. Costs two clock readings per call. Thread-safe if the underlying disk is.
  */
 final class WatchedDisk extends ForwardingDisk {
   /** A call is a stall if it takes more than this many times the median. */

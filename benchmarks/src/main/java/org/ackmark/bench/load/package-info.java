@@ -1,6 +1,5 @@
 /**
- * The open loop: records are sent at times that are fixed beforehand, whatever the log does, and
- * are timed from then on.
+ * Open-loop load tests: records are sent on a fixed schedule, however fast the log responds, and latency is measured from the scheduled send time.
  *
  * <pre>
  *   LoadSession ── LoadPlan, doctor, files of the run

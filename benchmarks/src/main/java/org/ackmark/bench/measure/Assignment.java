@@ -11,8 +11,7 @@ import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
 
 /**
- * What a trial measures: a log, its writers, and when an iteration ends. Released builds read its
- * JSON and reject unknown fields, so new settings belong in {@link TrialRules}. Immutable.
+ * The parameters of one benchmark trial: the log, its writers, and the byte limits that end an iteration. Released builds parse this record as JSON and reject unknown fields, so add new settings to {@link TrialRules}. Immutable.
  *
  * @param label name of the variant in results
  * @param writers number of operations in flight at the same time
@@ -35,7 +34,7 @@ public record Assignment(
     long warmUpBytes,
     long bytes,
     String turns) {
-  /** Returns an assignment of commits without a limit on bytes. */
+  /** Returns an assignment of commits without a byte limit. */
   public static Assignment ofCommits(MeasuredLog log, int writers) {
     return new Assignment(
         log.spec().name(), log, writers, 0, 0, 0, 0, Long.MAX_VALUE, Long.MAX_VALUE, null);
@@ -87,8 +86,7 @@ public record Assignment(
   }
 
   /**
-   * Leaves a sentence about a disturbance for the process that records the observation, in place of
-   * an earlier one. It is in a file beside the log, because JMH transfers only numbers.
+   * Saves a warning for the process that records the observation, replacing any earlier warning. Uses a file beside the log, because JMH transfers only numbers.
    */
   public void leaveRemark(String sentence) {
     try {
@@ -98,7 +96,7 @@ public record Assignment(
     }
   }
 
-  /** Returns the sentence that the measuring JVM has left; null if there is none. */
+  /** Returns the warning that the benchmark JVM saved; null if there is none. */
   public String remark() throws IOException {
     return Files.exists(remarkFile()) ? Files.readString(remarkFile()) : null;
   }

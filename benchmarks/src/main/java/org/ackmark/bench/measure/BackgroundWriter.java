@@ -10,9 +10,7 @@ import org.ackmark.bench.machine.RandomBytes;
 import org.ackmark.bench.process.HelperThread;
 
 /**
- * Simulates another user of the disk while the log works: writes its own file at a steady rate,
- * from start to end repeatedly, and syncs it once a second. Ignores errors, because it is not what
- * is measured.
+ * Generates competing disk I/O during a benchmark: repeatedly overwrites its own file at a steady rate, and syncs it once a second. Ignores errors, because this I/O is not being measured.
  */
 final class BackgroundWriter implements AutoCloseable {
   private static final int CHUNK_BYTES = 64 << 10;

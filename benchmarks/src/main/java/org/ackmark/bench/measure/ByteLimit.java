@@ -5,10 +5,9 @@ import org.ackmark.bench.subject.LogFiles;
 import org.ackmark.bench.subject.LogSpec;
 
 /**
- * The numbers of bytes at which an iteration ends, over all replicas. Immutable.
+ * The limits on bytes written, summed over all replicas, at which a benchmark iteration ends. Immutable.
  *
- * @param loggedBytes limit for the log's own count. It is needed beside the device's, which lags
- *     behind an unsynced log, and which not every machine has
+ * @param loggedBytes limit on the log's own byte counter. The device's counter is not enough: it lags behind an unsynced log, and some machines have none
  * @param deviceBytes limit for the device's count
  * @param minLoggedBytes bytes to be logged before the device's count can end the iteration
  */

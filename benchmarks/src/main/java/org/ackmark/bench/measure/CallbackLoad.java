@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.ackmark.wal.AckListener;
 
 /**
- * A load without waiting threads: a fixed number of commits is always in flight. When one is
+ * A closed-loop load generator that uses callbacks to keep a fixed number of commits in flight. When a commit is
  * acknowledged, its listener runs on the log's completion thread, records the time, and appends the
  * next record.
  */

@@ -12,12 +12,9 @@ import org.ackmark.wal.WalCounters;
 import org.ackmark.wal.WalOptions;
 
 /**
- * Advances the low-water mark of a log under load, so that its segments are recycled. Does so once
- * for every two filled segments, because each mark costs the log a sync.
+ * Truncates the start of a log during a benchmark, so that its segments are recycled. Truncates once per two filled segments, because each truncation costs a sync.
  *
- * <p>A log that never syncs is synced first, as its user would have to. Its writers wait when they
- * are ahead by all its segments, as they would wait for the kernel when the page cache is full. So
- * its rate is one that the device can sustain. Thread-safe.
+ * <p>A log that never syncs by itself is synced before truncation, as an application would have to do. Its writers block when all segments are full, as they would on a full page cache. The measured throughput is therefore sustainable by the device. Thread-safe.
  */
 final class Cleaner implements AutoCloseable {
   private static final long POLL_INTERVAL_NS = 10_000_000;
@@ -61,7 +58,7 @@ final class Cleaner implements AutoCloseable {
 
   /**
    * Blocks until the records of a log that never syncs are on the device, and returns when they
-   * were, by {@link System#nanoTime}; empty for other logs. The writers must be at rest.
+   * were, by {@link System#nanoTime}; empty for other logs. The writers must be idle.
    */
   OptionalLong awaitSynced() throws IOException, InterruptedException {
     while (syncs && syncedLsn < log.appendedLsn()) {

@@ -5,8 +5,7 @@ import org.ackmark.bench.machine.Usage;
 import org.ackmark.bench.machine.UsageCounter;
 
 /**
- * Measures how much of the processor time goes to this process, where it is only the client of
- * servers that it has started. Immutable.
+ * Measures this client process's share of the CPU time used by the client and the servers that it started. Immutable.
  *
  * @param own counts this process
  * @param all counts the servers too

@@ -3,7 +3,7 @@ package org.ackmark.bench.measure;
 import org.ackmark.results.ThreadKind;
 
 /**
- * Writers that each start their next operation when the last one has ended.
+ * Describes a closed-loop load, in which each writer starts its next operation when the previous operation completes.
  *
  * @param work the operation, as {@link WriterOperation#named} takes it
  */

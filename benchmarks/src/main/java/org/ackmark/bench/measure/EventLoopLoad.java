@@ -8,9 +8,7 @@ import java.util.concurrent.BlockingQueue;
 import org.ackmark.wal.AckListener;
 
 /**
- * A load of one application thread with a fixed number of commits in flight. The log hands each
- * acknowledgement to that thread's queue. The thread sleeps while the queue is empty, and appends
- * the next record for each acknowledgement that it takes. A commit is timed until then.
+ * A closed-loop load generator in which one event loop thread keeps a fixed number of commits in flight. The thread blocks on a queue of acknowledgements, and appends a new record for each. A commit's latency ends when its acknowledgement is dequeued.
  */
 final class EventLoopLoad implements Load {
   private final Target target;

@@ -6,11 +6,10 @@ import java.util.concurrent.locks.LockSupport;
 import org.ackmark.bench.process.HelperThread;
 
 /**
- * Watches a running iteration from its own thread: stops the writers at the limit on bytes, and
- * advances the time series.
+ * Monitors a benchmark iteration on a background thread: stops the writers at the byte limit, and updates the throughput and latency time series.
  */
 final class IterationWatch {
-  /** Each poll takes processor time from the log, or from another log during its turn. */
+  /** Each poll takes CPU time from the log, or from another log during its turn. */
   private static final long POLL_INTERVAL_NS = 5_000_000;
 
   private static final long IDLE_POLL_INTERVAL_NS = 50_000_000;

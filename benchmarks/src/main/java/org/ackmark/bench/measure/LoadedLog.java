@@ -11,7 +11,8 @@ import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.machine.UsageCounter;
 import org.ackmark.bench.subject.OpenedLog;
 
-/** An open log and the load on it, under a watchdog. For one thread. */
+/**
+ * An open log under test together with its load generator, monitored for hangs by a {@link Watchdog}. Not thread-safe. */
 final class LoadedLog implements WarmUpRounds.Subject, AutoCloseable {
   private static final long POLL_INTERVAL_NS = 10_000_000;
 
@@ -86,7 +87,7 @@ final class LoadedLog implements WarmUpRounds.Subject, AutoCloseable {
     return load;
   }
 
-  /** Replaces the load and its writers, which must be at rest. */
+  /** Replaces the load and its writers, which must be idle. */
   void use(Load.Kind kind, boolean smallGroups) {
     if (load != null) {
       load.close();
@@ -99,14 +100,14 @@ final class LoadedLog implements WarmUpRounds.Subject, AutoCloseable {
   void start(Load writers, long durationNs) throws IOException {
     group.throwIfFailed();
     completedAtStart = group.completed();
-    // Writers that have reached the limit on bytes rest until the window ends.
+    // Writers that have reached the byte limit rest until the window ends.
     long endNs = nowNs() + durationNs;
     watchdog.watch("commit", () -> group.isOpen() || nowNs() > endNs ? group.completed() : nowNs());
     group.setOpen(true);
     writers.start(durationNs);
   }
 
-  /** Closes the gate, and blocks until the writers rest. Returns {@link Target#awaitSynced}. */
+  /** Closes the gate, and blocks until the writers are idle. Returns {@link Target#awaitSynced}. */
   OptionalLong stop(Load writers) throws IOException, InterruptedException {
     group.setOpen(false);
     watchdog.watch("commit", group::completed);

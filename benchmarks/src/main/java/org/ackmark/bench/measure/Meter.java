@@ -20,10 +20,7 @@ import org.ackmark.bench.subject.MeasuredLog;
 import org.ackmark.wal.WalCounters;
 
 /**
- * Counts what the writers, the log, the kernel and the JIT compiler do in one iteration after
- * another. The writers may rest any number of times within an iteration: time, commits and the
- * kernel's counts advance only while they work. They must be at rest during each call. For one
- * thread at a time.
+ * Collects the writer, log, kernel and JIT compiler counters for each benchmark iteration. An iteration may be paused repeatedly, and pauses are excluded from the time, commits and kernel counters. The writers must be idle during every call. Not thread-safe.
  */
 final class Meter {
   private static final ThreadMXBean THREADS =
@@ -61,7 +58,7 @@ final class Meter {
     iteration = next;
   }
 
-  /** Starts counting. Returns false if the iteration has reached its limit on bytes. */
+  /** Starts counting. Returns false if the iteration has reached its byte limit. */
   boolean resume() throws InterruptedException {
     Iteration now = iteration;
     if (isFull()) {

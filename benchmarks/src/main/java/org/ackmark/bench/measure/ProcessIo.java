@@ -4,7 +4,8 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.ackmark.bench.machine.KernelFiles;
 
-/** The bytes that this process has moved from and to devices; empty if the kernel counts none. */
+/**
+ * Reads this process's storage I/O byte counters from {@code /proc/self/io}. Results are empty if the kernel has no I/O accounting. */
 final class ProcessIo {
   private ProcessIo() {}
 

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * Finds where a rate fell and stayed low. Pure.
+ * Detects sustained drops in a throughput time series. Has no side effects.
  *
  * <p>A significance test does not work here: the rate of a shared disk drifts, so successive values
  * are not independent, and a long series always has significant steps. A drop must instead be

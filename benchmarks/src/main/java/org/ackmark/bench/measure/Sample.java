@@ -11,18 +11,18 @@ import org.ackmark.results.latency.Timing;
 import org.ackmark.wal.WalCounters;
 
 /**
- * The results of an iteration.
+ * The measurements from one benchmark iteration.
  *
  * @param counters counts of the log; null if a replica did not report them
  * @param requests number of requests to replicas; 0 if not counted
  * @param wireBytes bytes between the replicas; 0 if not counted
  * @param perSecond the rate of each whole second
- * @param lostCpuPercent share of the requested processor time that other processes used; null if
+ * @param lostCpuPercent share of the requested CPU time that other processes used; null if
  *     not known
- * @param throttledNs processor time that a quota withheld
+ * @param throttledNs CPU time that a quota withheld
  * @param forecast the prediction for a commit; null if there is none
  * @param outage the fault of a replica; null if there was none
- * @param clientCpuPercent share of the processor time that a mere client took; null for others
+ * @param clientCpuPercent share of the CPU time used by this process if it is only a client; null otherwise
  */
 public record Sample(
     WorkInterval work,

@@ -11,7 +11,8 @@ import org.ackmark.bench.subject.OpenedLog;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.WalCounters;
 
-/** The open log or store that a load works on. Any thread may append; one thread does the rest. */
+/**
+ * The open log or key-value store that a load generator writes to. Appending is thread-safe; all other methods must be called from one thread. */
 public final class Target implements AutoCloseable {
   private final Assignment assignment;
   private final LogSpec spec;
@@ -74,7 +75,7 @@ public final class Target implements AutoCloseable {
     return cleaner == null ? OptionalLong.empty() : cleaner.awaitSynced();
   }
 
-  /** Returns at once roughly how many bytes were logged. A foreign log counts only its records. */
+  /** Returns at once roughly how many bytes were logged. A third-party log counts only its records. */
   long loggedBytes() {
     int recordBytes = assignment.log().recordBytes();
     if (opened.replicas() != null) {

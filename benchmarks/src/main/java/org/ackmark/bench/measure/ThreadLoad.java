@@ -4,7 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A load of threads, each of which repeats a blocking operation, and performs at least one. */
+/**
+ * A closed-loop load generator with one thread per writer. Each thread repeats a blocking operation, and performs it at least once. */
 final class ThreadLoad implements Load {
   private final Thread.Builder builder;
   private final WriterOperation work;

@@ -8,8 +8,7 @@ import org.ackmark.results.latency.LatencyInterval;
 import org.ackmark.results.latency.Timing;
 
 /**
- * The rate of each second of an iteration, and its latencies interval by interval, so that a drift
- * shows. For one thread at a time.
+ * Records per-second throughput and per-interval latency histograms during a benchmark iteration, to reveal drift. Not thread-safe.
  */
 final class TimeSeries {
   private static final long SECOND_NS = 1_000_000_000;
@@ -64,7 +63,7 @@ final class TimeSeries {
     }
   }
 
-  /** Returns all intervals that have values. The writers must be at rest. */
+  /** Returns all intervals that have values. The writers must be idle. */
   List<LatencyInterval> finish() {
     takeInterval();
     return List.copyOf(intervals);

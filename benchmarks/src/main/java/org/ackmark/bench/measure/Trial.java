@@ -9,10 +9,7 @@ import org.ackmark.bench.subject.MeasuredLog;
 import org.ackmark.bench.subject.OpenedLog;
 
 /**
- * One log under one load, from opening to closing; every command measures with it. An iteration
- * lasts from {@link #begin} to {@link #finish}, and counts only the time between each {@link
- * #resume} and its {@link #pause}. If the log gets stuck, a {@link Watchdog} ends the JVM. For one
- * thread at a time.
+ * Measures one log under one load, from opening the log to closing it. All benchmark commands use this class. An iteration lasts from {@link #begin} to {@link #finish}, and counts only the time between each {@link #resume} and {@link #pause}. If the log hangs, a {@link Watchdog} terminates the JVM. Not thread-safe.
  */
 public final class Trial implements AutoCloseable {
   /** A window is extended by at most this time, which gives a p99 for syncs of up to 30 ms. */
@@ -117,7 +114,7 @@ public final class Trial implements AutoCloseable {
     }
   }
 
-  /** Begins an iteration. The writers must be at rest. */
+  /** Begins an iteration. The writers must be idle. */
   public void begin(long durationNs, boolean warmUp) throws InterruptedException {
     ByteLimit limit = ByteLimit.of(assignment, target().spec(), warmUp);
     warmingUp = warmUp;
@@ -135,14 +132,14 @@ public final class Trial implements AutoCloseable {
     }
   }
 
-  /** Starts a load, unless the iteration has reached its limit on bytes. Does not wait for it. */
+  /** Starts a load, unless the iteration has reached its byte limit. Does not wait for it. */
   public void resume(Load load, long durationNs) throws IOException, InterruptedException {
     if (meter.resume()) {
       log.start(load, durationNs);
     }
   }
 
-  /** Stops a load, and blocks until the writers rest. */
+  /** Stops a load, and blocks until the writers are idle. */
   public void pause(Load load) throws IOException, InterruptedException {
     meter.pause(log.stop(load));
   }
@@ -189,7 +186,7 @@ public final class Trial implements AutoCloseable {
 
   /**
    * Lets the replicas of a log predict the time of a commit, for all bytes in flight in a single
-   * write. The writers must be at rest.
+   * write. The writers must be idle.
    */
   public void forecast() throws IOException, InterruptedException {
     if (replicas != null && target().log() != null) {

@@ -5,12 +5,11 @@ import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.latency.Quantile;
 
 /**
- * How a trial is run. Other builds read its JSON, so fields may be added but not changed.
+ * Settings for running a benchmark trial: warm-up, log truncation, minimum sample count and hang timeout. Other Ackmark builds parse this record as JSON, so fields may be added but not changed.
  *
  * @param cleans whether the log's low-water mark advances under load
  * @param minOperations a window is extended until it holds this many timed operations
- * @param compatible whether to measure like a build without this engine, which is compared with
- *     this one: JMH does the whole warm-up, one record is repeated, nothing syncs a log that never
+ * @param compatible whether to measure as older builds do, for a comparison with such a build: JMH does the whole warm-up, one record is repeated, nothing syncs a log that never
  *     syncs, and a recovery finds its files cached
  * @param stuckAfterNs time without progress after which the log counts as stuck
  */
@@ -25,7 +24,7 @@ public record TrialRules(
     return new TrialRules(warmUp, cleans, 0, false, Watchdog.timeoutNs());
   }
 
-  /** Returns the rules for a comparison with a build that has no such engine. */
+  /** Returns the rules for a comparison with an older build that lacks {@code TrialRules}. */
   public static TrialRules compatibleFor(LogSpec log) {
     return new TrialRules(
         WarmUp.NONE, log.recycles() && log.syncs(), 0, true, Watchdog.timeoutNs());

@@ -15,9 +15,7 @@ import org.ackmark.bench.subject.MeasuredLog;
 import org.ackmark.wal.Level;
 
 /**
- * Adds up the device bytes and the processor time of an iteration, while its writers work. After
- * the iteration it writes back what the log has left in the page cache. Those bytes count, so an
- * unsynced log is not free, and the next iteration does not inherit them. Thread-safe.
+ * Measures the bytes written to the device and the CPU time while the writers of a benchmark iteration are active. Afterwards it flushes the log's dirty pages and counts those bytes too, so that unsynced writes are charged to this iteration and not to the next. Thread-safe.
  */
 final class UsageMeter {
   private final Supplier<Usage> counter;
@@ -82,7 +80,7 @@ final class UsageMeter {
     }
   }
 
-  /** Stops counting processor time, because the writers idle for the rest of the iteration. */
+  /** Stops counting CPU time, because the writers idle for the rest of the iteration. */
   synchronized void stopCpu() {
     finalCpuNs = (working ? sum.plus(counter.get().since(last)) : sum).cpuNs();
   }

@@ -5,9 +5,9 @@ import org.ackmark.bench.replicas.Placement;
 import org.ackmark.bench.subject.LogSpec;
 
 /**
- * How long a log runs before it is measured. {@link WarmUpRounds} applies it. Immutable.
+ * The length of the warm-up before a log is measured, either fixed or automatic. {@link WarmUpRounds} applies it. Immutable.
  *
- * @param automatic whether it goes on until enough commits were made and the JIT compiler rests
+ * @param automatic whether the warm-up continues until enough commits were made and the JIT compiler is idle
  * @param ns its exact length; the minimum if it is automatic
  */
 public record WarmUp(boolean automatic, long ns) {
@@ -54,7 +54,7 @@ public record WarmUp(boolean automatic, long ns) {
   }
 
   /**
-   * Returns how long the compiler must rest under load. More code has more rarely called methods,
+   * Returns how long the compiler must be idle under load. More code has more rarely called methods,
    * which reach the compiler after longer pauses.
    */
   static long restNs(LogSpec log, boolean coldJvm) {

@@ -4,14 +4,12 @@ import java.io.IOException;
 import org.ackmark.bench.machine.CompilerTime;
 
 /**
- * Runs a load in short rounds until its code is warm. The rounds matter: compiled code that has
- * never seen the writers stop and start is discarded when they first do. The rate is no criterion,
- * because that of a disk never settles; the cause is watched instead. For one thread.
+ * Runs a load in short rounds until JIT compilation has finished. Rounds are needed because the JVM deoptimises compiled code the first time that the writers stop and restart. The criterion is compiler activity, because disk throughput never stabilises. Not thread-safe.
  */
 final class WarmUpRounds {
   static final long ROUND_NS = 100_000_000;
 
-  /** The compiler rests if it stays below these shares of a core for this long under load. */
+  /** The compiler is idle if it stays below these shares of a core for this long under load. */
   static final long REST_NS = 500_000_000;
 
   private static final int MIN_ALTERNATE_ROUNDS = 25;
@@ -72,7 +70,7 @@ final class WarmUpRounds {
 
   /**
    * Runs until the JVM has made this many commits, and the compiler has then rested for {@code
-   * restNs}. Returns false if the deadline or the limit on bytes came first.
+   * restNs}. Returns false if the deadline or the byte limit came first.
    */
   boolean untilWarm(long commits, long restNs, long deadlineNs, double byteShare)
       throws IOException, InterruptedException {

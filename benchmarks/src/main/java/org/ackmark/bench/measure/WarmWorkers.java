@@ -11,8 +11,7 @@ import org.ackmark.bench.subject.LogFiles;
 import org.ackmark.bench.subject.LogSpec;
 
 /**
- * Workers that are reused, so that a log's code is compiled only once. Each single log has its own,
- * because another variant's calls would change how that code is compiled. For one thread.
+ * A pool of worker JVMs, reused so that a log's code is JIT-compiled only once. Each unreplicated log variant has its own JVM, because other variants would pollute the JIT profile. Not thread-safe.
  */
 public final class WarmWorkers implements AutoCloseable {
   /** An idle worker takes about a quarter of this. */

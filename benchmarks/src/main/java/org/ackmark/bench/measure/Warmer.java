@@ -11,14 +11,9 @@ import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.bench.subject.Logs;
 
 /**
- * Opens the log of a trial and warms it up. The first time that a JVM runs a kind of load, an
- * automatic warm-up needs many commits. Small groups make them on a {@link ScratchLog}, or else on
- * the disk. Then the real load runs on the real log until the compiler rests.
+ * Opens the log of a benchmark trial and warms up the JIT compiler. The first automatic warm-up for a kind of load in a JVM needs many commits. They are made in small commit groups, on an in-memory {@link ScratchLog} if possible. The real load then runs on the real log until the compiler is idle.
  *
- * <p>Rounds in memory alternate with rounds on the disk. Code that was compiled without ever
- * waiting for a disk is discarded when it first does, and would need its thousands of calls again.
- * Another project's log may not allow two instances, so it has all its rounds in memory first. For
- * one thread; single use.
+ * <p>Rounds in memory alternate with rounds on the disk. Otherwise the compiled code would be deoptimised at the first disk wait, and would need thousands of calls again. A third-party log may not allow two open instances, so all its in-memory rounds run first. Not thread-safe; single use.
  */
 final class Warmer {
   /** The share of the warm-up's bytes that is left for its last, metered iteration. */
@@ -66,7 +61,7 @@ final class Warmer {
     this.maxNs = rules.warmUp().maxNs(log, cold);
   }
 
-  /** Returns the warm log, with its load at rest. */
+  /** Returns the warm log, with its load idle. */
   LoadedLog open() throws IOException, InterruptedException {
     if (rules.warmUp().automatic() && cold) {
       long startNs = System.nanoTime();
@@ -141,7 +136,7 @@ final class Warmer {
       }
     } catch (IOException | RuntimeException e) {
       // tmpfs has no O_DIRECT before Linux 6.6, for example. A fault of the log shows again below.
-      System.err.println("warming up on the disk, because in memory it failed: " + e.getMessage());
+      System.err.println("warming up on the disk, because the in-memory warm-up failed: " + e.getMessage());
     } finally {
       System.getProperties().compute(Logs.LIKELY_BYTES, (_, _) -> likelyBytes);
     }

@@ -7,13 +7,13 @@ import org.ackmark.results.ObservationBuilder;
 import org.ackmark.results.Quantities;
 
 /**
- * The evidence that a window measured compiled code and cached files. Immutable.
+ * Warm-up statistics that show whether a measurement ran with JIT-compiled code and with its files in the page cache. Immutable.
  *
  * @param compilerCores cores that the JIT compilers of all JVMs used in the window; null if a
  *     replica did not report
  * @param warmUpNs length of the warm-up
  * @param warmUpCommits operations of this kind that the JVM had completed before the window
- * @param cutShort whether the limit on bytes made the warm-up idle or end early
+ * @param cutShort whether the byte limit made the warm-up idle or end early
  * @param readBytesPerSecond what this JVM read from devices in the window; null if not known
  */
 public record Warmth(
@@ -22,7 +22,7 @@ public record Warmth(
     long warmUpCommits,
     boolean cutShort,
     Double readBytesPerSecond) {
-  /** Above this share of a core, a result counts as one of the compiler. */
+  /** Above this share of a core, the JIT compiler is considered to have distorted the result. */
   public static final double MAX_COMPILER_CORES = 0.05;
 
   /** A log that uses less waits for its device nearly all the time, however slow its code is. */
@@ -55,11 +55,11 @@ public record Warmth(
   /** Returns why a window with this cost did not measure compiled code; empty if it did. */
   public Optional<String> doubt(Cost cost) {
     if (compilerCores == null) {
-      return Optional.of("a replica did not report whether its JIT compiler worked");
+      return Optional.of("a replica did not report whether its JIT compiler was active");
     }
     if (compilerWorked()) {
       return Optional.of(
-          "the JIT compiler used %s of a core in the window"
+          "the JIT compiler used %s of a core during the measurement"
               .formatted(Quantities.percent(100 * compilerCores)));
     }
     boolean busy =
@@ -72,7 +72,7 @@ public record Warmth(
         : Optional.empty();
   }
 
-  /** Adds to a limit that the log's files were not cached, if the window showed that. */
+  /** Adds to a bottleneck description that the log's files were not cached, if the window showed that. */
   public Limit withColdCache(Limit limit) {
     return readBytesPerSecond == null || readBytesPerSecond < MIN_COLD_BYTES_PER_SECOND
         ? limit
@@ -81,15 +81,14 @@ public record Warmth(
                 .formatted(Quantities.size(readBytesPerSecond)));
   }
 
-  /** Returns the compiler as the limit, if there is a {@link #doubt} that points to it. */
+  /** Returns the compiler as the bottleneck, if there is a {@link #doubt} that points to it. */
   public Optional<Limit> limit(Cost cost) {
     String advice =
         cutShort
-            ? "The warm-up reached its limit on bytes: raise observation.warmUpBytes, or for load"
-                + " set --warm-up."
-            : "Leave the warm-up automatic, or set a longer one.";
+            ? "The warm-up reached its byte limit; raise observation.warmUpBytes, or set --warm-up for ackmark load."
+            : "Use the automatic warm-up, or a longer fixed warm-up.";
     return doubt(cost)
         .filter(_ -> compilerCores != null)
-        .map(why -> new Limit(Limit.Cause.COMPILER, "The code was not warm: " + why + ".", advice));
+        .map(why -> new Limit(Limit.Cause.COMPILER, "The warm-up was incomplete: " + why + ".", advice));
   }
 }

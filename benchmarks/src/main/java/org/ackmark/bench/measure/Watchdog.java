@@ -16,9 +16,7 @@ import org.ackmark.bench.subject.MeasuredLog;
 import org.ackmark.results.Quantities;
 
 /**
- * Ends this JVM if its log is stuck, because a stuck thread can't be ended in any other way. It
- * first saves a dump of all threads, and a sentence for the process that records the trial. A slow
- * log is not stuck: only a time without any progress counts. Thread-safe.
+ * Terminates this JVM if the log under test hangs, because a hung thread can't be stopped in any other way. First saves a thread dump and an error message for the parent process. Only a period with no progress at all triggers it, so a slow log does not. Thread-safe.
  */
 public final class Watchdog implements AutoCloseable {
   private static final String TIMEOUT_PROPERTY = "ackmark.stuckAfterMs";

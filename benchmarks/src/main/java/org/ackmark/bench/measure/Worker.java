@@ -24,9 +24,7 @@ import org.ackmark.bench.replicas.KeptNodes;
 import org.ackmark.results.Quantities;
 
 /**
- * A JVM that runs trials for this one, and has its flags. A request is a line of JSON on its
- * standard input, and the answer a line with {@code failure} and {@code result}; released builds
- * speak the same protocol. {@link WorkerLoop} is the other end. For one thread.
+ * Controls a child JVM that runs benchmark trials with this JVM's flags. Each request is one line of JSON on the child's standard input, and each response is one line with {@code failure} and {@code result}. Released builds use the same protocol. {@link WorkerLoop} is the child's side. Not thread-safe.
  */
 public final class Worker implements AutoCloseable {
   private static final JsonMapper JSON = new JsonMapper();
@@ -80,10 +78,10 @@ public final class Worker implements AutoCloseable {
       answer = exchange(request, timeoutNs);
       return answer;
     } catch (IOException | ExecutionException e) {
-      return new Answer("can't communicate with the measuring JVM: " + e.getMessage(), null);
+      return new Answer("can't communicate with the benchmark JVM: " + e.getMessage(), null);
     } catch (TimeoutException e) {
       return new Answer(
-          "its JVM had not answered after " + Quantities.duration(timeoutNs) + ", and was stopped",
+          "the benchmark JVM did not respond within " + Quantities.duration(timeoutNs) + ", and was stopped",
           null);
     } finally {
       if (answer == null || answer.failure != null) {
@@ -128,18 +126,18 @@ public final class Worker implements AutoCloseable {
 
   private String howItEnded() throws IOException, InterruptedException {
     if (!process.waitFor(EXIT_TIMEOUT_S, TimeUnit.SECONDS)) {
-      return "its JVM closed its output and left no result";
+      return "the benchmark JVM closed its output and left no result";
     }
     int code = process.exitValue();
-    String how = code > 128 ? "was killed by signal " + (code - 128) : "ended with code " + code;
+    String how = code > 128 ? "was killed by signal " + (code - 128) : "exited with code " + code;
     try (Stream<String> lines = Files.lines(errors, StandardCharsets.ISO_8859_1)) {
       Optional<String> last =
           lines.filter(line -> line.matches("(?!WARNING)\\S.*")).reduce((_, later) -> later);
-      return "its JVM " + how + " and left no result" + last.map(line -> ": " + line).orElse("");
+      return "the benchmark JVM " + how + " and left no result" + last.map(line -> ": " + line).orElse("");
     }
   }
 
-  /** Returns the processor time of its JVM so far; 0 if there is none. */
+  /** Returns the CPU time of its JVM so far; 0 if there is none. */
   long cpuNs() {
     return process == null ? 0 : process.info().totalCpuDuration().orElse(Duration.ZERO).toNanos();
   }

@@ -8,9 +8,7 @@ import org.ackmark.results.latency.LatencyRecorder;
 import org.ackmark.wal.store.Bytes;
 
 /**
- * The record, the random choices and the times of one writer. For one thread, except that the
- * meter's thread takes times from {@link #recorder}, and reads the counts while the writer is at
- * rest.
+ * The state of one benchmark writer: its record source, random number generator and latency recorder. Not thread-safe, except that the {@link Meter} may drain {@link #recorder}, and may read the counters while the writer is idle.
  */
 public final class Writer {
   private final LatencyRecorder recorder = new LatencyRecorder();

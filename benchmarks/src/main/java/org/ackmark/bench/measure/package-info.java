@@ -1,6 +1,6 @@
 /**
- * The measuring engine under {@code run}, {@code load}, {@code tune} and {@code probe --variant}.
- * It knows neither JMH nor the commands.
+ * The measurement engine used by {@code run}, {@code load}, {@code tune} and {@code probe --variant}.
+ * It depends on neither JMH nor the commands.
  *
  * <pre>
  *   run         Worker ─▶ HostMain ─▶ JMH ─▶ HarnessState ─┐
@@ -13,7 +13,6 @@
  *          └─ Watchdog
  * </pre>
  *
- * <p>A new way of sending records is a {@link org.ackmark.bench.measure.Load}. Whatever runs in a
- * window must also have run in the warm-up, or the JIT compiler works on it in the window.
+ * <p>To add a way of sending records, implement {@link org.ackmark.bench.measure.Load}. All measured code must also run during the warm-up, or it is JIT-compiled during the measurement.
  */
 package org.ackmark.bench.measure;

@@ -8,8 +8,7 @@ import org.ackmark.bench.input.Place;
 import org.ackmark.bench.input.UsageException;
 
 /**
- * Limits how many observations a profile can ask for, before any are created: a file of a few lines
- * can multiply to more than a machine could hold, let alone measure. Pure.
+ * Limits the number of observations in a benchmark profile before they are created. The combinations of a few short parameter lists could otherwise exhaust memory. Has no side effects.
  */
 final class Axes {
   /** More than a day at one second each. */
@@ -30,8 +29,7 @@ final class Axes {
           place,
           String.format(
               Locale.ROOT,
-              "the lists multiply to %,d points, with blocks=%d to %,d observations; at most %,d"
-                  + " can be run: shorten a list",
+              "the profile has %,d parameter combinations, which with blocks=%d give %,d observations; the maximum is %,d, so shorten a list",
               points,
               blocks,
               observations,

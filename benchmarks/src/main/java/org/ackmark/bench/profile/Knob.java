@@ -16,7 +16,7 @@ import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
 
 /**
- * A setting of a log, as a key of a profile. A new one is a row here. Immutable.
+ * Maps a benchmark profile key to a log setting. To add a setting, add an entry to {@link #ALL}. Immutable.
  *
  * @param section section of the profile that contains its key
  * @param setting its name in {@link WalOptions}, which ends with the unit

@@ -5,7 +5,8 @@ import java.util.Map;
 import org.ackmark.bench.input.Quantity;
 import org.ackmark.wal.WalOptions;
 
-/** Writes the settings of a log as texts, with keys and values as {@code -p} takes them. Pure. */
+/**
+ * Formats log settings as the keys and values that the {@code -p} option accepts. Has no side effects. */
 public final class KnobTexts {
   private KnobTexts() {}
 

@@ -14,8 +14,7 @@ import org.ackmark.bench.input.YamlNode.Scalar;
 import org.ackmark.bench.input.YamlNode.Sequence;
 
 /**
- * Applies {@code -p key=value} options to a profile. The key of a workload changes each workload
- * whose benchmark reads it. Pure.
+ * Applies {@code -p key=value} options to a profile. A {@code workloads.*} key applies to every workload whose benchmark uses that key. Has no side effects.
  */
 final class Overrides {
   private static final String WORKLOADS = "workloads";
@@ -130,7 +129,7 @@ final class Overrides {
 
   private static void requireReader(String key, Entry entry, Sequence workloads) {
     if (workloads.items().stream().noneMatch(w -> w instanceof Mapping m && reads(m, key))) {
-      throw new UsageException(entry.keyPlace(), "no workload of this profile reads '" + key + "'");
+      throw new UsageException(entry.keyPlace(), "no workload of this profile uses '" + key + "'");
     }
   }
 

@@ -19,21 +19,21 @@ import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.spi.LogProvider;
 
 /**
- * What a run measures, with all defaults filled in: variants × workloads, in blocks. Immutable.
+ * A benchmark profile with all defaults resolved: the log variants and workloads to measure, and the number of repetitions (blocks). Immutable.
  * {@link ProfileReader} reads profiles.
  *
- * @param name name of an embedded profile, or of a file without its ending
+ * @param name name of an embedded profile, or of a file without its extension
  * @param showsResults whether its results are valid measurements; false if it only shows that each
  *     variant works
  * @param blocks number of rounds in which every point runs once
  * @param seed seed for the order of points; empty if each run chooses its own
- * @param keptWarmUpNs least warm-up of the JVMs that replicated logs keep for all observations; 0
+ * @param keptWarmUpNs minimum warm-up of the JVMs that replicated logs reuse for all observations; 0
  *     for fresh ones each time
  * @param powerCutsNs time for simulated power cuts of each variant; 0 for none
- * @param finalists how many of the foreign logs, in all their tunings, are measured again under a
+ * @param finalists how many of the third-party logs, in all their tunings, are measured again under a
  *     load after the first block; 0 to measure each log in every block, without tunings
  * @param openLoadPercent rate of an open load after the blocks, in percent of the highest rate of a
- *     foreign log; 0 for none
+ *     third-party log; 0 for none
  * @param variants the single logs; an engine is only named by the workloads that use it
  * @param leftOut variants and benchmarks that can't run with these options, each with the reason as
  *     the end of a sentence
@@ -64,7 +64,7 @@ public record Profile(
     return variants.stream().map(ProfileEntry::log).toList();
   }
 
-  /** Returns the names of all logs: the built-in ones, the engines, and the foreign ones. */
+  /** Returns the names of all logs: the built-in ones, the engines, and the third-party logs. */
   public List<String> labels() {
     return perLog(ProfileEntry::label, label -> label);
   }
@@ -118,12 +118,12 @@ public record Profile(
     return copy(seed, kept, left, reasons);
   }
 
-  /** Returns whether a workload can run on foreign logs. */
+  /** Returns whether a workload can run on third-party logs. */
   public boolean takesForeignLogs() {
     return workloads.stream().anyMatch(Workload::takesForeignLogs);
   }
 
-  /** Returns a copy in which each workload that can run on foreign logs also runs on these. */
+  /** Returns a copy in which each workload that can run on third-party logs also runs on these. */
   public Profile withForeignLogs(Collection<LogProvider> providers) {
     List<ProfileEntry> all = new ArrayList<>(variants);
     providers.forEach(
@@ -226,7 +226,7 @@ public record Profile(
     return tree;
   }
 
-  /** A resumed run must have an equal tree, so a foreign log keeps its released form. */
+  /** A resumed run must have an equal tree, so a third-party log keeps its released form. */
   private static Map<String, Object> variant(ProfileEntry entry) {
     WalOptions options = MeasuredLog.storedOptions(entry.log());
     Map<String, Object> tree = new LinkedHashMap<>();

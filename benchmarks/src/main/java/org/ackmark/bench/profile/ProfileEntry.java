@@ -4,11 +4,10 @@ import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.Metric;
 
 /**
- * A single log that a profile lists. Immutable.
+ * An entry in a benchmark profile's list of log variants. Immutable.
  *
- * @param log has the name of its variant unless the profile gives another, which it must if it
- *     lists a variant twice
- * @param primaryMetric the metric by which a gate judges it, declared before the run
+ * @param log the log, named after its variant unless the profile sets a label; a variant listed twice requires a label
+ * @param primaryMetric the metric that a regression gate checks, declared before the run
  */
 record ProfileEntry(LogSpec log, Metric primaryMetric) {
   static final Metric DEFAULT_METRIC = Metric.COMMITS_PER_SECOND;

@@ -20,8 +20,7 @@ import org.ackmark.bench.input.YamlNode.Mapping;
 import org.ackmark.bench.measure.WarmUp;
 
 /**
- * Reads a profile and those that it extends. Each error is a {@link UsageException} that names its
- * place. Thread-safe. Blocks only while reading small files.
+ * Reads a benchmark profile and the profiles that it extends. Each error is a {@link UsageException} with the source location. Thread-safe. Blocks only while reading small files.
  */
 public final class ProfileReader {
   static final List<String> OBSERVATION_KEYS =
@@ -101,7 +100,7 @@ public final class ProfileReader {
           Stream.concat(chain.stream(), Stream.of(base))
               .map(ProfileSource::title)
               .collect(Collectors.joining(" extends "));
-      throw new UsageException(place, "profiles extend one another in a circle: " + cycle);
+      throw new UsageException(place, "profile inheritance has a cycle: " + cycle);
     }
   }
 
@@ -192,7 +191,7 @@ public final class ProfileReader {
       own.forEach(point -> requireNew(ids, point, item.place()));
       used.addAll(workload.variants());
       if (replicated && !workload.replicated()) {
-        leftOut.put(workload.benchmark().label(), "it runs on a single log only");
+        leftOut.put(workload.benchmark().label(), "it does not support replication");
       } else {
         workloads.add(workload);
       }
@@ -213,7 +212,7 @@ public final class ProfileReader {
   private static void requireNew(Set<String> ids, Point point, Place place) {
     if (!ids.add(point.id())) {
       throw new UsageException(
-          place, "this workload repeats the point '" + point.id() + "' of an earlier one");
+          place, "this workload repeats the configuration '" + point.id() + "' of an earlier workload");
     }
   }
 

@@ -14,7 +14,7 @@ import org.ackmark.bench.input.YamlNode.Mapping;
 import org.ackmark.bench.input.YamlReader;
 
 /**
- * The source of a profile's text: this jar, or a file. Immutable.
+ * The location of a benchmark profile's YAML: a built-in resource or a file. Immutable.
  *
  * @param file null for an embedded profile
  */
@@ -24,8 +24,7 @@ record ProfileSource(String name, Path file) {
   /** The names of the profiles in this jar, quickest first. */
   static final List<String> EMBEDDED =
       List.of(
-          ("smoke quick quorum quorum-peers quorum-ratis quorum-faults quorum-hedging"
-                  + " quorum-zones gate standard full quorum-full")
+          ("smoke quick quorum quorum-peers quorum-ratis quorum-faults quorum-hedging quorum-zones gate standard full quorum-full")
               .split(" "));
 
   private static final String YAML = ".yaml";
@@ -65,7 +64,7 @@ record ProfileSource(String name, Path file) {
       String problem = Files.exists(file) ? "that is not a file" : "there is no such file";
       throw new UsageException(
           Place.of(title()),
-          problem + "; name a YAML file, or one of " + String.join(", ", EMBEDDED));
+          problem + "; specify a YAML file, or one of " + String.join(", ", EMBEDDED));
     }
     return YamlReader.read(file, PROFILE);
   }

@@ -19,7 +19,8 @@ import org.ackmark.quorum.ratis.RatisReads;
 import org.ackmark.quorum.ratis.RatisSync;
 import org.ackmark.wal.Level;
 
-/** Reads the replications of a workload, which are the product of its lists. Pure. */
+/**
+ * Reads the replication keys of a profile's workload, and returns every combination of their values. Has no side effects. */
 record ReplicationReader(Fields fields) {
   static final String QUORUM = "quorum";
 

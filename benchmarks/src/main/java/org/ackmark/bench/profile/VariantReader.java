@@ -18,8 +18,7 @@ import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
 
 /**
- * Reads the list of variants. The value of a setting comes from the command line, else from the
- * variant's own entry, else from the profile, else from the log's defaults. Immutable.
+ * Reads the list of log variants in a benchmark profile. Settings take precedence in this order: command line, the variant's own entry, the profile, the log's defaults. Immutable.
  *
  * @param profile the profile with the overrides applied
  * @param overrides the overrides alone, because they also replace values in a variant's own entry
@@ -32,7 +31,7 @@ record VariantReader(Mapping profile, Mapping overrides) {
       Rule.text()
           .demanding(
               text -> text.matches("[a-z0-9][a-z0-9.-]{0,63}"),
-              "must be at most 64 small letters, digits, dots and hyphens");
+              "must be at most 64 lowercase letters, digits, dots and hyphens");
 
   private static final String OWN_NAME = "must not be the name of another variant";
 
@@ -101,7 +100,7 @@ record VariantReader(Mapping profile, Mapping overrides) {
       if (section.given().contains(knob.key()) && variants.stream().noneMatch(knob::readBy)) {
         throw new UsageException(
             section.placeOf(knob.key()),
-            "'%s' has no effect on %s; it works for %s"
+            "'%s' has no effect on %s; it applies to %s"
                 .formatted(knob.dottedKey(), noun, knob.readerLabels()));
       }
     }

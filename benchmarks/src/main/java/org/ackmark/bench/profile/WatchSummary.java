@@ -17,8 +17,7 @@ import org.ackmark.results.watch.SyncMethod;
 import org.ackmark.results.watch.WatchResult;
 
 /**
- * Reduces a watch to a workload: the family with the most syncs, which is taken for the log, and
- * the families that matter on its disk. Pure.
+ * Derives a workload from the I/O trace of {@code ackmark watch}. The group of similarly named files (family) with the most syncs is assumed to be the program's log. Other families on the same disk are included if their I/O is significant. Has no side effects.
  */
 final class WatchSummary {
   private static final int MAX_ENTRIES = 6;
@@ -191,8 +190,8 @@ final class WatchSummary {
     Predicate<FileFamily> files = family -> family.kind() == Kind.FILES;
     Predicate<FileFamily> beside = family -> Objects.equals(family.disk(), log.disk());
     List<String> phrases = new ArrayList<>();
-    part("syncs of folders", rest, f -> f.kind() == Kind.FOLDERS).ifPresent(phrases::add);
-    part("syncs of file systems", rest, f -> f.kind() == Kind.FILE_SYSTEMS).ifPresent(phrases::add);
+    part("directory syncs", rest, f -> f.kind() == Kind.FOLDERS).ifPresent(phrases::add);
+    part("file system syncs", rest, f -> f.kind() == Kind.FILE_SYSTEMS).ifPresent(phrases::add);
     List<FileFamily> elsewhere = rest.stream().filter(files.and(beside.negate())).toList();
     part(names(elsewhere) + " on another disk", elsewhere, files).ifPresent(phrases::add);
     part("other files", rest, files.and(beside)).ifPresent(phrases::add);
@@ -222,7 +221,7 @@ final class WatchSummary {
       phrases.add("writes and syncs through io_uring or AIO");
     }
     if (watched.lostEvents() > 0) {
-      phrases.add(Quantities.count(watched.lostEvents(), "lost event") + ", so rates are too low");
+      phrases.add(Quantities.count(watched.lostEvents(), "lost event") + ", so rates are underestimated");
     }
     return phrases;
   }
@@ -237,7 +236,7 @@ final class WatchSummary {
         kept.stream().filter(member).filter(f -> f.mapped() || isMapping(f)).toList();
     return mapped.isEmpty()
         ? Optional.empty()
-        : Optional.of("stores into the mapping of " + names(mapped));
+        : Optional.of("memory-mapped writes to " + names(mapped));
   }
 
   private static String names(List<FileFamily> families) {

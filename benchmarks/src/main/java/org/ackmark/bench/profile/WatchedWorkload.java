@@ -7,14 +7,14 @@ import java.util.Optional;
 import org.ackmark.results.watch.WatchResult;
 
 /**
- * The file {@code workload.yaml}: what a program does to one disk. {@code watch} writes it, and
+ * The contents of {@code workload.yaml}, which describes a program's writes and syncs on one disk. {@code watch} writes it, and
  * {@code check}, {@code load} and {@code tune} read it. Immutable.
  *
  * @param oneSyncAtATime whether the syncs of all entries wait for each other, as in one thread
  * @param files at least one entry; the first is the program's log
- * @param leftOut what the program also did, in phrases
+ * @param leftOut descriptions of traced I/O that the entries omit
  * @param leftOutPercent the share of the program's load on this disk that the entries lack
- * @param unseen what the watch missed, in phrases; nobody knows how much load that is
+ * @param unseen descriptions of I/O that could not be traced, whose volume is unknown
  */
 public record WatchedWorkload(
     String program,
@@ -37,13 +37,13 @@ public record WatchedWorkload(
     }
   }
 
-  /** Returns what a watch saw; empty if no named file on a real disk was written or synced. */
+  /** Derives the workload from a trace; empty if no named file on a real disk was written or synced. */
   public static Optional<WatchedWorkload> of(WatchResult watched) {
     return new WatchSummary(watched).workload();
   }
 
   /**
-   * Reads a file, or the one in the folder of a watch. Blocks while it reads.
+   * Reads a file, or the one in the directory of a watch. Blocks while it reads.
    *
    * @throws org.ackmark.bench.input.UsageException if it is missing or wrong; names the place
    */

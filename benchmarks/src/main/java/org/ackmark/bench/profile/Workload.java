@@ -12,8 +12,7 @@ import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.ThreadKind;
 
 /**
- * An operation and its parameters. Each list is an axis: a workload yields one point for each
- * combination of their values. A list that the benchmark doesn't read holds one default. Immutable.
+ * A workload in a benchmark profile: an operation and a list of values for each parameter. Every combination of values is measured as one {@link Point}. A parameter that the benchmark does not use has only its default value. Immutable.
  *
  * @param variants labels of the variants to measure, in the order of the profile
  * @param replications replications of the log or store; an empty one stands for a single log
@@ -68,14 +67,14 @@ record Workload(
     return new Workload(benchmark, labels, threadKinds, values, replications);
   }
 
-  /** Returns a copy that also runs on these foreign logs, if it can. */
+  /** Returns a copy that also runs on these third-party logs, if it can. */
   Workload withForeignLogs(List<String> names) {
     return takesForeignLogs()
         ? withVariants(Stream.concat(variants.stream(), names.stream()).toList())
         : this;
   }
 
-  /** Returns whether foreign logs can run it: it needs a single log and nothing else. */
+  /** Returns whether third-party logs can run it: it needs a single log and nothing else. */
   boolean takesForeignLogs() {
     return (benchmark == Benchmark.COMMIT || benchmark == Benchmark.APPEND) && !replicated();
   }

@@ -14,7 +14,8 @@ import org.ackmark.bench.input.YamlReader;
 import org.ackmark.results.watch.FileFamily.Blocks;
 import org.ackmark.results.watch.SyncMethod;
 
-/** Reads a {@link WatchedWorkload} strictly; each error names its place. */
+/**
+ * Parses and validates a {@link WatchedWorkload} file. Each error includes its source location. */
 final class WorkloadFileReader {
   static final String NEVER = "never";
 

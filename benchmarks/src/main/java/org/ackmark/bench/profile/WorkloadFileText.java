@@ -6,7 +6,7 @@ import java.util.Locale;
 import org.ackmark.bench.input.Quantity;
 import org.ackmark.results.Quantities;
 
-/** Writes a {@link WatchedWorkload} as YAML. Pure. */
+/** Writes a {@link WatchedWorkload} as YAML. Has no side effects. */
 final class WorkloadFileText {
   private final List<String> lines = new ArrayList<>();
 
@@ -17,20 +17,20 @@ final class WorkloadFileText {
   }
 
   private String all(WatchedWorkload workload) {
-    lines.add("# What a program does to one disk. Can another disk carry it?");
+    lines.add("# A program's writes and syncs on one disk. To test another disk with them:");
     lines.add("#   ackmark check --workload " + WatchedWorkload.FILE);
     lines.add("version: " + WatchedWorkload.VERSION);
     lines.add("program: " + quoted(workload.program()));
     if (workload.oneSyncAtATime()) {
-      commented("oneSyncAtATime: true", "the syncs of these files wait for each other");
+      commented("oneSyncAtATime: true", "syncs of these files never overlap");
     }
-    commented("files:", "the first is the log, which load and tune take");
+    commented("files:", "the first is the log, used by load and tune");
     workload.files().forEach(this::entry);
-    phrases("leftOut:", "what the program did besides", workload.leftOut());
+    phrases("leftOut:", "traced I/O that is not listed above", workload.leftOut());
     if (workload.leftOutPercent() > 0) {
-      commented("leftOutPercent: " + workload.leftOutPercent(), "of its load on this disk");
+      commented("leftOutPercent: " + workload.leftOutPercent(), "share of the program's I/O on this disk");
     }
-    phrases("unseen:", "check won't say yes until you delete this", workload.unseen());
+    phrases("unseen:", "untraced I/O; check can't pass until removed", workload.unseen());
     return String.join("\n", lines) + "\n";
   }
 
@@ -49,7 +49,7 @@ final class WorkloadFileText {
     key("writeRate", rate(files.writesPerSecond()));
     commented(
         "    bytesPerWrite: " + Quantity.ofBytes(files.bytesPerWrite()),
-        "the mean; together " + Quantities.size(Math.round(files.bytesPerSecond())) + "/s");
+        "the mean; in total " + Quantities.size(Math.round(files.bytesPerSecond())) + "/s");
     if (files.sync() == null) {
       return;
     }
@@ -61,7 +61,7 @@ final class WorkloadFileText {
     key("concurrentSyncs", Integer.toString(files.concurrentSyncs()));
     if (files.watchedP50Ns() != null) {
       commented(
-          "    watchedP50: " + Quantity.ofNs(files.watchedP50Ns()), "of a sync, for comparison");
+          "    watchedP50: " + Quantity.ofNs(files.watchedP50Ns()), "observed sync latency, for comparison");
     }
     if (files.watchedP99Ns() != null) {
       key("watchedP99", Quantity.ofNs(files.watchedP99Ns()));
@@ -76,7 +76,7 @@ final class WorkloadFileText {
     lines.add(String.format("%-29s # %s", line, comment));
   }
 
-  /** Two decimals at most: a third would make the point look like a mark of thousands. */
+  /** Two decimals at most: a third would make the point look like a thousands separator. */
   private static String rate(double perSecond) {
     return Quantities.plain(Math.rint(100 * perSecond) / 100) + "/s";
   }

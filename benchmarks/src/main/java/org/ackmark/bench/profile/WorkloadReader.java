@@ -16,7 +16,7 @@ import org.ackmark.wal.Level;
 import org.ackmark.wal.Variant;
 
 /**
- * Reads the workloads of a profile with these variants. For one thread.
+ * Reads the workloads of a benchmark profile, and determines which log variants can run each workload. Not thread-safe.
  *
  * @param leftOut receives the variants that can't run a workload, and why
  */
@@ -63,7 +63,7 @@ record WorkloadReader(List<ProfileEntry> variants, Map<String, String> leftOut) 
     if (unable.size() == run.size()) {
       throw new UsageException(
           fields.placeOf("quorum"),
-          "variant '%s' %s; leave one of them out".formatted(unable.getFirst(), why));
+          "variant '%s' %s; choose another variant or level".formatted(unable.getFirst(), why));
     }
     unable.forEach(label -> leftOut.put(label, "it " + why));
     return run.stream().filter(label -> !unable.contains(label)).toList();
@@ -86,7 +86,7 @@ record WorkloadReader(List<ProfileEntry> variants, Map<String, String> leftOut) 
     if (benchmark.needsFiles() && run.stream().anyMatch(this::isWithoutFiles)) {
       throw new UsageException(
           fields.place(),
-          "benchmark '%s' needs files and variant '%s' has none; list the others under 'variants'"
+          "benchmark '%s' needs files and variant '%s' has none; list only the other variants under 'variants'"
               .formatted(benchmark.label(), Variant.MEMORY.label()));
     }
     return run;

@@ -11,7 +11,7 @@ import org.ackmark.bench.replicas.Replication;
 import org.ackmark.bench.replicas.Zones;
 
 /**
- * The keys of a workload that put its replicas into zones. Immutable.
+ * The workload keys in a benchmark profile that assign replicas to availability zones. Immutable.
  *
  * @param leader the only zone to try for the leader; empty for each
  * @param outages whether to measure while a zone is down, too

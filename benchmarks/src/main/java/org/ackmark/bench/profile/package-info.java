@@ -1,5 +1,5 @@
 /**
- * Profiles: YAML files that say what a run measures.
+ * Benchmark profiles: YAML files that define the log variants and workloads of a run.
  *
  * <pre>
  *   file.yaml ── extends ──▶ quick.yaml      text with line and column   YamlReader

@@ -8,11 +8,11 @@ import org.ackmark.bench.subject.Handicap;
 import org.ackmark.results.Arm;
 
 /**
- * The builds and configurations that a run measures side by side. Immutable.
+ * The user's selection of builds and configurations (arms) to compare within one benchmark run. Immutable.
  *
  * @param against another build, as a jar or a git reference, which becomes the base; empty for none
  * @param handicaps slowed copies of this build, each {@code name:handicap}
- * @param again whether to measure this build twice, to see how much it differs from itself
+ * @param again whether to measure this build twice, to estimate measurement noise
  */
 record ArmChoice(Optional<String> against, List<String> handicaps, boolean again) {
   /** Measures only this build, once. */
@@ -53,7 +53,7 @@ record ArmChoice(Optional<String> against, List<String> handicaps, boolean again
     String name = text.substring(0, colon);
     if (!name.matches("[A-Za-z0-9][A-Za-z0-9.-]{0,30}")) {
       throw new UsageException(
-          "arm name '" + name + "' must be letters, digits, dots and dashes, at most 31");
+          "handicap name '" + name + "' must be at most 31 letters, digits, dots and hyphens");
     }
     try {
       Handicap handicap = Handicap.parse(text.substring(colon + 1));
@@ -66,7 +66,7 @@ record ArmChoice(Optional<String> against, List<String> handicaps, boolean again
   private static void requireDistinct(List<RunArm> arms) {
     for (RunArm arm : arms) {
       if (arms.stream().filter(other -> other.name().equals(arm.name())).count() > 1) {
-        throw new UsageException("two arms are called '" + arm.name() + "'");
+        throw new UsageException("two compared builds are named '" + arm.name() + "'");
       }
     }
   }

@@ -4,7 +4,7 @@ import java.util.List;
 import org.ackmark.bench.measure.Worker;
 
 /**
- * The JVM in which JMH runs for an observation.
+ * The worker JVM in which JMH runs one measurement, and whether JMH forks a new JVM from there.
  *
  * @param jvmArguments what the arm adds to the arguments of the measuring JVM
  * @param forks whether JMH starts a fresh JVM, or measures in this one

@@ -21,7 +21,8 @@ import org.ackmark.bench.subject.Handicap;
 import org.ackmark.results.Arm;
 import org.ackmark.results.Run;
 
-/** The JVMs of a run: one for each arm that starts its forks, and those that are reused. */
+/**
+ * Manages the worker JVMs of a benchmark run. Each compared build (arm) has a worker that starts its JMH forks. A separate pool holds the JVMs that are reused across measurements. */
 final class ArmHosts implements AutoCloseable {
   private final Map<String, ArmHost> hosts = new HashMap<>(); // by arm; null for the only one
   private final List<Arm> arms = new ArrayList<>();
@@ -76,7 +77,7 @@ final class ArmHosts implements AutoCloseable {
     return List.copyOf(arms);
   }
 
-  /** Returns whether a build lacks the engine, so that all must measure as that one does. */
+  /** Returns whether a compared build predates {@link TrialRules}, so that all builds must use its measurement method. */
   boolean compatible() {
     return compatible;
   }
@@ -172,7 +173,7 @@ final class ArmHosts implements AutoCloseable {
       return Checkout.commit(ref)
           .orElseThrow(() ->
               new UsageException(
-                  "'%s' is neither a jar nor a commit that git knows".formatted(ref)));
+                  "'%s' is neither a jar nor a known git commit".formatted(ref)));
     }
 
     private static ArmBuild ofJar(Path jar) {

@@ -38,15 +38,14 @@ import picocli.CommandLine.Parameters;
     name = "calibrate",
     description = {
       "Measure how noisy this machine is, by comparing this build with itself.",
-      "The result is the margin and the number of blocks that comparisons here need. A calibration"
-          + " that would miss a build that is 20 %% slower is not kept."
+      "The result is the tolerance margin and the number of measurement blocks needed for comparisons on this machine. A calibration that could not detect a 20 %% slowdown is not saved."
     },
     exitCodeList = {
       "0:calibrated, or checked",
-      "3:too noisy; the calibration is not kept",
-      "4:the doctor refused to measure",
+      "3:too noisy; the calibration is not saved",
+      "4:the environment checks failed (see ackmark doctor)",
       "5:a benchmark or the command failed",
-      "130:interrupted; what was measured is kept"
+      "130:interrupted; the results so far are saved"
     },
     footer = {
       "",
@@ -77,35 +76,32 @@ public final class CalibrateCommand extends ResultCommand {
   @Option(
       names = "--from",
       paramLabel = "RUN",
-      description = "Calibrate from a run that measured its base twice, instead of measuring now.")
+      description = "Calibrate from a stored run that measured its base build twice, instead of measuring now.")
   private Path from;
 
   @Option(
       names = "--check",
       paramLabel = "RUN",
       description =
-          "Test how often comparisons on this machine are right. Takes a long run that measured its"
-              + " base twice, and builds slowed by --handicap, and judges many parts of it by the"
-              + " calibration.")
+          "Test how often comparisons on this machine give the correct verdict, by applying the calibration to many subsets of this run. It must be a long run that measured its base build twice, plus builds slowed by --handicap.")
   private Path check;
 
   @Option(
       names = "--floor",
       paramLabel = "PERCENT",
-      description = "Smallest margin to recommend (default: 3%%).")
+      description = "Smallest tolerance margin to recommend (default: 3%%).")
   private String floor;
 
   @Option(
       names = "--to",
       paramLabel = "DIR",
-      description = "Folder of the calibrations (default: results/calibrations in the checkout).")
+      description = "Directory for calibration files (default: results/calibrations in the checkout).")
   private Path folder;
 
   @Option(
       names = "--dry-run",
       description =
-          "Only show what would run, how long it takes and how much it writes. With --from, show"
-              + " the calibration, but do not keep it.")
+          "Only show what would run, how long it takes and how much it writes. With --from, show the calibration, but do not save it.")
   private boolean dryRun;
 
   @Override
@@ -169,8 +165,7 @@ public final class CalibrateCommand extends ResultCommand {
                         + ": the margin must be known beforehand; run ackmark calibrate first"));
     if (calibration.run().equals(run.run().id())) {
       throw new UsageException(
-          "the calibration was made from this run, so it can't be tested with it; name another"
-              + " run");
+          "the calibration was made from this run, so this run can't validate it; specify another run");
     }
     List<Checked> checked;
     try {
@@ -205,12 +200,11 @@ public final class CalibrateCommand extends ResultCommand {
     }
     if (!calibration.usable()) {
       terminal.error(
-          "not kept: with this margin, a build that is 20 % slower would count as the same. Stop"
-              + " all other work on this machine, and calibrate with 24 blocks.");
+          "calibration not saved: its margin is too wide to detect a 20 % slowdown. Stop all other work on this machine, and calibrate with 24 blocks.");
       return ExitCode.INCONCLUSIVE;
     }
     if (dryRun) {
-      notes().println("Would be kept in " + target());
+      notes().println("The calibration would be saved in " + target());
       return ExitCode.OK;
     }
     Path file = new CalibrationFile(target()).write(calibration);
@@ -236,7 +230,7 @@ public final class CalibrateCommand extends ResultCommand {
     print("Comparisons on this machine should have %s blocks: %s%n".formatted(needed, command));
     if (calibration.entries().stream().anyMatch(e -> e.powerOf20Percent() < Calibrator.ENOUGH)) {
       String advice = "stop all other work on it, and on its host, and calibrate again.";
-      terminal.out().println("This machine is too noisy to find every change of 20 %: " + advice);
+      terminal.out().println("This machine is too noisy to detect a 20 % change reliably: " + advice);
     }
   }
 

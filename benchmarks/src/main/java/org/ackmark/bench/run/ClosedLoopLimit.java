@@ -19,8 +19,7 @@ import org.ackmark.wal.io.FileMethod;
 import org.ackmark.wal.io.PosixDisk;
 
 /**
- * Names the limit of an observation from its counts and the probes beside it. Timing each call, or
- * a thread that looks for pauses, would slow the fastest logs. Immutable.
+ * Identifies the bottleneck of a closed-loop measurement from its counters and the disk probes. It does not time each call or run a pause detector, because either would slow the fastest logs. Immutable.
  *
  * @param cpuQuota processors that the control group allows; null if it sets no limit
  * @param remoteHosts whether replicas run on hosts beyond loopback
@@ -38,7 +37,7 @@ record ClosedLoopLimit(
   }
 
   /**
-   * Returns the limit.
+   * Returns the bottleneck.
    *
    * @param syncNs probed time of a write and sync like the log's; null if commits wait for no sync
    *     or not only for this disk

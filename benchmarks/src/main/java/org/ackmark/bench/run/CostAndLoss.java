@@ -11,8 +11,7 @@ import org.ackmark.results.Arm;
 import org.ackmark.results.Observation;
 
 /**
- * The experiment of {@code ackmark run}: costs first, then simulated power cuts. In this order the
- * compiler and the garbage of the simulation can't disturb a measurement. For one thread, once.
+ * Runs the two phases of {@code ackmark run}: performance measurements, then simulated power cuts. This order keeps the simulation's JIT compilation and garbage from disturbing the measurements. Not thread-safe; single use.
  */
 final class CostAndLoss implements Experiment {
   private final RunPlan plan;

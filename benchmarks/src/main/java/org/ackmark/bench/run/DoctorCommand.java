@@ -17,10 +17,10 @@ import picocli.CommandLine.Mixin;
 
 @Command(
     name = "doctor",
-    description = "Check whether this machine and directory are fit to measure on.",
+    description = "Check whether this machine and directory are suitable for benchmarking.",
     exitCodeList = {
-      "0:fit to measure on, perhaps with warnings",
-      "4:not fit; with --strict, also if there are warnings"
+      "0:suitable for benchmarking, perhaps with warnings",
+      "4:not suitable; with --strict, also if there are warnings"
     },
     footer = {
       "",

@@ -10,7 +10,8 @@ import org.ackmark.results.json.JsonText;
 import org.ackmark.results.text.Columns;
 import org.ackmark.results.text.TableStyle;
 
-/** Describes what a run would do. Pure. */
+/**
+ * Renders the output of {@code --dry-run}: the planned measurements, estimated duration and maximum bytes written. Has no side effects. */
 final class DryRun {
   private static final int SCREEN = 40;
 

@@ -16,7 +16,8 @@ import org.ackmark.results.Quantities;
 import org.ackmark.wal.Preallocation;
 import org.ackmark.wal.WalOptions;
 
-/** The estimated time of a run, and the most bytes that it writes to the device. Immutable. */
+/**
+ * The estimated duration of a benchmark run, and an upper bound on the bytes that it writes to the device. Immutable. */
 record Estimate(Schedule schedule, long timeNs, long maxBytes) {
   static Estimate of(Profile profile, JvmReuse reuse, Schedule schedule, CostModel cost) {
     Limits limits = profile.limits();
@@ -51,7 +52,7 @@ record Estimate(Schedule schedule, long timeNs, long maxBytes) {
             Quantities.size(maxBytes));
   }
 
-  /** Recycled segments are filled once for all logs that share a folder. */
+  /** Recycled segments are filled once for all logs that share a directory. */
   private static double stockBytes(Schedule schedule, Limits limits) {
     Map<List<Object>, Double> byFolder = new HashMap<>();
     for (PlannedObservation planned : schedule.observations()) {
@@ -90,10 +91,10 @@ record Estimate(Schedule schedule, long timeNs, long maxBytes) {
     /** The short probes around an observation, and what its log writes until it is stopped. */
     private static final long BESIDE_BYTES = 16L << 20;
 
-    /** A foreign log may prepare this multiple of its records, for headers and padding. */
+    /** A third-party log may prepare this multiple of its records, for headers and padding. */
     private static final double FOREIGN_OVERHEAD = 1.25;
 
-    /** A foreign log is assumed to allocate segments of this size when it is opened. */
+    /** A third-party log is assumed to allocate segments of this size when it is opened. */
     private static final long FOREIGN_SEGMENT_BYTES = 64L << 20;
 
     /** Large writes, and few logs prepare all that they may. */

@@ -12,7 +12,8 @@ import org.ackmark.results.compare.Margin;
 import org.ackmark.results.compare.Rules;
 import org.ackmark.results.environment.Environment;
 
-/** Predicts which differences a comparison can detect. */
+/**
+ * Predicts, from the machine's noise calibration, the smallest performance change that a comparison of builds can detect. */
 final class Expectation {
   private Expectation() {}
 
@@ -25,8 +26,7 @@ final class Expectation {
         .orElseGet(() ->
             String.format(
                 Locale.ROOT,
-                "not calibrated for this machine, profile and method: changes within %.0f %% count"
-                    + " as the same; ackmark calibrate measures which changes can be found",
+                "not calibrated for this machine, profile and method: changes within %.0f %% are treated as no change; ackmark calibrate measures the smallest detectable change",
                 Margin.DEFAULT.percent()));
   }
 
@@ -42,7 +42,7 @@ final class Expectation {
             .collect(Collectors.joining(", "));
     return String.format(
         Locale.ROOT,
-        "calibrated on %s: %d blocks find a change %.0f times in 100: %s",
+        "calibrated on %s: %d blocks detect these changes with %.0f %% probability: %s",
         calibration.takenAt().atZone(ZoneOffset.UTC).toLocalDate(),
         blocks,
         100 * Rules.STANDARD.power(),

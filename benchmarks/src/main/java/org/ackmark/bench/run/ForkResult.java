@@ -7,7 +7,7 @@ import org.ackmark.bench.measure.Warmth;
 import org.ackmark.results.Quantities;
 
 /**
- * The result of one forked JVM.
+ * The result of one JMH run in a benchmark JVM.
  *
  * @param metrics the meter's metrics; empty if the fork failed, or if its work has no meter
  * @param score JMH's score; for a single shot its time
@@ -22,18 +22,18 @@ record ForkResult(Map<ForkMetric, Double> metrics, double score, String failure,
     return new ForkResult(Map.of(), 0, why, null);
   }
 
-  /** Returns a copy with this remark about a disturbance, unless it already has one. */
+  /** Returns a copy with this warning about a disturbance, unless it already has one. */
   ForkResult disturbedBy(String what) {
     return new ForkResult(metrics, score, failure, remark == null ? what : remark);
   }
 
-  /** Returns a copy that is disturbed if the limit on bytes left little of the planned window. */
+  /** Returns a copy that is disturbed if the byte limit left little of the planned window. */
   ForkResult markedIfShort(long plannedNs) {
     long activeNs = count(ForkMetric.ACTIVE_NS);
     return count(ForkMetric.ENDED_AT_BYTES) == 1
             && activeNs < Math.min(MIN_WINDOW_NS, plannedNs / 2)
         ? disturbedBy(
-            "the window ended after only %s; raise observation.bytes"
+            "the measurement reached its byte limit after only %s; raise observation.bytes"
                 .formatted(Quantities.time(activeNs)))
         : this;
   }

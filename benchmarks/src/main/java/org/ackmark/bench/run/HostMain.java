@@ -11,8 +11,7 @@ import org.openjdk.jmh.runner.options.CommandLineOptions;
 import org.openjdk.jmh.runner.options.OptionsBuilder;
 
 /**
- * The main class of a worker that runs JMH, once for each request. JMH's forks inherit its class
- * path and flags, so each measured build needs its own. Other builds start it by its name.
+ * Main class of the worker JVM that runs JMH once per request. JMH forks inherit its class path and flags, so each compared build needs its own worker. Other Ackmark builds start this class by name.
  */
 final class HostMain {
   private HostMain() {}

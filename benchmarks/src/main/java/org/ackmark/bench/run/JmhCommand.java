@@ -6,14 +6,14 @@ import org.openjdk.jmh.Main;
 import picocli.CommandLine.Command;
 
 /**
- * JMH's own command line. The program passes all arguments to JMH before it parses anything; this
+ * The {@code ackmark jmh} command, which exposes JMH's own command line. The program passes all arguments to JMH before it parses anything; this
  * class only adds the command to the list in the help.
  */
 @Command(
     name = "jmh",
-    description = "Run JMH's own command line, for single benchmarks by hand.",
+    description = "Run individual benchmarks through JMH's own command line.",
     exitCodeList = {
-      "0:JMH has ended; without -foe true, even if a benchmark failed",
+      "0:JMH finished (even if a benchmark failed, unless -foe true is set)",
       "1:JMH rejected an option, found no benchmark, or failed",
       "130:interrupted"
     },

@@ -31,7 +31,7 @@ import org.ackmark.results.jmh.JmhResults;
  * One run of JMH with one warm-up and one measured iteration, in a fork or in a reused JVM. Writes
  * its result and its output to two files. Blocks until it has ended.
  *
- * @param likelyBytes bytes of records for which a foreign log should prepare
+ * @param likelyBytes bytes of records for which a third-party log should prepare
  */
 record JmhFork(ArmHost host, Path resultFile, Path outputFile, long likelyBytes) {
   /** JMH would interrupt a long warm-up. The watchdog and the worker end a trial that is stuck. */

@@ -10,8 +10,7 @@ import org.ackmark.bench.process.Folders;
 import org.ackmark.results.files.RunDirectory;
 
 /**
- * JMH's result files, one for each observation, until they are joined into the file that other
- * tools read. A stopped run keeps the parts, so that it can be continued.
+ * Collects the JMH result files of individual measurements, and merges them into one file for other tools. An interrupted run keeps the individual files so that it can be resumed.
  */
 final class JmhParts implements AutoCloseable {
   private static final String DONE = ".json";

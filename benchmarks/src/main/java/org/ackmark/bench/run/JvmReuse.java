@@ -8,15 +8,14 @@ import org.ackmark.bench.profile.Profile;
 import org.ackmark.bench.replicas.Replication;
 
 /**
- * Decides which observations of a run share a JVM. Compiling a log takes several times as long as
- * measuring it. Each observation still opens a new log, and warms up until the compiler rests.
+ * Decides which measurements of a run share a JVM. Reuse saves time, because JIT warm-up takes several times as long as a measurement. Each measurement still opens a new log and warms up until the JIT compiler is idle.
  *
  * @param singleLogs whether the points of a single log share a JVM
- * @param replicatedWarmUpNs least warm-up of the JVMs that replicated logs share; 0 if they don't
+ * @param replicatedWarmUpNs minimum warm-up of the JVMs that replicated logs share; 0 if they don't
  * @param acrossBlocks whether the JVMs outlive a block
  */
 record JvmReuse(boolean singleLogs, long replicatedWarmUpNs, boolean acrossBlocks) {
-  /** More blocks give intervals, which count them as independent. */
+  /** More blocks yield confidence intervals, which assume independent blocks. */
   private static final int MAX_SHARING_BLOCKS = 2;
 
   /** Compared builds get forks, and so does a fixed warm-up, which must be equal for all points. */
@@ -52,7 +51,7 @@ record JvmReuse(boolean singleLogs, long replicatedWarmUpNs, boolean acrossBlock
   }
 
   private static boolean leavesNodes(Point point) {
-    return point.log().recycles() // or else the folders of the nodes are deleted
+    return point.log().recycles() // or else the directories of the nodes are deleted
         && point.log().replication().isPresent()
         && !KillingFaults.hit(point);
   }

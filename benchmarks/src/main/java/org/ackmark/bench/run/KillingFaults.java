@@ -8,8 +8,7 @@ import org.ackmark.bench.profile.ProfileReader;
 import org.ackmark.bench.replicas.Fault;
 
 /**
- * Adapts an embedded profile whose many short blocks count on kept JVMs to faults that kill a
- * process. Each observation then warms up anew, and needs time for the replica to come back.
+ * Adjusts a built-in profile for faults that kill a replica process, by using one longer measurement block instead of many short blocks. Such faults prevent JVM reuse, so each measurement needs a new warm-up, plus time for the replica to restart.
  */
 final class KillingFaults {
   private static final long LEAST_NS = 1_000_000_000;

@@ -13,8 +13,7 @@ import org.ackmark.wal.Level;
 import org.ackmark.wal.Preallocation;
 
 /**
- * How many bytes the log of a point stores at once. For a log that is cleaned, this depends neither
- * on its speed nor on the length of warm-up and window.
+ * Computes the peak disk space that a log needs during one measurement. For a log that is truncated as it runs, the space is independent of throughput and duration.
  *
  * @param compatible whether a log that never syncs is left uncleaned, as older builds leave it
  */

@@ -23,14 +23,14 @@ import org.ackmark.results.ObservationBuilder;
 import org.ackmark.results.Quantities;
 
 /**
- * One observation as its JVM reported it, before its block is judged. Immutable.
+ * The raw result of one measurement, as reported by the benchmark JVM, before it is checked for interference at the end of its measurement block. Immutable.
  *
  * @param prepared the log with the options that took effect
  * @param skipped why it was not started; null if it was
  * @param result the JVM's result; null if skipped
  * @param latency service times; none if it failed
  * @param conditions the state of the machine before and after it
- * @param limit names its limit; null if skipped
+ * @param limit identifies the bottleneck; null if skipped
  */
 record ObservationAttempt(
     PlannedObservation subject,
@@ -80,7 +80,7 @@ record ObservationAttempt(
     }
     boolean idle = result.count(ForkMetric.COMMITS) + result.count(ForkMetric.OPERATIONS) == 0;
     return idle && !subject.point().benchmark().needsFiles()
-        ? "nothing was acknowledged in the measured time"
+        ? "nothing was acknowledged during the measurement"
         : null;
   }
 

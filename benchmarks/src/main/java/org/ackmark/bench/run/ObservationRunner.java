@@ -41,9 +41,7 @@ import org.ackmark.wal.io.FileMethod;
 import org.ackmark.wal.io.PosixDisk;
 
 /**
- * Makes observations in the folders of one work directory: prepares the files, starts a JVM, reads
- * its result, and lets the device settle. The arms of a comparison have their own folders and JVMs,
- * and take turns at the device. Blocks for each observation. For one thread.
+ * Runs individual measurements in a work directory: prepares the log files, starts a JVM, reads its result, and waits for the disk to become idle. Compared builds have separate directories and JVMs, and alternate in time slices. Calls block. Not thread-safe.
  *
  * @param replicaHosts the hosts of the replicas; null if all run on this machine
  */
@@ -55,7 +53,7 @@ record ObservationRunner(
     Profile profile,
     DiskPulse pulse) {
   private static final String CACHED =
-      "the file system took O_DIRECT and went through the page cache: these are buffered writes";
+      "the file system accepted O_DIRECT but used the page cache, so these are buffered writes";
 
   /** A commit may take this much longer than the probed sync. */
   private static final double SYNC_TIME_MARGIN = 1.3;
@@ -250,7 +248,7 @@ record ObservationRunner(
 
   /**
    * Measures the current speed of the disk: repeats one small write and its sync for 50 ms. Creates
-   * its file on the first call. Blocks while it writes. For one thread.
+   * its file on the first call. Blocks while it writes. Not thread-safe.
    */
   static final class DiskPulse implements AutoCloseable {
     private static final long SLICE_NS = 50_000_000;

@@ -6,7 +6,8 @@ import java.util.stream.Collectors;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.io.ForeignFunctions;
 
-/** Lists the variants that work where the log can't make native system calls. */
+/**
+ * Lists the log variants that work on platforms where native Linux system calls are unavailable. */
 final class PortableVariants {
   private PortableVariants() {}
 
@@ -23,6 +24,6 @@ final class PortableVariants {
             Collectors.joining(
                 ", ",
                 "only these variants work here: ",
-                "; the others take system calls of Linux, and " + why));
+                "; the others require Linux system calls, and " + why));
   }
 }

@@ -19,12 +19,10 @@ import org.ackmark.results.crash.CrashResult;
 import org.ackmark.results.crash.LogInRun;
 
 /**
- * Simulates power cuts for the variants of a run, so that each cost has a loss beside it. A log
- * with a conclusive earlier simulation is skipped: the newest result counts, and a few seconds must
- * not replace a night, or hide a broken guarantee. For one thread.
+ * Simulates power cuts for the log variants of a run, so that data loss can be shown next to performance. Skips logs that already have a conclusive simulation result. Reports use the newest result, and a short simulation must not replace a long one or hide a guarantee violation. Not thread-safe.
  */
 final class PowerCuts {
-  /** The folder, in a run, of the states in which a log broke its guarantee. */
+  /** The directory, in a run, of the states in which a log broke its guarantee. */
   static final String FAILED = "failed";
 
   private final Recording recording;

@@ -4,7 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Option;
 
-/** The options that change the profile of a run. */
+/**
+ * The {@code --variant} and {@code -p} options, which override parts of a run's benchmark profile. */
 final class ProfileOptions {
   @Option(
       names = "--variant",

@@ -12,9 +12,10 @@ import org.ackmark.results.ThreadKind;
 import org.ackmark.results.answer.Rivals;
 import org.ackmark.results.json.Redactor;
 
-/** Plans the open load that follows the blocks of a race. It is a run of its own. */
+/**
+ * Plans the open-loop load test that follows a comparison with third-party logs (a race). The load test is stored as a separate run. */
 final class RaceLoad {
-  /** The folder of its results, in that of the race. */
+  /** The subdirectory of the comparison run that holds the load test's results. */
   static final String FOLDER = "open-load";
 
   private static final int MAX_IN_FLIGHT = 4096;
@@ -22,10 +23,10 @@ final class RaceLoad {
   private RaceLoad() {}
 
   /**
-   * Returns a load on the logs that were compared at the highest rate of a foreign log, each once
+   * Returns a load on the logs that were compared at the highest rate of a third-party log, each once
    * in each block; empty if the profile asks for none, or no other log was measured.
    *
-   * @param results the folder of the race
+   * @param results the directory of the race
    */
   static Optional<LoadPlan> after(RunPlan race, Rivals rivals, Path results) {
     int percent = race.profile().openLoadPercent();
@@ -56,7 +57,7 @@ final class RaceLoad {
 
   /** The disk may still be busy with the files that the race has just deleted. */
   private static SessionOptions inFolder(SessionOptions race, Path results) {
-    // The new run would hide only its own folder, and the command names that of the race.
+    // The new run would hide only its own directory, and the command names that of the race.
     Redactor redactor =
         results.isAbsolute() ? Redactor.standard().hiding(results, "out") : Redactor.none();
     return new SessionOptions(

@@ -12,8 +12,7 @@ import org.ackmark.results.Zoning;
 import org.ackmark.wal.Level;
 
 /**
- * Names the limit of a replicated log that uses up neither processors nor device. Its writers wait
- * for each commit, so the limit is what a commit waits for most.
+ * Identifies the bottleneck of a replicated log that saturates neither CPU nor disk. Its writers wait for each commit, so the bottleneck is the larger part of commit latency: network round trip or sync.
  */
 final class ReplicaLimit {
   /** A commit may wait for the step of the group before it, for its own, and for the processors. */
@@ -22,7 +21,7 @@ final class ReplicaLimit {
   private ReplicaLimit() {}
 
   /**
-   * Returns the limit; empty if no probed time explains enough of the median commit.
+   * Returns the bottleneck; empty if no probed time explains enough of the median commit.
    *
    * @param smallSyncNs probed time of a small write and its sync; null if not known
    * @param remoteHosts whether the hosts, if there are any, are beyond loopback
@@ -65,8 +64,8 @@ final class ReplicaLimit {
   private static Limit waited(Cause cause, String what, double ns, double p50Ns) {
     return new Limit(
         cause,
-        "%s %s, and the median commit %s."
+        "%s %s, and the median commit takes %s."
             .formatted(what, Quantities.time(ns), Quantities.time(p50Ns)),
-        "More writers share that wait.");
+        "More concurrent writers would amortise this latency.");
   }
 }

@@ -18,7 +18,7 @@ import org.ackmark.results.crash.ReplicaLoss.Fate;
 import org.ackmark.results.crash.ReplicaLosses;
 
 /**
- * The simulated power cuts of the replicated logs of a run. Immutable.
+ * Plans and simulates power cuts for the replicated logs in a benchmark run. Immutable.
  *
  * @param timeNs the time for all cases: the profile's time for each of their variants
  */
@@ -63,7 +63,7 @@ record ReplicaPowerCuts(List<Case> cases, long timeNs) {
       return;
     }
     recording.throwIfStopped();
-    recording.console().progress("cutting the power of replicas on simulated disks");
+    recording.console().progress("simulating power cuts on replicas");
     new ReplicaCutLab(recording.run().seed(), timeNs).measure(cases).write(recording.results());
   }
 }

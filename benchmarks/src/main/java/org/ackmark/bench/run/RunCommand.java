@@ -45,13 +45,13 @@ import picocli.CommandLine.Parameters;
 
 @Command(
     name = RunCommand.NAME,
-    description = "Measure what the variants cost, and what they lose in simulated power cuts.",
+    description = "Measure each log variant's performance and data loss in simulated power cuts.",
     exitCodeList = {
       "0:measured",
-      "4:the doctor refused to measure",
+      "4:the environment checks failed (see ackmark doctor)",
       "5:a benchmark or the command failed",
-      "6:a variant lost more than it promises",
-      "130:interrupted; what was measured is kept"
+      "6:a log variant lost more data than its guarantee allows",
+      "130:interrupted; the results so far are saved"
     },
     footer = {
       "",
@@ -61,7 +61,7 @@ import picocli.CommandLine.Parameters;
       "         ackmark run gate --against main",
       "         ackmark run --resume results/runs/2026-05-04T10-00-00-gate",
       "",
-      "--verbose adds the legend of the table and all findings of the doctor."
+      "--verbose adds the table legend and all findings of the environment checks."
     })
 public class RunCommand extends RecordingCommand {
   public static final String NAME = "run";
@@ -78,28 +78,21 @@ public class RunCommand extends RecordingCommand {
       arity = "0..1",
       paramLabel = "PROFILE",
       description =
-          "What to measure: smoke, quick, gate, peers (logs of other projects), quorum,"
-              + " quorum-peers (beside Apache Ratis and etcd), quorum-ratis, quorum-faults,"
-              + " quorum-hedging, quorum-zones, standard, full, quorum-full, or a"
-              + " YAML file (default: quick; for quorum run quorum; with --engine quorum-ratis).")
+          "Profile to run: smoke, quick, gate, peers (third-party logs), quorum, quorum-peers (compared with Apache Ratis and etcd), quorum-ratis, quorum-faults, quorum-hedging, quorum-zones, standard, full, quorum-full, or a YAML file (default: quick; quorum for ackmark quorum run; quorum-ratis with --engine).")
   private String profile;
 
   @Option(
       names = "--against",
       paramLabel = "JAR|REF",
       description =
-          "Also measure another build, alternating with this one block by block: an ackmark.jar, or"
-              + " a commit, tag or branch of the checkout. It is measured twice, to show how much"
-              + " it differs from itself.")
+          "Also measure another build, alternating with this one block by block: an ackmark.jar, or a commit, tag or branch of the checkout. The other build is measured twice, to estimate measurement noise.")
   private String against;
 
   @Option(
       names = "--handicap",
       paramLabel = "NAME:HANDICAP",
       description =
-          "Also measure a copy of this build that is slowed on purpose, to test whether the"
-              + " comparison finds it: slow:syncDelay=40us spins after each sync,"
-              + " slow:appendCopy=4KiB copies that much for each record; repeatable.")
+          "Also measure a deliberately slowed copy of this build, to test whether the comparison detects the slowdown: slow:syncDelay=40us spins after each sync, slow:appendCopy=4KiB copies an extra 4KiB per record; repeatable.")
   private List<String> handicaps = new ArrayList<>();
 
   @Option(
@@ -220,7 +213,7 @@ public class RunCommand extends RecordingCommand {
         status == RunStatus.INTERRUPTED ? Optional.empty() : RaceLoad.after(plan, rivals, results));
   }
 
-  /** Only a run that tests guarantees fails for a broken one, and not for a foreign log. */
+  /** Only a run that tests guarantees fails for a broken one, and not for a third-party log. */
   static ExitCode code(RunPlan plan, Losses losses, RunStatus status) {
     boolean broken =
         plan.powerCutVariants().stream().anyMatch(it -> losses.broken(it.label()).isPresent());
@@ -258,7 +251,7 @@ public class RunCommand extends RecordingCommand {
   private RunPlan resumed() {
     RunCommand stopped = stopped(RunCommand.class);
     if (LoadPlan.isLoad(resumedRun())) {
-      throw new UsageException("the open load of a race can't be resumed; repeat the race");
+      throw new UsageException("the open-loop phase of a comparison with third-party logs can't be resumed; repeat the whole run");
     }
     stopped.profile = profile == null ? stopped.profile : profile;
     stopped.doctor.add(doctor);

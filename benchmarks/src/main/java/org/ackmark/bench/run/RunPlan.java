@@ -25,9 +25,9 @@ import org.ackmark.results.summary.Groups;
 import org.ackmark.wal.spi.LogProvider;
 
 /**
- * The plan of a run, made before any file is touched. Immutable.
+ * The plan of a benchmark run: its profile, measurement order and compared builds. Built before any file is written. Immutable.
  *
- * @param profile the profile with the overrides, the chosen variants and the foreign logs
+ * @param profile the profile with the overrides, the chosen variants and the third-party logs
  * @param arms the builds to measure side by side; empty if this is the only one
  */
 record RunPlan(SessionOptions session, Profile profile, Schedule schedule, List<RunArm> arms) {
@@ -47,9 +47,9 @@ record RunPlan(SessionOptions session, Profile profile, Schedule schedule, List<
    * @param name name of an embedded profile, or path of a file
    * @param variants the variants to measure; empty for all
    * @param overrides changes to the profile, each {@code key=value}
-   * @param foreignLogs names of foreign logs to measure too
+   * @param foreignLogs names of third-party logs to measure too
    * @param seed seed of the order; empty for the profile's own, or a random one
-   * @throws UsageException if profile, variant, key or foreign log is wrong, or nothing is left to
+   * @throws UsageException if profile, variant, key or third-party log is wrong, or nothing is left to
    *     measure
    */
   static RunPlan of(
@@ -78,7 +78,7 @@ record RunPlan(SessionOptions session, Profile profile, Schedule schedule, List<
     for (String log : foreignLogs) {
       if (profile.points().stream().noneMatch(point -> point.log().name().equals(log))) {
         throw new UsageException(
-            "profile '%s' has no workload for log '%s': it takes commit or append on a single log"
+            "profile '%s' has no workload for log '%s'; third-party logs support only commit and append, without replication"
                 .formatted(profile.name(), log));
       }
     }
@@ -102,10 +102,10 @@ record RunPlan(SessionOptions session, Profile profile, Schedule schedule, List<
     boolean slowsSyncs = arm.handicap().filter(each -> each.syncDelayNs() > 0).isPresent();
     if (slowsSyncs && !profile.engines().isEmpty()) {
       throw new UsageException(
-          "handicap '%s' slows the syncs of Ackmark's own logs, and the profile measures "
+          "handicap '%s' slows only the syncs of Ackmark's own logs, but the profile measures "
                   .formatted(arm.handicap().orElseThrow().text())
               + (profile.engines().contains(LogSpec.RATIS) ? "Apache Ratis" : "etcd")
-              + ", which opens its files itself: leave one of them out");
+              + ", which opens its files itself; omit the handicap or the engine");
     }
   }
 
@@ -134,12 +134,12 @@ record RunPlan(SessionOptions session, Profile profile, Schedule schedule, List<
         .distinct()
         .forEach(why -> notes.add("skipped: " + why));
     if (profile.openLoadPercent() > 0 && rivals().isEmpty()) {
-      notes.add("the open load is left out: no other log is measured to set its rate");
+      notes.add("the open-loop test is skipped: it needs a third-party log to set its rate");
     }
     return notes;
   }
 
-  /** Returns the providers of the foreign logs. */
+  /** Returns the providers of the third-party logs. */
   List<LogProvider> foreign() {
     return profile.logs().stream().flatMap(log -> log.provider().stream()).toList();
   }
@@ -148,7 +148,7 @@ record RunPlan(SessionOptions session, Profile profile, Schedule schedule, List<
     return new Finalists(profile.finalists(), rivals());
   }
 
-  /** Returns the labels of the foreign logs, without those that only check the measurement. */
+  /** Returns the labels of the third-party logs, without those that only check the measurement. */
   private Set<String> rivals() {
     return foreign().stream()
         .filter(log -> !log.isControl())
@@ -156,7 +156,7 @@ record RunPlan(SessionOptions session, Profile profile, Schedule schedule, List<
         .collect(Collectors.toUnmodifiableSet());
   }
 
-  /** Returns the schedule with as many foreign logs after the first block as will go on. */
+  /** Returns the schedule with as many third-party logs after the first block as will go on. */
   private Schedule expectedSchedule() {
     List<List<Point>> blocks = new ArrayList<>();
     for (List<PlannedObservation> block :
@@ -217,7 +217,7 @@ record RunPlan(SessionOptions session, Profile profile, Schedule schedule, List<
   }
 
   /**
-   * Returns the named foreign logs, and the added ones unless only others are named; in a race also
+   * Returns the named third-party logs, and the added ones unless only others are named; in a race also
    * their tunings.
    */
   private static Map<String, LogProvider> providers(
@@ -242,7 +242,7 @@ record RunPlan(SessionOptions session, Profile profile, Schedule schedule, List<
     List<String> known = Logs.foreign().stream().map(LogProvider::name).toList();
     return new UsageException(
         known.isEmpty()
-            ? "there is no foreign log '%s': no provider is on the class path".formatted(name)
-            : "there is no foreign log '%s'; %s".formatted(name, NearestName.hint(name, known)));
+            ? "there is no third-party log '%s': no provider is on the class path".formatted(name)
+            : "there is no third-party log '%s'; %s".formatted(name, NearestName.hint(name, known)));
   }
 }

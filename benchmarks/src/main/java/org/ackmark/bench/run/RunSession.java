@@ -28,7 +28,8 @@ import org.ackmark.results.ProbePoint;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.answer.Finalists;
 
-/** Measures the points of a profile, block by block. For one thread, once. */
+/**
+ * Measures every configuration in a benchmark profile, once per measurement block. Not thread-safe; single use. */
 final class RunSession implements Experiment {
   private static final int METHOD_VERSION = 5;
 
@@ -84,7 +85,7 @@ final class RunSession implements Experiment {
     if (hosts.compatible()) {
       console
           .notes()
-          .println("an older build takes part: all get its fixed warm-up and its repeated record");
+          .println("to match an older build, all builds use a fixed warm-up and identical records");
     }
     return hosts.arms();
   }

@@ -9,13 +9,7 @@ import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.profile.Profile;
 
 /**
- * The order in which a profile's points run. Blocks come in pairs, and the second block of a pair
- * reverses the first, so that a linear drift of the device affects all points alike. The order of
- * the first pair is random; each later pair starts further along in it, so that no point always
- * runs next to a change of blocks. If there are several arms, all of them measure a point before
- * the next point begins. Their order is reversed and shifted in the same way, because the first has
- * an advantage on a device that slows down under load. The same seed and points give the same order
- * on every machine. Immutable.
+ * The order of the measurements in a run. Each block measures every configuration (point) once. Every second block reverses the previous block, so that linear drift in disk speed affects all points equally. The first order is random, and each later pair of blocks rotates it, so that no point always runs at a block boundary. <p>All compared builds measure a point before the next point begins. Their order is also reversed and rotated, because the first build has an advantage on a disk that slows down under load. The same seed and points give the same order on every machine. Immutable.
  *
  * @param blocks the points of each block in order, each repeated for every arm
  * @param arms the builds or configurations; empty if there is only one

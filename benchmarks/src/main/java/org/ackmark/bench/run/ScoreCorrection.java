@@ -11,9 +11,7 @@ import org.ackmark.bench.jmh.ForkMetric;
 import org.ackmark.results.jmh.JmhResults;
 
 /**
- * Corrects JMH's score. JMH divides by the length of its iteration, even if the writers rested for
- * most of it because the log had reached its size limit, or because other arms had their turns. The
- * factor is stored beside the score as a secondary metric.
+ * Corrects JMH's throughput score for idle time. JMH divides by the full iteration time, even if the writers were idle after reaching the byte limit or during other builds' time slices. The correction factor is stored as a secondary metric.
  */
 final class ScoreCorrection {
   private static final JsonMapper JSON = new JsonMapper();
@@ -21,7 +19,7 @@ final class ScoreCorrection {
   private ScoreCorrection() {}
 
   /**
-   * Corrects the one result in JMH's file if the writers rested, or also waited for turns or a last
+   * Corrects the one result in JMH's file if the writers were idle, or also waited for turns or a last
    * sync.
    */
   static void apply(Path file, ForkResult result, boolean alsoWaited) throws IOException {

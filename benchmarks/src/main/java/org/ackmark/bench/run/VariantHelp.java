@@ -12,7 +12,8 @@ import org.ackmark.results.text.Wrapping;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.spi.LogProvider;
 
-/** Describes each variant in one line of at most 80 columns. */
+/**
+ * Generates the help text that describes each log variant in one line of at most 80 columns. */
 final class VariantHelp {
   private static final int COLUMNS = 80;
 
@@ -21,7 +22,7 @@ final class VariantHelp {
   /**
    * Returns the lines of the help.
    *
-   * @param own whether to load and list the logs in the folders of plugins too
+   * @param own whether to load and list the logs in the directories of plugins too
    */
   static List<String> lines(boolean own) {
     List<String> lines =
@@ -74,7 +75,7 @@ final class VariantHelp {
       case ASYNC -> "written, fdatasync at an interval";
       case MMAP -> "stored into a mapped file, never synced";
       case MMAP_SYNC -> "mapped file, one msync for each commit";
-      case MMAP_GROUP -> "mapped file, one msync for all that wait";
+      case MMAP_GROUP -> "mapped file, one msync per commit group";
       case MMAP_ASYNC -> "mapped file, msync at an interval";
     };
   }

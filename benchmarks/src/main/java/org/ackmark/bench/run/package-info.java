@@ -1,12 +1,11 @@
 /**
- * The command {@code ackmark run}, from its first check to its table, and the commands that plan a
- * run too: {@code calibrate} and {@code doctor}.
+ * The {@code ackmark run} command, from the environment checks to the result table. Also contains {@code calibrate} and {@code doctor}, which use the same run planning.
  *
  * <pre>
- *   RunSession (an Experiment) ── RunPlan (profile, schedule, estimate, foreign logs)
+ *   RunSession (an Experiment) ── RunPlan (profile, schedule, estimate, third-party logs)
  *      ├── BlockProbe (device floors before and after each block)
  *      ├── ObservationRunner ── LogFiles, JmhFork (one JVM)
- *      ├── BlockRecord ── ObservationLog (appended as they end, judged when their block ends)
+ *      ├── BlockRecord ── ObservationLog (appended as they end, checked when their block ends)
  *      └── ProgressLine
  * </pre>
  *
@@ -24,7 +23,6 @@
  *                 Section, Cells, Grid            print the row
  * </pre>
  *
- * <p>One observation is one JMH run, in a fork or in a reused JVM ({@code JvmReuse}). The forks of
- * several arms live at once and take turns.
+ * <p>One observation is one JMH run, in a fork or in a reused JVM ({@code JvmReuse}). The forks of compared builds exist concurrently and alternate in time slices.
  */
 package org.ackmark.bench.run;

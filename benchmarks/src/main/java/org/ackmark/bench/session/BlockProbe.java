@@ -16,12 +16,10 @@ import org.ackmark.bench.machine.probe.Setting;
 import org.ackmark.results.ProbePoint;
 
 /**
- * Probes the device before the first block and after each. Measures two reference writes, and the
- * device floor for each size of the run's groups by the method of their variants. Blocks while it
- * writes. For one thread.
+ * Measures the disk's raw write-and-sync latency before the first measurement block and after every block. Covers two reference writes, plus each commit group size and sync method that the run uses. Calls block during I/O. Not thread-safe.
  */
 public final class BlockProbe {
-  /** The write by which a change of the device between two probes is judged. */
+  /** The write used to detect a change in disk speed between two probes. */
   static final Setting REFERENCE = new Setting(ProbeMethod.FDATASYNC, 4096, 1);
 
   /** Shows whether O_DIRECT can be used at all. */
@@ -52,7 +50,7 @@ public final class BlockProbe {
     return plan.occupiedBytes();
   }
 
-  /** Returns the most bytes that one probe writes. */
+  /** Returns the maximum number of bytes that one probe writes. */
   public long writtenBytes() {
     return plan.writtenBytes();
   }

@@ -6,9 +6,7 @@ import org.ackmark.results.Observation;
 import org.ackmark.results.files.ObservationLog;
 
 /**
- * The observations of a run so far: those of completed blocks, and those of the running block.
- * Which conditions are usual in a run becomes clear only while it runs, so the marks of all
- * observations are renewed at the end of each block. For one thread.
+ * Collects and stores the observations of a run, including the current measurement block. After each block, all observations are checked again for interference, because the run's typical conditions emerge only over time. Not thread-safe.
  */
 public final class BlockRecord {
   /** A completed observation. The state of the device after its block may not be known yet. */

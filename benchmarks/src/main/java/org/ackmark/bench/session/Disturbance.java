@@ -4,8 +4,7 @@ import java.util.Locale;
 import org.ackmark.results.Quantities;
 
 /**
- * How much the device changed during a block. If the change exceeds the limit, the block's
- * observations are kept and marked.
+ * The change in disk latency during a measurement block. If it exceeds the limit, the block's observations are kept but marked as disturbed.
  *
  * @param percent change of the reference write's median time; 0 if not known
  */

@@ -7,8 +7,7 @@ import org.ackmark.results.Arm;
 import org.ackmark.results.Observation;
 
 /**
- * The measurement of a run. {@link RecordedSession} does the work that is common to all runs, and
- * calls these methods in their order. For one thread, once.
+ * The command-specific part of a recorded run. {@link RecordedSession} does the work common to all runs, and calls these methods in declaration order. Not thread-safe; single use.
  */
 public interface Experiment {
   /**

@@ -7,7 +7,7 @@ import org.ackmark.results.RunStatus;
 import org.ackmark.results.Status;
 
 /**
- * How an experiment ended if nothing interrupted it.
+ * The final status of an {@link Experiment} that was not interrupted.
  *
  * @param reason why it failed; null if it did not
  */

@@ -22,10 +22,9 @@ import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.json.Redactor;
 
 /**
- * Finds the losses that the crash lab and simulated power cuts have measured for the logs of a run.
- * Copies them into that run, so that its report needs no other run.
+ * Looks up the data loss that stored crash tests and simulated power cuts measured for the logs in a run. Copies those results into the run, so that its report is self-contained.
  *
- * @param folders the folders of the stored runs to look in
+ * @param folders the directories of the stored runs to look in
  */
 public record KnownLosses(List<Path> folders) {
   /** Lists the logs that a run has measured, so that later crash results can be added. */
@@ -51,7 +50,7 @@ public record KnownLosses(List<Path> folders) {
     results.write(OWN, all);
   }
 
-  /** Returns all crash results in the folders. Blocks while it reads them. */
+  /** Returns all crash results in the directories. Blocks while it reads them. */
   public CrashArchive archive() {
     return CrashArchive.under(folders);
   }
@@ -66,7 +65,7 @@ public record KnownLosses(List<Path> folders) {
     try {
       return find(planned, recorded, notes);
     } catch (ResultsException e) {
-      notes.println("losses are not shown: " + e.getMessage());
+      notes.println("crash test results are not shown: " + e.getMessage());
       return Losses.unknown();
     }
   }
@@ -111,7 +110,7 @@ public record KnownLosses(List<Path> folders) {
       RunDirectory results = RunDirectory.reopen(run, Redactor.none());
       copied(results.list(LOGS, LogInRun.class), results, notes);
     } catch (ResultsException e) {
-      notes.println("newer losses are not shown: " + e.getMessage());
+      notes.println("newer crash test results are not shown: " + e.getMessage());
     }
   }
 

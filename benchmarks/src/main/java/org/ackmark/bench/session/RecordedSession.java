@@ -27,9 +27,7 @@ import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.json.Redactor;
 
 /**
- * Carries out a recorded run, whatever it measures: claims the directory, runs the doctor, creates
- * or reopens the run's files, lets the {@link Experiment} measure, and leaves complete files
- * wherever it stops. Blocks for all of it. For one thread, once.
+ * Manages the life cycle of a recorded run: locks the work directory, runs the environment checks, creates or reopens the result files, and runs the {@link Experiment}. The result files stay valid if the run is interrupted. Blocks until the run ends. Not thread-safe; single use.
  */
 public final class RecordedSession {
   private final SessionOptions options;
@@ -114,7 +112,7 @@ public final class RecordedSession {
     Diagnosis diagnosis =
         Doctor.examine(options.directory(), 0, options.strict(), options.allowBusy());
     if (interruption.requested()) {
-      throw new InterruptedException("the doctor was stopped");
+      throw new InterruptedException("the environment checks were interrupted");
     }
     console.notes().print(experiment.describe(diagnosis));
     return diagnosis;
@@ -122,7 +120,7 @@ public final class RecordedSession {
 
   private Recorded record(WorkDirectory work, Diagnosis diagnosis, ReplicaHosts hosts)
       throws IOException, InterruptedException {
-    List<Arm> arms = experiment.arms(console); // before creating the folder: a build may fail
+    List<Arm> arms = experiment.arms(console); // before creating the directory: a build may fail
     Instant now = Instant.now();
     Environment environment = Surroundings.read(KernelFiles.live(), List.of(work.path()), now);
     Redactor redactor = redactor(work);
@@ -167,7 +165,7 @@ public final class RecordedSession {
         throw e;
       }
       return run.ended(
-          RunStatus.INTERRUPTED, "stopped by Ctrl-C or a signal; --resume goes on", Instant.now());
+          RunStatus.INTERRUPTED, "stopped by Ctrl-C or a signal; continue with --resume", Instant.now());
     }
   }
 
@@ -209,7 +207,7 @@ public final class RecordedSession {
     same(run, "with blocks:", run.profile().get("blocks"), now.profile().get("blocks"));
     same(run, "with seed", run.seed(), now.seed());
     same(run, "by the build", commit(run), commit(now));
-    same(run, "with the arms", arms(run), arms(now));
+    same(run, "with the compared builds", arms(run), arms(now));
     same(run, "on the machine", directory.environment().fingerprint(), environment.fingerprint());
     return run;
   }
@@ -217,7 +215,7 @@ public final class RecordedSession {
   private static void same(Run run, String what, Object was, Object is) {
     if (!Objects.equals(was, is)) {
       throw new UsageException(
-          "run %s was started %s %s, not %s: it can't be continued as the same run"
+          "run %s was started %s %s, not %s, so it can't be resumed"
               .formatted(run.id(), what, was, is));
     }
   }

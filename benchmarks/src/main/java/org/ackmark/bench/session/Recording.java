@@ -28,7 +28,7 @@ public record Recording(
     RunConsole console,
     Interruption interruption) {
   /**
-   * Returns a folder in the measured directory. It is created on the first call, and deleted after
+   * Returns a subdirectory of the work directory. It is created on the first call, and deleted after
    * the run.
    */
   public Path folder(String name) throws IOException {
@@ -66,7 +66,7 @@ public record Recording(
   }
 
   /**
-   * Syncs every file in the folders, then waits until the device has finished earlier writes, for
+   * Syncs every file in the directories, then waits until the device has finished earlier writes, for
    * at most a second. Call it between observations.
    */
   public void settle(Collection<Path> folders) throws IOException, InterruptedException {

@@ -5,7 +5,7 @@ import org.ackmark.results.text.TableStyle;
 import org.ackmark.results.text.Wrapping;
 
 /**
- * The stream for the notes and the progress of a run.
+ * The console stream on which a run prints its notes and progress.
  *
  * @param terminal whether {@code notes} is a terminal, whose last line can be overwritten
  */

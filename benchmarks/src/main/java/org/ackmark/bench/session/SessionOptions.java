@@ -7,12 +7,12 @@ import java.util.concurrent.ThreadLocalRandom;
 import org.ackmark.bench.replicas.Hosts;
 
 /**
- * Where a run is recorded, and under which conditions it may start. Immutable.
+ * The options common to all recorded runs: the work and result directories, and the strictness of the environment checks. Immutable.
  *
- * @param out folder for the results; empty for a new folder in the default place
- * @param resume folder of a stopped run to continue; empty for a new run
+ * @param out directory for the results; empty for a new directory in the default place
+ * @param resume directory of a stopped run to continue; empty for a new run
  * @param hosts the nodes of replicas on other machines
- * @param strict whether the doctor refuses if it has warnings
+ * @param strict whether warnings from the environment checks prevent the run
  * @param allowBusy whether a busy disk only causes a warning
  */
 public record SessionOptions(

@@ -13,22 +13,17 @@ import org.ackmark.results.Observation;
 import org.ackmark.results.Quartiles;
 
 /**
- * Learns from a run's short probes which conditions were usual during the run, and marks the
- * observations that were made under others. A disk that is always busy disturbs all observations
- * alike, so it marks none.
+ * Marks observations as disturbed if the disk or CPU conditions were outliers within their run. A constantly busy disk affects all observations equally, so none is marked.
  *
- * <p>An observation is disturbed if the disk just before or just after it was
+ * <p>An outlier lies more than three interquartile ranges outside the quartiles. It must also differ from the run's median by a minimum amount:
  *
  * <ul>
- *   <li>more than three times the distance of the run's quartiles outside of them, on logarithms:
- *       half as fast counts like twice as fast,
- *   <li>and at least 30 % away from the run's median;
+ *   <li>disk latency just before or after the observation, on a logarithmic scale: 30 %;
+ *   <li>requested CPU time lost to other processes: 5 percentage points;
+ *   <li>syncs by other processes: 20 more per 100 syncs of the log.
  * </ul>
  *
- * or if it lost more of the requested processor time than the upper quartile plus three times that
- * distance, and at least 5 points more than the median; or if, by the same rule, the disk did more
- * syncs of others, and at least 20 more for each 100 of the log's own. Fewer than 8 values do not
- * show what is usual, so they mark nothing. Immutable.
+ * <p>With fewer than 8 values, nothing is marked. Immutable.
  */
 public final class UsualConditions {
   private static final int MIN_VALUES = 8;
@@ -108,8 +103,7 @@ public final class UsualConditions {
     if (!diskNs(conditions).allMatch(ns -> disk.holds(Math.log(ns)))) {
       return String.format(
           Locale.ROOT,
-          "the disk did %,.0f syncs/s just before it and %,.0f just after; in this run %,.0f to"
-              + " %,.0f are usual",
+          "the disk did %,.0f syncs/s before the measurement and %,.0f after; %,.0f to %,.0f is typical in this run",
           1e9 / conditions.diskBeforeP50Ns(),
           1e9 / conditions.diskAfterP50Ns(),
           1e9 / Math.exp(disk.max),
@@ -119,8 +113,7 @@ public final class UsualConditions {
     if (lost != null && !lostCpu.holds(lost)) {
       return String.format(
           Locale.ROOT,
-          "%.0f %% of the requested processor time went to others; in this run up to %.0f %% are"
-              + " usual",
+          "%.0f %% of the requested CPU time went to other processes; up to %.0f %% is typical in this run",
           lost,
           lostCpu.max);
     }
@@ -128,8 +121,7 @@ public final class UsualConditions {
     if (others.isPresent() && others.getAsDouble() > foreign.max) {
       return String.format(
           Locale.ROOT,
-          "others used the disk meanwhile: %,.0f syncs for 100 of the log; in this run up to %,.0f"
-              + " are usual",
+          "other processes used the disk: %,.0f syncs per 100 log syncs; up to %,.0f is typical in this run",
           others.getAsDouble(),
           foreign.max);
     }

@@ -1,5 +1,5 @@
 /**
- * A recorded run, whatever it measures: claimed directory, doctor, files, Ctrl-C, resuming.
+ * The life cycle shared by all recorded runs: locking the work directory, environment checks, result files, Ctrl-C and resuming.
  *
  * <pre>
  *   RecordedSession ── SessionOptions (where, on which terms)

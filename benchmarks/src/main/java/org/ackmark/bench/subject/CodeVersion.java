@@ -20,9 +20,7 @@ import java.util.stream.Stream;
 import org.ackmark.wal.Wal;
 
 /**
- * Computes a name for the code of a log. It changes exactly when the code does, because measured
- * losses say nothing about other code. Comments and line numbers do not affect it. It consists of
- * 16 hexadecimal digits.
+ * Computes a hash of a log implementation's bytecode, as 16 hexadecimal digits. Crash test results apply only to code with the same hash. Comments and line numbers do not affect the hash.
  */
 final class CodeVersion {
   private static final int SHOWN_BYTES = 8;
@@ -53,7 +51,7 @@ final class CodeVersion {
     return OF_LOG;
   }
 
-  /** Returns the name for a foreign log: all classes in the folder or archive of that class. */
+  /** Returns the hash for a third-party log: all classes in the directory or archive of that class. */
   static String of(Class<?> provider) {
     return OF_FOREIGN.get(provider);
   }

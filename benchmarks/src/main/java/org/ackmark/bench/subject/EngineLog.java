@@ -24,7 +24,7 @@ record EngineLog(Replication group) implements LogSpec {
   EngineLog {
     if (!group.onEngine()) {
       throw new IllegalArgumentException(
-          "replication=" + group.label() + ", must be of Ratis or etcd");
+          "replication=" + group.label() + ", must use Ratis or etcd");
     }
   }
 
@@ -42,7 +42,7 @@ record EngineLog(Replication group) implements LogSpec {
   public LogSpec on(Optional<Replication> replication) {
     return new EngineLog(
         replication.orElseThrow(
-            () -> new IllegalArgumentException("replication=none, must be of Ratis or etcd")));
+            () -> new IllegalArgumentException("replication=none, must use Ratis or etcd")));
   }
 
   @Override
@@ -107,6 +107,6 @@ record EngineLog(Replication group) implements LogSpec {
 
   @Override
   public Wal open(Path folder, Disks disks) {
-    throw new IllegalStateException("log=" + label() + " needs its replicas");
+    throw new IllegalStateException("log=" + label() + " is replicated and must be opened through its replicas");
   }
 }

@@ -14,8 +14,7 @@ import org.ackmark.wal.io.LogFile;
 import org.ackmark.wal.io.PosixDisk;
 
 /**
- * A deliberate slowdown of known size. It is the negative control of a gate, which must find it.
- * Passed to the measuring JVM as a system property. Immutable.
+ * A deliberate slowdown of known size, used to verify that the regression gate detects it. Passed to the benchmark JVM as a system property. Immutable.
  *
  * @param text the handicap as the user gave it, such as {@code syncDelay=40us} or {@code
  *     appendCopy=4KiB}
@@ -68,7 +67,7 @@ public record Handicap(String text, long syncDelayNs, int appendCopyBytes) {
     return "-D" + PROPERTY + "=" + text;
   }
 
-  /** Returns the disk of a folder, with the delay of this handicap after each sync. */
+  /** Returns the disk of a directory, with the delay of this handicap after each sync. */
   public Disk disk(Path directory) throws IOException {
     Disk disk = new PosixDisk(directory);
     return syncDelayNs == 0 ? disk : new SlowDisk(disk, syncDelayNs);

@@ -18,8 +18,7 @@ import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.io.FileMethod;
 
 /**
- * The files of a log in the measured directory: their folder, their size, their preparation, and
- * how much they may write to the device.
+ * Manages the files of a log under test: chooses their directory, prepares them, and estimates their disk space and device writes.
  */
 public record LogFiles(LogSpec log) {
   /** A sync writes a page or two more than its records, and often some blocks of a journal. */
@@ -37,12 +36,12 @@ public record LogFiles(LogSpec log) {
   /** etcd allocates the segment in use and the next one. */
   private static final long ETCD_ALLOCATED_BYTES = 128L << 20;
 
-  /** The disk space that one measurement needs in a folder. */
+  /** The disk space that one measurement needs in a directory. */
   public record Need(String folder, long bytes) {}
 
   /**
    * Returns the disk space in bytes for successive measurements, the probe's files and a margin.
-   * The files of a measurement replace those of earlier ones in the same folder.
+   * The files of a measurement replace those of earlier ones in the same directory.
    */
   public static long totalBytes(Stream<Need> needs, long probeBytes) {
     Map<String, Long> byFolder =
@@ -50,7 +49,7 @@ public record LogFiles(LogSpec log) {
     return byFolder.values().stream().mapToLong(Long::longValue).sum() + probeBytes + MARGIN_BYTES;
   }
 
-  /** Returns the name of a folder that is shared by logs that can recycle each other's files. */
+  /** Returns the name of a directory that is shared by logs that can recycle each other's files. */
   public String folderName() {
     // Direct writes would evict the pages that the other logs have left in the cache.
     String cache = log.fileMethod().filter(FileMethod::direct).isPresent() ? "-direct" : "";
@@ -114,7 +113,7 @@ public record LogFiles(LogSpec log) {
   }
 
   /**
-   * Prepares a folder for a new log of up to {@code logBytes}. Deletes everything in it but
+   * Prepares a directory for a new log of up to {@code logBytes}. Deletes everything in it but
    * segments that can be recycled, and adds the missing ones. Returns the log with room for its
    * spare segments in its options.
    */

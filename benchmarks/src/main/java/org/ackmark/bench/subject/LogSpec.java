@@ -19,10 +19,7 @@ import org.ackmark.wal.io.FileMethod;
 import org.ackmark.wal.spi.LogProvider;
 
 /**
- * The log under test: a built-in variant with its options, a foreign log from a plugin, or that of
- * an engine, which is Apache Ratis or etcd. Replication is part of it, because it changes the
- * label, the guarantee and the level. A built-in log may be replicated, a plugin's never is, and an
- * engine's always is. Immutable.
+ * Describes the log under test: a built-in variant with its options, a third-party log from a plugin, or the log of a replication engine (Apache Ratis or etcd). Includes the replication settings, because they affect the label, durability guarantee and acknowledgement level. Replication is optional for built-in logs, unsupported for plugins, and required for engines. Immutable.
  */
 public sealed interface LogSpec permits BuiltInLog, PluginLog, EngineLog {
   /** The name of Apache Ratis in profiles and results. No other log may have it. */
@@ -38,7 +35,7 @@ public sealed interface LogSpec permits BuiltInLog, PluginLog, EngineLog {
     return new BuiltInLog(name, options, Optional.empty());
   }
 
-  /** Returns the foreign log of a plugin. */
+  /** Returns the third-party log of a plugin. */
   static LogSpec of(LogProvider provider) {
     return new PluginLog(provider);
   }
@@ -70,7 +67,7 @@ public sealed interface LogSpec permits BuiltInLog, PluginLog, EngineLog {
     return Optional.empty();
   }
 
-  /** Returns the provider of a foreign log; empty for other logs. */
+  /** Returns the provider of a third-party log; empty for other logs. */
   default Optional<LogProvider> provider() {
     return Optional.empty();
   }
@@ -157,7 +154,7 @@ public sealed interface LogSpec permits BuiltInLog, PluginLog, EngineLog {
   Optional<CrashedLog> crashedLog();
 
   /**
-   * Opens a single log in a folder, and blocks while it recovers. A foreign log does not use {@code
+   * Opens a single log in a directory, and blocks while it recovers. A third-party log does not use {@code
    * disks}. {@link OpenedLog} also opens replicated logs.
    *
    * @throws IllegalStateException if the log is replicated

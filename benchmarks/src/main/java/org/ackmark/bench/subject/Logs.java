@@ -7,19 +7,19 @@ import java.util.stream.Stream;
 import org.ackmark.bench.process.ClassPath;
 import org.ackmark.wal.spi.LogProvider;
 
-/** Finds the foreign logs that plugins provide. */
+/** Finds the third-party logs that plugins provide. */
 public final class Logs {
   /**
    * The system property for logs that make their files beforehand; see {@link LogProvider#open}.
    */
   public static final String LIKELY_BYTES = "ackmark.likelyBytes";
 
-  /** The system property with the most bytes that such a log will be given. */
+  /** The system property with the maximum number of bytes that such a log will be given. */
   public static final String EXPECTED_BYTES = "ackmark.expectedBytes";
 
   private Logs() {}
 
-  /** Returns the foreign logs whose classes this program can load, in all their settings. */
+  /** Returns the third-party logs whose classes this program can load, in all their settings. */
   public static List<LogProvider> foreign() {
     return providers()
         .flatMap(log -> Stream.of(List.of(log), log.otherSettings(), log.tunings()))
@@ -33,7 +33,7 @@ public final class Logs {
   }
 
   /**
-   * Returns the foreign logs in the jars and folders that were added to the class path, without
+   * Returns the third-party logs in the jars and directories that were added to the class path, without
    * their other settings and without controls.
    */
   public static List<LogProvider> added() {
@@ -47,7 +47,7 @@ public final class Logs {
   }
 
   /**
-   * Returns the foreign log of that name.
+   * Returns the third-party log of that name.
    *
    * @throws IllegalArgumentException if no plugin provides it
    */

@@ -13,16 +13,15 @@ import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.spi.LogProvider;
 
 /**
- * The log that a JVM puts under load, and the place of its histograms. Other builds read its JSON,
- * so its fields must not change. Use {@link #spec} to ask about the log. Immutable.
+ * Describes to a benchmark JVM which log to open and where to write the latency histograms. Other Ackmark builds parse this record as JSON, so its fields must not change. Use {@link #spec} for the log's properties. Immutable.
  *
  * @param options the log's variant and settings; {@link #storedOptions} for other logs
- * @param foreignLog name of the provider of a foreign log; null for a variant
- * @param directory folder for the files, which must exist; the log is in its folder {@code log}
+ * @param foreignLog name of the provider of a third-party log; null for a variant
+ * @param directory location of the files, which must exist; the log is in its subdirectory {@code log}
  * @param recordBytes size of a record's payload, or of a key's value
  * @param replication replication of the log or store; null for a single one
  * @param hosts hosts of its replicas; null if they run on this machine
- * @param runDirectory folder for histogram files; null for none
+ * @param runDirectory directory for histogram files; null for none
  * @param histogram base name of the histogram files
  */
 public record MeasuredLog(
@@ -38,7 +37,7 @@ public record MeasuredLog(
    * Returns what a JVM needs to open a log.
    *
    * @param hosts null if the replicas run on this machine
-   * @param run folder for histogram files; null for none
+   * @param run directory for histogram files; null for none
    */
   public static MeasuredLog of(
       LogSpec log, Path folder, int recordBytes, Hosts hosts, Path run, String histogram) {
@@ -55,7 +54,7 @@ public record MeasuredLog(
 
   /**
    * Returns the options that released formats hold for a log: this record, and the profile of a
-   * stored run. They require options of every log. A foreign log or an engine gets those of the
+   * stored run. They require options of every log. A third-party log or an engine gets those of the
    * most similar variant, from which a released build derives the level.
    */
   public static WalOptions storedOptions(LogSpec log) {
@@ -66,7 +65,7 @@ public record MeasuredLog(
   /**
    * Returns the log. A built-in one has the name of its variant.
    *
-   * @throws IllegalArgumentException if no plugin provides the foreign log
+   * @throws IllegalArgumentException if no plugin provides the third-party log
    */
   public LogSpec spec() {
     if (foreignLog != null) {
@@ -77,12 +76,12 @@ public record MeasuredLog(
         : LogSpec.of(options).on(Optional.ofNullable(replication));
   }
 
-  /** Returns the folder of the log, or of all logs of its replicas. */
+  /** Returns the directory of the log, or of all logs of its replicas. */
   public Path folder() {
     return Path.of(directory).resolve("log");
   }
 
-  /** Returns the folder of the only log, or of the leader's. */
+  /** Returns the directory of the only log, or of the leader's. */
   public Path ownFolder() {
     return replication == null ? folder() : Replicas.folders(folder(), 1).getFirst();
   }

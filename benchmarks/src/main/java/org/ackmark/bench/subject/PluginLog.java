@@ -18,7 +18,7 @@ import org.ackmark.wal.Wal;
 import org.ackmark.wal.spi.ForeignWal;
 import org.ackmark.wal.spi.LogProvider;
 
-/** A foreign log, which a plugin provides. It opens its own files. Immutable. */
+/** A third-party log, which a plugin provides. It opens its own files. Immutable. */
 record PluginLog(LogProvider plugin) implements LogSpec {
   @Override
   public String name() {

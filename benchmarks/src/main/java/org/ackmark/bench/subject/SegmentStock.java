@@ -14,10 +14,7 @@ import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.format.SegmentName;
 
 /**
- * The segment files that successive logs recycle. Before each observation every segment becomes a
- * spare, and there are enough spares for all that the log stores at once. So it fills no file with
- * zeros while it is measured. The files are never read: they are in the page cache only as far as
- * writing has left them there, like the spares of a log in production.
+ * A pool of preallocated segment files that successive benchmark logs recycle. Before each measurement, all segments become spares, and enough are created for the log's peak size. No file is therefore zero-filled during the measurement. The files are never read, so they are cached only as a result of writing, as in production.
  */
 final class SegmentStock {
   /** The segment in use, the prepared one, one that is being recycled, and one in reserve. */

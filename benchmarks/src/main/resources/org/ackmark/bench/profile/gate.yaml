@@ -1,4 +1,4 @@
-description: Four variants in twelve blocks, enough to tell a regression from noise.
+description: Four log variants in twelve measurement blocks, enough to distinguish a regression from noise.
 blocks: 12
 observation:
   time: 2s

@@ -1,4 +1,4 @@
-description: A first table in under four minutes; two blocks, so no intervals.
+description: A first overview in under four minutes; only two measurement blocks, so no confidence intervals.
 blocks: 2
 observation:
   time: 1s

@@ -1,4 +1,4 @@
-description: One of three replicas, each a process, slow, down, and coming back, under load.
+description: Three replica processes under load, while one replica is slow, down or restarting.
 blocks: 1
 observation:
   time: 12s

@@ -1,4 +1,4 @@
-description: Logs and registers on up to seven replicas, by every protocol and level, with intervals.
+description: Logs and registers on up to seven replicas, with every protocol and acknowledgement level, and confidence intervals.
 blocks: 6
 observation:
   time: 2s

@@ -1,4 +1,4 @@
-description: Reads of registers that ask two of three replicas first, with none slow and with one.
+description: Hedged register reads that query two of three replicas first, with and without a slow replica.
 blocks: 1
 observation:
   time: 6s

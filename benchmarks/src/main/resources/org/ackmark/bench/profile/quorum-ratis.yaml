@@ -1,4 +1,4 @@
-description: A store over Apache Ratis, by when it syncs, beside one over Ackmark's replicated log.
+description: A key-value store on Apache Ratis in each sync mode, compared with a store on Ackmark's replicated log.
 blocks: 1
 observation:
   time: 5s
@@ -15,7 +15,7 @@ workloads:
     protocol: [log, ratis]
     quorum: [1/1/1, 3/2/2, 5/3/3]
     level: synced # of the log
-    sync: [forced, async-flush, unsafe-flush, in-memory] # of Ratis: says its level; none is in memory alone
+    sync: [forced, async-flush, unsafe-flush, in-memory] # for Ratis; implies the level; in-memory needs several replicas
   - benchmark: store-get
     threadKind: virtual
     writers: 64
@@ -23,4 +23,4 @@ workloads:
     keys: 2000
     protocol: ratis
     quorum: 3/2/2
-    reads: [linearizable, default] # asks a majority once for each commit index, so hardly ever here; or nobody
+    reads: [linearizable, default] # linearizable contacts a majority once per commit index, so rarely here

@@ -1,4 +1,4 @@
-description: Where the leader should stand among zones, and what a zone that is down costs.
+description: Finds the best zone for the leader, and measures the cost of a zone outage.
 blocks: 6
 observation:
   time: 1s

@@ -1,4 +1,4 @@
-description: Which N, W and level to take for a replicated log; replicas in one process on one disk.
+description: Compares replica counts, write quorums and acknowledgement levels for a replicated log; all replicas share one process and one disk.
 blocks: 6
 observation:
   time: 600ms

@@ -1,5 +1,5 @@
-description: Does every variant run at all? One short observation of each; no figure is claimed.
-figures: none # each observation is too short for one
+description: Checks that every log variant runs; the measurements are too short to be valid results.
+figures: none # each observation is too short to be a valid result
 blocks: 1
 observation:
   time: 1s
@@ -9,7 +9,7 @@ log:
   segmentBytes: 16MiB # filled with zeros before each observation
 variants: all
 workloads:
-  # Each variant once, the ways to wait spread over them.
+  # Each variant once, with the thread kinds distributed among them.
   - benchmark: commit
     threadKind: platform
     writers: 1

@@ -251,7 +251,7 @@ class LoadSessionIT {
           run(data, folder.path().resolve("out"), List.of("sync"), List.of(1_000_000L), "p99<1h");
       Observation observation = outcome.observations().getFirst();
       assertEquals(Status.MISSED, observation.status());
-      assertTrue(observation.reason().contains("behind at the end"), observation.reason());
+      assertTrue(observation.reason().contains("the final backlog was"), observation.reason());
       assertTrue(observation.metrics().get("recordsGivenUp") > 0);
       assertTrue(outcome.missedGivenRate());
       assertEquals(Outcome.NOT_MET, outcome.objective(), "a missed rate meets no objective");

@@ -154,9 +154,9 @@ class LoadTextTest {
   void shouldSayWhichRatePassesAndAnswerInOneSentence() {
     String text = render(OptionalLong.of(20_000), trial(20_000, 100_000, RESPONSE, List.of()));
     assertTrue(text.contains("group 20,000/s  p99 1.41 ms < 2 ms  PASS"), text);
-    assertTrue(text.contains("group meets p99<2ms by response time up to 20,000/s here"), text);
-    assertTrue(text.contains("Limit at 20,000/s: none."), text);
-    assertTrue(text.contains("20,000/s: 2 times of more than an hour count as an hour"), text);
+    assertTrue(text.contains("group meets the response time objective p99<2ms at up to 20,000/s here"), text);
+    assertTrue(text.contains("Bottleneck at 20,000/s: none."), text);
+    assertTrue(text.contains("20,000/s: 2 latencies above one hour were recorded as one hour"), text);
     assertTrue(text.contains("the sender waited 3 times because 4,096 records"), text);
   }
 
@@ -171,7 +171,7 @@ class LoadTextTest {
             trial(10_000, 50_000, slow, List.of()),
             trial(20_000, 100_000, slow, List.of()),
             missed);
-    assertTrue(text.contains("Limit at 20,000/s (also at 10,000): a paused machine."), text);
+    assertTrue(text.contains("Bottleneck at 20,000/s (also at 10,000): a paused machine."), text);
     assertTrue(text.contains("waited for: paused machine 93, device 7."), text);
     assertEquals(Limit.Cause.SYNC_TIME, missed.observation().limit().cause());
   }
@@ -182,7 +182,7 @@ class LoadTextTest {
     assertTrue(text.contains("group 40,000/s  p99 1.41 ms < 2 ms  missed its rate  FAIL"), text);
     assertTrue(text.contains("<    40,000      30,000"), text);
     assertTrue(text.contains("< 40,000/s missed its rate: 75.0 %"), text);
-    assertTrue(text.contains("group: no rate that was tried meets p99<2ms."), text);
+    assertTrue(text.contains("group: no tested rate meets p99<2ms."), text);
   }
 
   @Test
@@ -211,7 +211,7 @@ class LoadTextTest {
     String text = render(OptionalLong.empty(), trial(20_000, 100_000, few, List.of()));
     assertTrue(text.contains("p99 needs 1,000 values  inconclusive"), text);
     assertTrue(
-        text.contains("group: inconclusive whether a rate meets p99<2ms: 1 of 1 gave"), text);
+        text.contains("group: inconclusive whether a rate meets p99<2ms: 1 of 1 rates had"), text);
     assertTrue(text.contains("n/a"), text);
   }
 

@@ -57,7 +57,7 @@ class WorkerIT {
       assertEquals("IOException: no space", worker.call(new Word("throw"), 0).failure());
       assertNotEquals(first, pid(worker));
       String died = worker.call(new Word("die"), 0).failure();
-      assertTrue(died.startsWith("its JVM ended with code 7"), died);
+      assertTrue(died.startsWith("the benchmark JVM exited with code 7"), died);
     }
   }
 
@@ -66,7 +66,7 @@ class WorkerIT {
     try (Worker worker = Worker.of(Echo.class)) {
       long pid = pid(worker);
       String failure = worker.callWithin(new Word("hang"), 100_000_000).failure();
-      assertTrue(failure.startsWith("its JVM had not answered"), failure);
+      assertTrue(failure.startsWith("the benchmark JVM did not respond"), failure);
       assertTrue(ProcessHandle.of(pid).isEmpty());
     }
   }
@@ -98,7 +98,7 @@ class WorkerIT {
             .redirectError(ProcessBuilder.Redirect.INHERIT)
             .start();
     String said = new String(jvm.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertTrue(said.startsWith("can't communicate with the measuring JVM"), said);
+    assertTrue(said.startsWith("can't communicate with the benchmark JVM"), said);
     try (Stream<Path> left = Files.list(folder)) {
       assertEquals(List.of(), left.toList());
     }

@@ -35,13 +35,13 @@ class AxesTest {
       "workloads.level=written,synced,received"
     };
     String message = refusal(axes);
-    assertTrue(message.contains("1,688,849,860,263,936 points"), message); // 2^48 * 6
+    assertTrue(message.contains("1,688,849,860,263,936 parameter combinations"), message); // 2^48 * 6
   }
 
   @Test
   void shouldCountTheBlocks() {
     String message = refusal("blocks=1000", "variants=group", "workloads.writers=" + list(101, ""));
-    assertTrue(message.contains("with blocks=1000 to 101,000 observations"), message);
+    assertTrue(message.contains("with blocks=1000 give 101,000 observations"), message);
   }
 
   @Test
@@ -54,6 +54,6 @@ class AxesTest {
     Files.writeString(Path.of(file), "variants: [group]\nworkloads:\n  - " + workload);
     String message =
         assertThrows(UsageException.class, () -> ProfileReader.read(file)).getMessage();
-    assertTrue(message.contains("multiply to 100,001 points"), message);
+    assertTrue(message.contains("has 100,001 parameter combinations"), message);
   }
 }

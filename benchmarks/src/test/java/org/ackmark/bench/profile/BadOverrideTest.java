@@ -29,8 +29,7 @@ class BadOverrideTest {
         Refusals.of(
             "no unit",
             "group.maxDelay=200",
-            "-p group.maxDelay=200: 'maxDelay' needs a unit (ns, us, ms, s, min, h) and '200' has"
-                + " none"),
+            "-p group.maxDelay=200: 'maxDelay' needs a unit (ns, us, ms, s, min, h) and '200' has none"),
         Refusals.of(
             "list for a value",
             "blocks=1,2",
@@ -42,11 +41,11 @@ class BadOverrideTest {
         Refusals.of(
             "key that no workload reads",
             "workloads.keys=5",
-            "-p workloads.keys=5: no workload of this profile reads 'keys'"),
+            "-p workloads.keys=5: no workload of this profile uses 'keys'"),
         Refusals.of(
             "benchmark of every workload",
             "workloads.benchmark=append",
-            "-p workloads.benchmark=append: unknown key 'workloads.benchmark'; valid are "
+            "-p workloads.benchmark=append: unknown key 'workloads.benchmark'; valid values: "
                 + String.join(", ", ProfileReader.overrideKeys())));
   }
 
@@ -59,8 +58,7 @@ class BadOverrideTest {
   @Test
   void overrideOfWhatNoVariantReadsIsRefused() {
     assertEquals(
-        "-p async.interval=5ms: 'async.interval' has no effect on the variants of this profile;"
-            + " it works for async, mmap-async",
+        "-p async.interval=5ms: 'async.interval' has no effect on the variants of this profile; it applies to async, mmap-async",
         Refusals.messageOf(
             () -> ProfileReader.read("quick", List.of("variants=sync", "async.interval=5ms"))));
   }

@@ -15,9 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Files that are not profiles, and profiles with an invalid base. */
 class BadProfileTest {
   private static final String CHOICE =
-      "name a YAML file, or one of smoke, quick, quorum, quorum-peers, quorum-ratis,"
-          + " quorum-faults,"
-          + " quorum-hedging, quorum-zones, gate, standard, full, quorum-full";
+      "specify a YAML file, or one of smoke, quick, quorum, quorum-peers, quorum-ratis, quorum-faults, quorum-hedging, quorum-zones, gate, standard, full, quorum-full";
 
   @TempDir Path directory;
 
@@ -66,14 +64,14 @@ class BadProfileTest {
   void controlCharactersAreNoProfile() throws IOException {
     Path file = Files.writeString(directory.resolve("log.yaml"), "blocks: \u0001\n");
     String message = Refusals.messageOf(() -> ProfileReader.read(file.toString()));
-    assertEquals(file + ": not YAML: ", message.substring(0, (file + ": not YAML: ").length()));
+    assertEquals(file + ": invalid YAML: ", message.substring(0, (file + ": invalid YAML: ").length()));
     assertEquals(1, message.lines().count());
   }
 
   @Test
   void segmentGivenByMistakeIsNotReadWhole() throws IOException {
     Path file = Files.write(directory.resolve("log.yaml"), new byte[2 << 20]);
-    Refusals.assertMessage(file + ": the file has more than 1MiB and can't be a profile", file);
+    Refusals.assertMessage(file + ": the file is larger than 1MiB and can't be a profile", file);
   }
 
   @Test
@@ -95,7 +93,7 @@ class BadProfileTest {
     Path a = Files.writeString(directory.resolve("a.yaml"), "extends: b.yaml\n");
     Path b = Files.writeString(directory.resolve("b.yaml"), "extends: ./a.yaml\n");
     Refusals.assertMessage(
-        "%s:1:1: profiles extend one another in a circle: %s extends %s extends %s"
+        "%s:1:1: profile inheritance has a cycle: %s extends %s extends %s"
             .formatted(b, a, b, a),
         a);
   }
@@ -104,7 +102,7 @@ class BadProfileTest {
   void circleOfOneIsRefused() throws IOException {
     Path a = Files.writeString(directory.resolve("a.yaml"), "blocks: 2\nextends: ./a.yaml\n");
     Refusals.assertMessage(
-        "%s:2:1: profiles extend one another in a circle: %s extends %s".formatted(a, a, a), a);
+        "%s:2:1: profile inheritance has a cycle: %s extends %s".formatted(a, a, a), a);
   }
 
   @Test

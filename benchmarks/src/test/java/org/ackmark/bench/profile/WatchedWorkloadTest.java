@@ -133,7 +133,7 @@ class WatchedWorkloadTest {
         workload.log());
     assertEquals(
         List.of(
-            "syncs of folders (20 % of the time in syncs)",
+            "directory syncs (20 % of the time in syncs)",
             "other/* on another disk (20 % of the time in syncs)"),
         workload.leftOut());
     assertEquals(25, workload.leftOutPercent()); // of this disk alone
@@ -155,11 +155,11 @@ class WatchedWorkloadTest {
     assertEquals(
         List.of(
             "files of unknown name (25 % of the time in syncs)",
-            "stores into the mapping of log",
+            "memory-mapped writes to log",
             "writes and syncs through io_uring or AIO",
-            "7 lost events, so rates are too low"),
+            "7 lost events, so rates are underestimated"),
         workload.unseen());
-    assertEquals(List.of("stores into the mapping of shared"), workload.leftOut());
+    assertEquals(List.of("memory-mapped writes to shared"), workload.leftOut());
     assertEquals(workload, read(workload.text()));
     assertEquals(List.of(), read(workload.text().replaceFirst("(?s)unseen:.*", "")).unseen());
   }
@@ -207,8 +207,7 @@ class WatchedWorkloadTest {
       throws IOException {
     WatchedWorkload workload =
         read(
-            "version: 1\nfiles: "
-                + "{name: a, sync: fsync, bytesPerSync: 1MiB, writeRate: %s/s, syncRate: %s/s}"
+            "version: 1\nfiles: {name: a, sync: fsync, bytesPerSync: 1MiB, writeRate: %s/s, syncRate: %s/s}"
                     .formatted(writes, syncs));
     assertEquals(commits, workload.log().commitsPerSecond());
   }
@@ -223,7 +222,7 @@ class WatchedWorkloadTest {
         "syncRate:       | syncRat:            | w.yaml:12:5: unknown key 'syncRat'",
         "syncRate: \\S+  | syncRate: 0/s       | 'syncRate' must be from 0.01/s to 10M/s",
         "syncRate: \\S+  | syncRate: 11M/s     | 'syncRate' must be from 0.01/s to 10M/s",
-        "syncRate: \\S+  | syncRate: 2.900/s   | can be read in two ways",
+        "syncRate: \\S+  | syncRate: 2.900/s   | is ambiguous",
         "Sync: 8KiB      | Sync: 2GiB          | 'bytesPerSync' must be from 0B to 1GiB",
         "Syncs: 1        | Syncs: 65           | 'concurrentSyncs' must be from 1 to 64",
         "fdatasync       | never               | 'syncRate' has no meaning with 'sync: never'",

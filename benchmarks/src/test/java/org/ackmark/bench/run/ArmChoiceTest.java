@@ -44,7 +44,7 @@ class ArmChoiceTest {
     "syncDelay=40us, has no name",
     "slow:syncDely=40us, syncDelay",
     "slow:syncDelay=40, 40",
-    "base:syncDelay=40us, two arms",
+    "base:syncDelay=40us, two compared builds",
     "a/b:syncDelay=40us, letters",
     "slow:appendCopy=1GiB, 1MiB"
   })

@@ -35,7 +35,7 @@ class BlockRecordTest {
     List<String> marked = table.lines().filter(line -> line.startsWith("~ ")).toList();
     assertEquals(2, marked.size(), table); // the row, and why
     assertTrue(marked.getFirst().startsWith("~ group  "), table);
-    assertTrue(marked.getLast().contains("the disk did 500 syncs/s just before it"), table);
+    assertTrue(marked.getLast().contains("the disk did 500 syncs/s before the measurement"), table);
     assertTrue(table.contains("varied between 500 and 5,000 syncs/s during the run."), table);
   }
 

@@ -54,7 +54,7 @@ class PeersTest {
             OptionalLong.empty());
 
     assertEquals(
-        List.of("the open load is left out: no other log is measured to set its rate"),
+        List.of("the open-loop test is skipped: it needs a third-party log to set its rate"),
         plan.notes());
   }
 

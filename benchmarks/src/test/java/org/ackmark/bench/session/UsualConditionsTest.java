@@ -125,8 +125,7 @@ class UsualConditionsTest {
       assertEquals(List.of(disturbed), marked(run), "seed " + seed);
     }
     assertEquals(
-        "others used the disk meanwhile: 100 syncs for 100 of the log; in this run up to 20 are"
-            + " usual",
+        "other processes used the disk: 100 syncs per 100 log syncs; up to 20 is typical in this run",
         UsualConditions.marked(flushing(i -> i == 3 ? 3 : 2)).get(3).reason());
   }
 
@@ -152,8 +151,7 @@ class UsualConditionsTest {
   void shouldSayWhatWasUnusual() {
     List<Observation> run = run(i -> i == 6 ? 2_000_000 : 200_000 + i);
     assertEquals(
-        "the disk did 500 syncs/s just before it and 5,000 just after; in this run 3,846 to 6,499"
-            + " are usual",
+        "the disk did 500 syncs/s before the measurement and 5,000 after; 3,846 to 6,499 is typical in this run",
         UsualConditions.marked(run).get(3).reason());
   }
 
@@ -175,7 +173,7 @@ class UsualConditionsTest {
         UsualConditions.marked(run)
             .get(4)
             .reason()
-            .startsWith("30 % of the requested processor time"));
+            .startsWith("30 % of the requested CPU time"));
   }
 
   @Test
