@@ -10,20 +10,15 @@ import org.ackmark.wal.RecordVisitor;
 import org.ackmark.wal.spi.ForeignLog;
 
 /**
- * Group commit for a log that can only write and sync. One thread at a time has the turn: it gives
- * the log all records that have come in, and acknowledges them. A blocking caller that finds the
- * log idle takes the turn itself, so a lone one never waits for another thread. So does the last of
- * several that returns. For listeners, and when writers are late, a thread of this class has it.
+ * Adds group commit to a third-party log that offers only write and sync. One thread at a time is the group leader (it holds {@code turn}): it writes all pending records and acknowledges them. A blocking caller that finds the log idle becomes the leader, so a single writer never waits for another thread. With several writers, the last to submit its next record leads. A background committer thread leads for callbacks and when writers are late.
  *
- * <p>That thread waits as the one of Ackmark's {@code group} does, as long as it pays. It spins
- * before it sleeps, and gives the writers that it has just acknowledged up to one write to join the
- * next group. They would else form two halves that take turns.
+ * <p>The committer waits like the committer of Ackmark's {@code group} variant, as long as waiting helps. It spins before it sleeps, and gives the writers that were just acknowledged the duration of one write to join the next group. Otherwise the writers would split into two alternating groups.
  */
 public final class GroupedLog implements ReceiptedLog {
-  /** What this class does for a log, for {@code LogProvider.adapterWork}. */
+  /** The description of this adapter's work, for {@code LogProvider.adapterWork}. */
   public static final String WORK = "groups commits";
 
-  /** Writers that don't wait for their records are held up beyond this. */
+  /** Non-blocking writers are throttled when a group reaches this size. */
   private static final int MAX_GROUP_BYTES = 4 << 20;
 
   private static final long MAX_WAIT_NS = 1_000_000;
@@ -37,16 +32,16 @@ public final class GroupedLog implements ReceiptedLog {
 
   /** A log that can write several records with one sync. One thread at a time calls it. */
   public interface Store extends AutoCloseable {
-    /** Returns how many records it held when it was opened. */
+    /** Returns the number of records that the log contained when it was opened. */
     long records();
 
-    /** Appends records in this order. All are as safe as the log promises when it returns. */
+    /** Appends records in this order. On return, the log's durability guarantee covers them all. */
     void write(RecordGroup group) throws Exception;
 
     /** Visits every record, as {@link ForeignLog#replay} does. */
     void replay(RecordVisitor visitor) throws Exception;
 
-    /** Returns how often the log has called sync; -1 if it can't tell. Any thread may ask. */
+    /** Returns the number of sync calls, or -1 if unknown. Thread-safe. */
     long syncs();
 
     @Override
@@ -55,7 +50,7 @@ public final class GroupedLog implements ReceiptedLog {
 
   private enum Turn {
     NOBODY,
-    /** Nobody has it, and the committer waits for the writers that were acknowledged. */
+    /** There is no leader, and the committer waits for the writers that were acknowledged. */
     OFFERED,
     CALLER,
     COMMITTER
@@ -78,7 +73,7 @@ public final class GroupedLog implements ReceiptedLog {
   private volatile long deadlineNs; // for their return
   private volatile Thread acknowledging; // null while no listeners are called
 
-  /** Takes over a store, and closes it in the end. */
+  /** Takes ownership of the store, which is closed with this log. */
   public GroupedLog(Store store) {
     this.store = store;
     this.receipts = new Receipts(store.records());
@@ -187,7 +182,7 @@ public final class GroupedLog implements ReceiptedLog {
     return over.getAsBoolean();
   }
 
-  /** Does not spin for threads that have blocked: they need this processor to come back. */
+  /** Does not spin for threads that have blocked: they need this CPU to come back. */
   private void awaitWriters() {
     if (allReturned() || deadlineNs - System.nanoTime() <= 0 || !waitsForWriters.isWorthTrying()) {
       return;

@@ -2,7 +2,7 @@ package org.ackmark.peers;
 
 import java.io.IOException;
 
-/** A call of a library that declares any exception. */
+/** A call to a third-party library method that may throw any exception. */
 @FunctionalInterface
 public interface LibraryCall {
   void run() throws Exception;

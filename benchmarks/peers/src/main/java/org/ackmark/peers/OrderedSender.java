@@ -5,14 +5,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 
 /**
- * Gives records to a library in the order of their tokens, without a lock around the library. A
- * caller that finds another one sending leaves its record to that one. A lock would be held while
- * the library wakes its thread, which halved the rate of 256 virtual threads. Thread-safe.
+ * Passes records to a third-party log in token (sequence number) order, without holding a lock during the call. If another thread is already sending, that thread also sends the caller's record. A lock would be held while the library wakes its own thread, which halved throughput with 256 virtual threads. Thread-safe.
  *
  * @param <T> a record in the form that the library takes
  */
 public final class OrderedSender<T> {
-  /** The call of the library. One thread at a time makes it. */
+  /** The library's append method. Never called concurrently. */
   @FunctionalInterface
   public interface Library<T> {
     void append(long token, T record) throws Exception;
@@ -31,7 +29,7 @@ public final class OrderedSender<T> {
     this.nextToken = receipts.lastToken() + 1;
   }
 
-  /** Sends a record now, or has it sent after those before it. Each token must come once. */
+  /** Sends a record, or queues it behind earlier records. Pass each token exactly once. */
   public void send(long token, T record) throws IOException {
     unsent.set(Receipts.index(token), record);
     while (unsent.get(Receipts.index(nextToken)) != null && sending.compareAndSet(false, true)) {
@@ -52,7 +50,7 @@ public final class OrderedSender<T> {
       if (e instanceof InterruptedException) {
         Thread.currentThread().interrupt();
       }
-      IOException failure = new IOException("the log refused record=" + token + ": " + e, e);
+      IOException failure = new IOException("the log rejected record=" + token + ": " + e, e);
       receipts.fail(failure);
       throw failure;
     }

@@ -8,10 +8,10 @@ import org.ackmark.wal.spi.ForeignLog;
 import org.ackmark.wal.spi.LogProvider;
 
 /**
- * A log in another setting than its provider's own.
+ * An alternative configuration of a third-party log, offered under its own name.
  *
- * @param base the same log in its provider's own setting
- * @param suffix what its name has more than that one's
+ * @param base the provider of the log's main configuration
+ * @param suffix appended to the base name to form this configuration's name
  * @param allSettings every setting that is not the log's default; empty if there is none
  */
 public record OtherSetting(
@@ -28,7 +28,7 @@ public record OtherSetting(
     return new OtherSetting(base, suffix, base.guarantee(), settings, opening);
   }
 
-  /** Returns a setting in which the log acknowledges records that a loss of power may take. */
+  /** Returns a setting in which the log acknowledges records that a power loss may discard. */
   public static LogProvider weaker(
       LogProvider base, String suffix, String settings, Opening opening) {
     return new OtherSetting(base, suffix, Guarantee.PROCESS_CRASH, settings, opening);

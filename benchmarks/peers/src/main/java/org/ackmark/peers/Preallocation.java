@@ -1,8 +1,7 @@
 package org.ackmark.peers;
 
 /**
- * How much space a log prepares when it is opened, so that it makes no files while it is measured.
- * Elsewhere it prepares none: the crash lab opens a log again and again, on a small disk.
+ * Computes the disk space that a third-party log should preallocate when opened, so that it creates no files during a benchmark. Outside benchmarks the result is 0, because crash tests reopen a log many times on a small disk.
  */
 public final class Preallocation {
   private static final String LIKELY = "ackmark.likelyBytes"; // see LogProvider.open

@@ -4,7 +4,7 @@ import java.io.IOException;
 import org.ackmark.wal.AckListener;
 import org.ackmark.wal.spi.CountingLog;
 
-/** A log that acknowledges each of its records in {@link Receipts}. */
+/** A third-party log adapter that tracks record acknowledgements in {@link Receipts}. */
 public interface ReceiptedLog extends CountingLog {
   /** Returns the receipts of this log's records. */
   Receipts receipts();

@@ -6,12 +6,10 @@ import java.util.concurrent.locks.LockSupport;
 import org.ackmark.wal.AckListener;
 
 /**
- * Who waits for the latest records of a log that acknowledges them in any order. Tokens count
- * records by one. A record costs no allocation, and one compare-and-set on its own slot each for
- * the listener and for the log. Thread-safe, except that callers take turns in {@link #next}.
+ * Tracks the in-flight records of a third-party log, and notifies waiting threads and listeners as the log acknowledges the records, in any order. Records are identified by consecutive numbers (tokens). Tracking a record allocates nothing: registering a listener and acknowledging each take one compare-and-set. Thread-safe, except that calls to {@link #next} must be serialised.
  */
 public final class Receipts {
-  /** Twice as many as there can be writers. */
+  /** The maximum number of in-flight records: twice the maximum number of writers. */
   public static final int MAX_PENDING = 1 << 17;
 
   private static final long FULL_SLEEP_NS = 100_000;
@@ -33,7 +31,7 @@ public final class Receipts {
     this.lastToken = lastToken;
   }
 
-  /** Returns a token's place among {@link #MAX_PENDING}. */
+  /** Returns a token's index in a ring of {@link #MAX_PENDING} slots. */
   public static int index(long token) {
     return (int) (token & (MAX_PENDING - 1));
   }
@@ -63,7 +61,7 @@ public final class Receipts {
 
   private void requireWorking() throws IOException {
     if (failure != null) {
-      throw new IOException("the log has failed before: " + failure.getMessage(), failure);
+      throw new IOException("the log has already failed: " + failure.getMessage(), failure);
     }
   }
 
@@ -77,7 +75,7 @@ public final class Receipts {
     return slot == slot(token, PENDING) || slot == slot(token, CLAIMED);
   }
 
-  /** Returns the highest acknowledged token. Takes a step for each later one. */
+  /** Returns the highest acknowledged token. Scans backwards from the newest token. */
   public long acknowledgedToken() {
     long token = lastToken;
     while (isPending(token) || failureOf(token) != null) {

@@ -4,8 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * Copies of records, side by side in native memory that is used again for later groups. For one
- * thread at a time.
+ * Holds copies of the records of one group commit in a reusable, contiguous off-heap buffer. Not thread-safe.
  */
 public final class RecordGroup {
   private static final int INITIAL_BYTES = 1 << 16;

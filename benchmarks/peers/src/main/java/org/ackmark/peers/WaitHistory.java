@@ -1,8 +1,7 @@
 package org.ackmark.peers;
 
 /**
- * Decides whether a wait is worth trying. After some waits in vain it is tried only now and then.
- * For one thread.
+ * Decides whether the group commit thread should spin or wait for more writers. After several unsuccessful waits in a row, waiting is retried only occasionally. Not thread-safe.
  */
 final class WaitHistory {
   private static final int MAX_IN_VAIN = 4;

@@ -17,8 +17,7 @@ import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Publishes records to an archive. The archive's recorder acknowledges them itself after each duty
- * cycle, so that no further thread has to poll the recorded position.
+ * Log adapter that publishes records to an Aeron Archive. The archive's recorder thread acknowledges records after each duty cycle, so no extra thread has to poll the recorded position.
  */
 final class AeronLog implements ReceiptedLog {
   private final EmbeddedArchive archive;
@@ -66,7 +65,7 @@ final class AeronLog implements ReceiptedLog {
         if (end == Publication.CLOSED
             || end == Publication.MAX_POSITION_EXCEEDED
             || !archive.isRecording()) {
-          throw new IOException("Aeron takes no record: " + Publication.errorString(end));
+          throw new IOException("Aeron rejected the record: " + Publication.errorString(end));
         }
         backPressure.idle();
       }
@@ -89,7 +88,7 @@ final class AeronLog implements ReceiptedLog {
     return true;
   }
 
-  /** What the recorder does between its duty cycles. */
+  /** Acknowledges recorded records between the recorder's duty cycles. */
   private final class Acknowledging implements IdleStrategy {
     private final IdleStrategy strategy;
 

@@ -15,20 +15,14 @@ import org.agrona.concurrent.SleepingIdleStrategy;
 import org.agrona.concurrent.YieldingIdleStrategy;
 
 /**
- * Aeron Archive with {@code fileSyncLevel} 1, which forces each written block to the device without
- * the file's metadata (Javadoc of {@code Archive.Configuration}); 0, the default, doesn't. A record
- * is durable once the counter of the recorded position has passed it. All channels are in shared
- * memory. The archive can't allocate its files beforehand.
+ * Provides Aeron Archive as a log to benchmark. Uses {@code fileSyncLevel} 1, which syncs each written block without the file metadata; the default, 0, does not sync (Javadoc of {@code Archive.Configuration}). A record is durable once the recorded position has passed it. All channels use shared memory. The archive can't preallocate its files.
  *
- * <p>The only checksum is the archive's own, which its repair after a crash needs. That checks the
- * last fragment, but all that was written since the last sync can be torn.
+ * <p>The only checksum is the archive's own, which its crash repair requires. The repair verifies only the last fragment, although any data written since the last sync can be torn.
  */
 public final class AeronProvider implements LogProvider {
   private static final String NEEDED = "jdk.internal.misc"; // a package of java.base
   private static final String SETTINGS =
-      "file.sync.level=1, catalog.file.sync.level=1, record.checksum=CRC-32C, term-length=16m,"
-          + " sparse=false, segment.file.length=16m (default in benchmarks),"
-          + " threading.mode=SHARED, recorder.idle.strategy=";
+      "file.sync.level=1, catalog.file.sync.level=1, record.checksum=CRC-32C, term-length=16m, sparse=false, segment.file.length=16m (default in benchmarks), threading.mode=SHARED, recorder.idle.strategy=";
   private static final long SLEEP_NS = 1_000_000; // each append ends the sleep
 
   @Override
@@ -54,8 +48,7 @@ public final class AeronProvider implements LogProvider {
   @Override
   public Optional<String> adapterWork() {
     return Optional.of(
-        "wakes the recorder for each record; calls brief listeners on its thread, others on a"
-            + " thread of their own");
+        "wakes the recorder for each record; calls brief listeners on its thread, others on a thread of their own");
   }
 
   @Override

@@ -31,7 +31,7 @@ import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.status.CountersReader;
 
-/** An archive, its media driver and one client. Each opening of the log adds a recording. */
+/** Runs an Aeron Archive, its media driver and one client in this process. A new recording is started each time the log is opened. */
 final class EmbeddedArchive implements AutoCloseable {
   private static final String SHARED_MEMORY = "aeron:ipc";
   private static final int TERM_BYTES = 16 << 20; // three are filled when it opens
@@ -51,7 +51,7 @@ final class EmbeddedArchive implements AutoCloseable {
 
   EmbeddedArchive(File directory, IdleStrategy recorderIdle) throws IOException {
     repair(directory);
-    // A killed driver leaves its files in /dev/shm. The next opening of this log removes them.
+    // A killed driver leaves its files in /dev/shm. Reopening this log removes them.
     String driverFiles =
         CommonContext.getAeronDirectoryName()
             + "-ackmark-"
@@ -100,9 +100,7 @@ final class EmbeddedArchive implements AutoCloseable {
   }
 
   /**
-   * Cuts off a torn last fragment. After a crash the archive refuses to start without that, and
-   * asks for {@code ArchiveTool verify}. It also refuses a catalog whose creation was cut off.
-   * Without recordings that is removed, just as the {@code prepare} of a driver is not crashed.
+   * Truncates a torn last fragment. After a crash, the archive does not start until {@code ArchiveTool verify} has done this. The archive also rejects a partly created catalog, so the catalog is deleted if there are no recordings. Crash tests likewise exempt a driver's {@code prepare} step.
    */
   private static void repair(File directory) throws IOException {
     removeEmptyRecordings(directory);
@@ -153,7 +151,7 @@ final class EmbeddedArchive implements AutoCloseable {
 
     void idle() throws IOException {
       if (System.nanoTime() - startNs > LONGEST_WAIT_NS) {
-        throw new IOException("waited for 30 s for " + purpose);
+        throw new IOException("timed out after 30 s waiting for " + purpose);
       }
       strategy.idle();
     }

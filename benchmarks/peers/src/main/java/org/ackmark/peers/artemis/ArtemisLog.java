@@ -18,7 +18,7 @@ import org.apache.activemq.artemis.core.journal.impl.JournalFile;
 import org.apache.activemq.artemis.core.journal.impl.JournalImpl;
 import org.apache.activemq.artemis.core.journal.impl.JournalReaderCallback;
 
-/** One journal. The identifiers of its records are the tokens. */
+/** Log adapter for an ActiveMQ Artemis journal. {@code append} returns the journal's record ID as the token that callers wait on. */
 final class ArtemisLog implements ReceiptedLog {
   private static final int DEFAULT_FILE_BYTES = 10 << 20; // the crash lab's disks are small
   private static final int PREPARED_FILE_BYTES = 64 << 20; // each change of file is a pause

@@ -12,12 +12,10 @@ import org.ackmark.wal.spi.LogProvider;
 import org.apache.activemq.artemis.core.journal.Journal;
 
 /**
- * The journal of Apache Artemis as type {@code ASYNCIO}, which its manual calls the fastest
- * ("Persistence", section "Linux Asynchronous IO"), with {@code journal-datasync}. Named {@code
- * artemis-nio}, and of that type, where its native library can't be loaded: it needs libaio.
+ * Provides the Apache Artemis journal as a log to benchmark. Uses {@code journal-datasync} and journal type {@code ASYNCIO}, the fastest type according to the manual ("Persistence", section "Linux Asynchronous IO"). If the native library, which needs libaio, can't be loaded, the provider falls back to type {@code NIO} and is named {@code artemis-nio}.
  *
- * <p>{@code journal-min-files} covers what a run writes, as the manual advises, so that no file is
- * made meanwhile. With the default {@code journal-buffer-timeout} of 0.5 ms a lone writer would
+ * <p>{@code journal-min-files} is large enough for a whole benchmark run, as the manual advises, so that no file is
+ * created during the run. With the default {@code journal-buffer-timeout} of 0.5 ms a single writer would
  * wait for the timer, not for the disk. A longer timeout makes larger groups.
  */
 public final class ArtemisProvider implements LogProvider {

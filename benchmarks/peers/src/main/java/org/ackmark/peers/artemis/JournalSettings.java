@@ -7,7 +7,7 @@ import org.apache.activemq.artemis.core.io.aio.AIOSequentialFileFactory;
 import org.apache.activemq.artemis.core.io.nio.NIOSequentialFileFactory;
 
 /**
- * The settings in which the journals of this package differ.
+ * The Artemis journal settings that vary between the benchmarked configurations.
  *
  * @param asyncIo whether {@code journal-type} is {@code ASYNCIO}, or else {@code NIO}
  * @param bufferTimeoutNs {@code journal-buffer-timeout}

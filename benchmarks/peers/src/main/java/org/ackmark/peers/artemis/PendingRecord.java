@@ -8,8 +8,7 @@ import org.apache.activemq.artemis.core.journal.EncodingSupport;
 import org.apache.activemq.artemis.core.journal.IOCompletion;
 
 /**
- * A record on its way through the journal, used again once it is acknowledged. It holds a copy,
- * because the journal encodes it on a thread of its own, after {@code append} has returned.
+ * An in-flight Artemis journal record; the object is reused after acknowledgement. Holds a copy of the data, because the journal encodes records on its own thread after {@code append} has returned.
  */
 final class PendingRecord implements EncodingSupport, IOCompletion {
   private final Receipts receipts;
@@ -49,7 +48,7 @@ final class PendingRecord implements EncodingSupport, IOCompletion {
 
   @Override
   public void decode(ActiveMQBuffer buffer) {
-    throw new UnsupportedOperationException("records are replayed as bytes");
+    throw new UnsupportedOperationException("decode is not supported: records are replayed as raw bytes");
   }
 
   @Override

@@ -1,2 +1,2 @@
-/** The journal of Apache ActiveMQ Artemis. */
+/** Benchmark adapter for the Apache ActiveMQ Artemis journal. */
 package org.ackmark.peers.artemis;

@@ -24,7 +24,7 @@ import org.apache.bookkeeper.proto.BookkeeperInternalCallbacks.WriteCallback;
 import org.apache.bookkeeper.stats.NullStatsLogger;
 import org.apache.bookkeeper.util.DiskChecker;
 
-/** One ledger, whose entries are the records. Their identifiers are the tokens. */
+/** Log adapter that writes records to a BookKeeper journal as the entries of a single ledger. {@code append} returns the entry ID as the token that callers wait on. */
 final class BookKeeperLog implements ReceiptedLog {
   private static final long LEDGER = 1;
   private static final int HEADER_BYTES = 2 * Long.BYTES; // the journal reads both identifiers

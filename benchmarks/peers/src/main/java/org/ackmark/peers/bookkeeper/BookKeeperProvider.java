@@ -10,13 +10,9 @@ import org.ackmark.wal.spi.LogProvider;
 import org.apache.bookkeeper.bookie.Journal;
 
 /**
- * The journal of Apache BookKeeper, without the bookie around it. {@code journalSyncData} is on, as
- * by default, and so is {@code journalFlushWhenQueueEmpty}: else a lone record waits for others for
- * {@code journalMaxGroupWaitMSec}, 2 ms ({@code conf/bk_server.conf}). The journal extends its
- * files by 16 MiB at a time, and can't fill them beforehand.
+ * Provides the Apache BookKeeper journal, without a bookie, as a log to benchmark. {@code journalSyncData} is on (the default). {@code journalFlushWhenQueueEmpty} is also on, because a single record would otherwise wait for {@code journalMaxGroupWaitMSec}, 2 ms ({@code conf/bk_server.conf}). The journal extends its files by 16 MiB at a time and can't prefill them.
  *
- * <p>The journal can't tell a torn entry. In a whole BookKeeper the client can, by the digest that
- * it adds to each entry.
+ * <p>The journal can't detect torn entries. In a full BookKeeper deployment, the client detects them with the digest that it adds to each entry.
  */
 public final class BookKeeperProvider implements LogProvider {
   @Override

@@ -1,2 +1,2 @@
-/** The journal of Apache BookKeeper. */
+/** Benchmark adapter for the Apache BookKeeper journal. */
 package org.ackmark.peers.bookkeeper;

@@ -13,12 +13,10 @@ import org.ackmark.wal.spi.ForeignLog;
 import org.ackmark.wal.spi.LogProvider;
 
 /**
- * Chronicle Queue with {@code SyncMode.SYNC} and one {@code sync()} for each group. Its FAQ ("Does
- * Chronicle Queue support a synchronous mode?") offers replication instead, so this is what its
- * interface has for a single machine.
+ * Provides Chronicle Queue as a log to benchmark, with {@code SyncMode.SYNC} and one {@code sync()} per group commit. This is the durability that its API offers on a single machine; its FAQ ("Does Chronicle Queue support a synchronous mode?") recommends replication instead.
  *
  * <p>A sync that fails is only logged ({@code MappedBytesStore.performMsync}), so its records are
- * acknowledged all the same. Only the commercial edition can prepare its files.
+ * still acknowledged. Only the commercial edition can preallocate its files.
  */
 public final class ChronicleProvider implements LogProvider {
   static {

@@ -18,7 +18,7 @@ import org.ackmark.peers.GroupedLog;
 import org.ackmark.peers.RecordGroup;
 import org.ackmark.wal.RecordVisitor;
 
-/** A queue with one appender. */
+/** Stores log records in a Chronicle Queue through a single appender. */
 final class QueueOfRecords implements GroupedLog.Store {
   private final SingleChronicleQueue queue;
   private final ExcerptAppender appender;

@@ -1,2 +1,2 @@
-/** Chronicle Queue. */
+/** Benchmark adapter for Chronicle Queue. */
 package org.ackmark.peers.chronicle;

@@ -12,7 +12,7 @@ import org.ackmark.wal.RecordVisitor;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.spi.CountingLog;
 
-/** A log of Ackmark whose LSNs are the tokens. */
+/** Exposes Ackmark's own log through the third-party log interface, to measure the interface's overhead. {@code append} returns the record's LSN. */
 final class AdaptedGroup implements CountingLog {
   // As the benchmarks advance the low-water mark of a variant.
   private static final long RECYCLE_PERIOD_MS = 50;
@@ -25,7 +25,7 @@ final class AdaptedGroup implements CountingLog {
   private long markedRolls; // used by the recycler
   private volatile IOException recyclingFailure;
 
-  /** A log that {@code recycles} gives up its old records. */
+  /** If {@code recycles} is true, old records are discarded periodically. */
   AdaptedGroup(Wal log, boolean recycles) {
     this.log = log;
     if (recycles) {

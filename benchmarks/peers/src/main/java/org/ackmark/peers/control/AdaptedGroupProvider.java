@@ -15,8 +15,7 @@ import org.ackmark.wal.spi.ForeignLog;
 import org.ackmark.wal.spi.LogProvider;
 
 /**
- * The variant {@code group} as a foreign log, with the segments that it has in the profile {@code
- * peers}. It should be as fast as that variant.
+ * Provides Ackmark's {@code group} log variant through the third-party log interface, as an experimental control. It should be as fast as the variant used directly. The segment size matches the {@code peers} benchmark profile.
  */
 public final class AdaptedGroupProvider implements LogProvider {
   private static final long SEGMENT_BYTES = 16 << 20;
@@ -51,7 +50,7 @@ public final class AdaptedGroupProvider implements LogProvider {
     return adapted(directory);
   }
 
-  /** Also behind the group commit that RocksDB, LMDB, H2 and Chronicle Queue get. */
+  /** Adds a configuration that uses the group commit adapter of RocksDB, LMDB, H2 and Chronicle Queue. */
   @Override
   public List<LogProvider> otherSettings() {
     return List.of(

@@ -1,2 +1,2 @@
-/** Ackmark's own log behind the interfaces for foreign logs, to show what these cost. */
+/** Runs Ackmark's own log through the third-party log adapters, to measure their overhead. */
 package org.ackmark.peers.control;

@@ -12,13 +12,12 @@ import org.ackmark.wal.spi.LogProvider;
 import org.h2.mvstore.MVStore;
 
 /**
- * H2's MVStore, which writes a chunk for each {@code commit()}. Only {@code sync()} makes it
- * durable, with {@code FileChannel.force(true)} (Javadoc of {@code MVStore.sync}). Both are called
+ * Provides H2's MVStore as a log to benchmark. MVStore writes a chunk for each {@code commit()}. Only {@code sync()} makes the chunk durable, with {@code FileChannel.force(true)} (Javadoc of {@code MVStore.sync}). Both are called
  * for each group of records, and the store's own timed commits are off ({@code
- * autoCommitDisabled}). MVStore can't allocate its file beforehand.
+ * autoCommitDisabled}). MVStore can't preallocate its file.
  *
- * <p>The retention time keeps its default. With 0 a lone writer is faster, but old chunks are
- * overwritten sooner, and the first run in the crash lab lost acknowledged records.
+ * <p>The retention time keeps its default. With 0 a single writer is faster, but old chunks are
+ * overwritten sooner, and the first crash test with that value lost acknowledged records.
  */
 public final class H2Provider implements LogProvider {
   private static final String SETTINGS =

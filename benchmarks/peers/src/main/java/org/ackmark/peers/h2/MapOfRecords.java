@@ -13,7 +13,7 @@ import org.h2.mvstore.MVStore;
 import org.h2.mvstore.type.ByteArrayDataType;
 import org.h2.mvstore.type.LongDataType;
 
-/** A map from each record's number, counted from 1, to its bytes. */
+/** Stores log records in an H2 MVStore map, keyed by record number starting at 1. */
 final class MapOfRecords implements GroupedLog.Store {
   /** Each commit writes the last page of every level again, so small pages are faster. */
   private static final int KEYS_PER_PAGE = 8;

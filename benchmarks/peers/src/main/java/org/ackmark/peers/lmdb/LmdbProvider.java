@@ -13,10 +13,9 @@ import org.lmdbjava.Env;
 import org.lmdbjava.EnvFlags;
 
 /**
- * LMDB with one transaction for each group of records. {@code MDB_NOSYNC}, {@code MDB_NOMETASYNC}
+ * Provides LMDB as a log to benchmark, with one transaction per group commit. {@code MDB_NOSYNC}, {@code MDB_NOMETASYNC}
  * and {@code MDB_MAPASYNC} are not set, because they give up durability ({@code lmdb.h}). Records
- * are put with {@code MDB_APPEND}, LMDB's fastest way to add ascending keys. It can't allocate its
- * file beforehand.
+ * are put with {@code MDB_APPEND}, LMDB's fastest way to add ascending keys. LMDB can't preallocate its file.
  */
 public final class LmdbProvider implements LogProvider {
   private static final String SETTINGS = "MDB_APPEND, MDB_NOLOCK";
@@ -64,9 +63,7 @@ public final class LmdbProvider implements LogProvider {
   }
 
   /**
-   * With {@code MDB_WRITEMAP}, which is as durable. It is no tuning, because it reached less than
-   * half the rate with 1 to 256 writers on ext4. And with {@code MDB_NOMETASYNC}, which may lose
-   * the last transaction. Each record has its own there, so that this can be checked.
+   * Returns two more configurations. {@code MDB_WRITEMAP} is equally durable, but is not listed in {@link #tunings} because it reached less than half the throughput with 1 to 256 writers on ext4. {@code MDB_NOMETASYNC} may lose the last transaction; it uses one transaction per record so that this bound can be checked.
    */
   @Override
   public List<LogProvider> otherSettings() {

@@ -23,7 +23,7 @@ import org.lmdbjava.EnvFlags;
 import org.lmdbjava.PutFlags;
 import org.lmdbjava.Txn;
 
-/** A table from each record's number, counted from 1, to its bytes. */
+/** Stores log records in an LMDB database, keyed by record number starting at 1. */
 final class TableOfRecords implements GroupedLog.Store {
   /**
    * The map doubles when it is full. With {@code MDB_WRITEMAP} the file is as large, but sparse.
@@ -79,7 +79,7 @@ final class TableOfRecords implements GroupedLog.Store {
           key.putLong(0, last + 1 + i, ByteOrder.BIG_ENDIAN); // LMDB sorts by bytes
           value.wrap(record, record.position(), record.remaining());
           if (!end.put(key, value, PutFlags.MDB_APPEND)) {
-            throw new IllegalStateException("LMDB already has record=" + (last + 1 + i));
+            throw new IllegalStateException("LMDB already contains record=" + (last + 1 + i));
           }
         }
       }

@@ -1,2 +1,2 @@
-/** LMDB, through lmdbjava. */
+/** Benchmark adapter for LMDB, using lmdbjava. */
 package org.ackmark.peers.lmdb;

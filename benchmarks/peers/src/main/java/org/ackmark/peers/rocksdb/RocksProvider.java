@@ -14,13 +14,9 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 
 /**
- * The write-ahead log of RocksDB, with {@code WriteOptions.sync}. Records that wait at the same
- * time share a {@code WriteBatch}, and so a sync, as RocksDB's wiki advises ("Basic Operations",
- * section "Synchronous Writes"). Its own group commit does the same for threads that block.
+ * Provides the RocksDB write-ahead log, with {@code WriteOptions.sync}, as a log to benchmark. Concurrent records share one {@code WriteBatch} and therefore one sync, as the RocksDB wiki advises ("Basic Operations", section "Synchronous Writes"). RocksDB's own group commit does the same for blocking threads.
  *
- * <p>The memtable takes all that a run writes, so that no tables are written meanwhile. The log is
- * a recycled file, so that a sync has no metadata to write (the wiki's "WAL Performance").
- * Statistics are off: they cost 5 to 10 % (its "Statistics"), so the device counts the syncs.
+ * <p>The memtable is large enough for a whole benchmark run, so no SST files are written during the run. The log file is recycled, so a sync writes no metadata (wiki page "WAL Performance"). Statistics are off because they cost 5 to 10 % (wiki page "Statistics"); syncs are counted at the device instead.
  */
 public final class RocksProvider implements LogProvider {
   private static final String MEMTABLE = "write_buffer_size for the whole run";

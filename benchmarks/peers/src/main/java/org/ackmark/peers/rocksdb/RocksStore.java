@@ -15,7 +15,7 @@ import org.rocksdb.RocksIterator;
 import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
-/** A database whose keys count its records from 1. */
+/** Stores log records in RocksDB, keyed by record number starting at 1. */
 final class RocksStore implements GroupedLog.Store {
   private static final long MEMTABLE_BYTES = 1L << 30;
 
@@ -52,8 +52,7 @@ final class RocksStore implements GroupedLog.Store {
   }
 
   /**
-   * Brings the database to where it is after long use: it writes over an old log. The first switch
-   * makes the filled log obsolete, and the second one takes it back.
+   * Brings the database to its steady state, in which it overwrites a recycled log file. The first log switch makes the prefilled file obsolete, and the second recycles it.
    */
   private void prepareLog() throws RocksDBException {
     batch.putLogData(new byte[FILLER_BYTES]); // it goes to the log alone

@@ -1,2 +1,2 @@
-/** The write-ahead log of RocksDB. */
+/** Benchmark adapter for the RocksDB write-ahead log. */
 package org.ackmark.peers.rocksdb;
