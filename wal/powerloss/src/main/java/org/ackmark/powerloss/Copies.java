@@ -17,8 +17,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Copies and moves files with the system calls that the JDK uses on Linux: to replace a file
- * without {@code ATOMIC_MOVE} is to delete it first. The caller holds the file system's lock.
+ * Copies and moves files on the simulated file system, using the same system call sequence as the JDK on Linux. Without {@code ATOMIC_MOVE}, an existing target is deleted first. The caller must hold the file system lock.
  */
 final class Copies {
   private final Directories directories;
@@ -101,7 +100,7 @@ final class Copies {
     Set<CopyOption> chosen = Set.copyOf(List.of(options));
     for (CopyOption option : chosen) {
       if (!known.contains(option) && option != LinkOption.NOFOLLOW_LINKS) {
-        throw new UnsupportedOperationException("option=" + option + " is not supported here");
+        throw new UnsupportedOperationException("option=" + option + " is not supported for this copy or move");
       }
     }
     return chosen;

@@ -13,8 +13,7 @@ import org.ackmark.wal.sim.CrashedException;
 import org.ackmark.wal.sim.SimDisk;
 
 /**
- * The system calls that change the names in directories, with the checks of Linux in its order. The
- * caller holds the file system's lock.
+ * Simulates the system calls that create, link, rename and delete directory entries. Error conditions are checked in the same order as on Linux. The caller must hold the file system lock.
  */
 final class Directories {
   private final SimDisk disk;
@@ -41,7 +40,7 @@ final class Directories {
         });
   }
 
-  /** On the disk it is an empty file, so it is whole as soon as its name is durable. */
+  /** A symbolic link is stored as an empty file, so it is complete once its name is durable. */
   void createSymbolicLink(DiskPath link, String target) throws IOException {
     if (target.isEmpty()) {
       throw Errno.ENOENT.at(link);
@@ -121,7 +120,7 @@ final class Directories {
     }
   }
 
-  /** The disk itself refuses a directory that is to replace one with names in it. */
+  /** Returns the error for a rename, if any. {@link SimDisk} rejects a non-empty target directory. */
   private static Optional<Errno> obstacle(Location from, Location to) {
     if (!from.endsInName() || !to.endsInName()) {
       return Optional.of(Errno.EBUSY);

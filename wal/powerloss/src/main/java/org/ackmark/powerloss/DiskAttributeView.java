@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Reads and sets the attributes of whatever a path leads to.
+ * Reads and sets the attributes of a file, directory or symbolic link on the simulated file system.
  *
  * @param name one of {@link #NAMES}
  * @param follow whether a symbolic link is followed
@@ -78,7 +78,7 @@ record DiskAttributeView(String name, DiskPath path, boolean follow)
   private void keep(UserPrincipal only, UserPrincipal wanted) throws IOException {
     if (!wanted.equals(only)) {
       throw new ProviderMismatchException(
-          "principal=%s is not of this file system, where all files belong to %s"
+          "principal=%s does not exist on this file system; all files belong to %s"
               .formatted(wanted, only));
     }
     change(at -> {});

@@ -15,7 +15,7 @@ import org.ackmark.wal.sim.SimDisk;
 record DiskAttributes(Object fileKey, SimDisk.Entry entry, Metadata metadata)
     implements PosixFileAttributes {
 
-  /** Differs between a file and its copy after a loss of power, since both exist in one JVM. */
+  /** Differs between a file and its copy after a power loss, since both exist in one JVM. */
   private record Key(PowerLossFileSystem fileSystem, long id) {
     @Override
     public String toString() {

@@ -17,7 +17,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 
-/** An open file or directory. Behaves as the JDK's channels do on Linux, also when interrupted. */
+/** The file channel of the simulated file system, for a file or a directory. Behaves like the JDK's channels on Linux, including on interrupt. */
 final class DiskChannel extends FileChannel {
   private static final int CHUNK_BYTES = 1 << 16;
   private static final int FILE_TO_FILE_BYTES = 1 << 30;
@@ -254,8 +254,7 @@ final class DiskChannel extends FileChannel {
 
   private static UnsupportedOperationException noMapping() {
     return new UnsupportedOperationException(
-        "a file that can lose power can't be mapped, because stores into memory leave no trace: let"
-            + " the code under test read and write through the channel");
+        "PowerLossFileSystem does not support memory-mapped files, because it can't track writes to memory; make the code under test read and write through the channel");
   }
 
   @Override

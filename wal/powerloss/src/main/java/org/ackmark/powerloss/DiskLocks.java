@@ -10,7 +10,7 @@ import java.nio.channels.OverlappingFileLockException;
 import java.util.HashMap;
 import java.util.Map;
 
-/** The locks on regions of files. All who lock are in one process, so overlaps are errors. */
+/** Tracks byte-range file locks on the simulated file system. All lock holders are in one process, so an overlapping request throws an exception instead of blocking. */
 final class DiskLocks {
   private final Map<Lock, Long> held = new HashMap<>(); // to the file's id; guarded by this
 

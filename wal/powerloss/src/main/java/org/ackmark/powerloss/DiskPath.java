@@ -21,12 +21,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Names separated by slashes, as on Linux. The empty path has one name, which is empty.
+ * A path on the simulated file system, with Linux syntax. The empty path has one empty name element.
  *
- * <p>A real path of a copy after a loss of power is written with a detour, as in {@code
- * /power-loss-7/../index}, and so are the paths made from it. Only its text shows this. Libraries
- * keep the texts of the real paths that they have open in a static set, which a real loss of power
- * would have emptied.
+ * <p>On the file system copy created by a simulated power loss, real paths and paths derived from them have a unique, redundant prefix (the detour), as in {@code /power-loss-7/../index}. The prefix appears only in the string form. It is needed because libraries keep the real paths of open files in a static set, which an actual power loss would have cleared.
  */
 final class DiskPath implements Path {
   private static final Pattern DETOUR = Pattern.compile("/power-loss-\\d+/\\.\\.(?=/|$)");
@@ -47,10 +44,10 @@ final class DiskPath implements Path {
 
   static DiskPath parse(PowerLossFileSystem fileSystem, String text) {
     if (text.indexOf('\0') >= 0) {
-      throw new InvalidPathException(text.replace('\0', '?'), "A name has no zero byte");
+      throw new InvalidPathException(text.replace('\0', '?'), "Path contains a NUL character");
     }
     if (text.codePoints().anyMatch(c -> Character.getType(c) == Character.SURROGATE)) {
-      throw new InvalidPathException(text, "A name has no half of a surrogate pair");
+      throw new InvalidPathException(text, "Path contains an unpaired surrogate");
     }
     Matcher matcher = DETOUR.matcher(text);
     String detour = matcher.lookingAt() ? matcher.group() : "";
@@ -177,7 +174,7 @@ final class DiskPath implements Path {
     DiskPath from = normalize();
     if (to.absolute != absolute) {
       throw new IllegalArgumentException(
-          "path=%s other=%s: one is absolute".formatted(this, other));
+          "path=%s other=%s: both paths must be absolute, or both relative".formatted(this, other));
     }
     if (isEmpty()) {
       return fileSystem.own(other);
@@ -190,7 +187,7 @@ final class DiskPath implements Path {
     }
     up = up.subList(common, up.size());
     if (up.contains("..")) {
-      throw new IllegalArgumentException("path=%s other=%s: no way back".formatted(this, other));
+      throw new IllegalArgumentException("path=%s other=%s: can't compute a relative path from a path that contains '..'".formatted(this, other));
     }
     List<String> way = new ArrayList<>(Collections.nCopies(up.size(), ".."));
     way.addAll(down.subList(common, down.size()));
@@ -238,14 +235,14 @@ final class DiskPath implements Path {
   @Override
   public File toFile() {
     throw new UnsupportedOperationException(
-        "path=%s has no java.io.File, which could not lose power: let the code under test take a Path and use java.nio.file.Files"
+        "path=%s can't be converted to a java.io.File, which would bypass the power loss simulation; make the code under test take a Path and use java.nio.file.Files"
             .formatted(this));
   }
 
   @Override
   public WatchKey register(
       WatchService watcher, WatchEvent.Kind<?>[] events, WatchEvent.Modifier... modifiers) {
-    throw new UnsupportedOperationException("path=" + this + " can't be watched");
+    throw new UnsupportedOperationException("path=" + this + ": PowerLossFileSystem does not support WatchService");
   }
 
   @Override

@@ -38,7 +38,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
 
-/** What {@link java.nio.file.Files} calls. Does what the JDK's provider does on Linux. */
+/** Implements the {@link java.nio.file.Files} operations for the simulated file system. Behaves like the JDK's default provider on Linux. */
 final class DiskProvider extends FileSystemProvider {
   private final PowerLossFileSystem fileSystem;
   private final Directories directories;
@@ -63,7 +63,7 @@ final class DiskProvider extends FileSystemProvider {
   @Override
   public FileSystem newFileSystem(Path path, Map<String, ?> env) {
     throw new UnsupportedOperationException(
-        "a file can't be opened as a disk: take new PowerLossFileSystem()");
+        "a file can't be opened as a simulated file system; use new PowerLossFileSystem()");
   }
 
   @Override
@@ -78,7 +78,7 @@ final class DiskProvider extends FileSystemProvider {
 
   private static UnsupportedOperationException noUris() {
     return new UnsupportedOperationException(
-        "a URI can't tell which disk is meant: take PowerLossFileSystem.getPath");
+        "a URI does not identify a simulated file system; use PowerLossFileSystem.getPath");
   }
 
   private DiskPath own(Path path) {
@@ -117,7 +117,7 @@ final class DiskProvider extends FileSystemProvider {
       FileAttribute<?>... attrs)
       throws IOException {
     if (options.contains(APPEND)) {
-      throw new UnsupportedOperationException("option=APPEND is not for an asynchronous channel");
+      throw new UnsupportedOperationException("option=APPEND is not supported for asynchronous channels");
     }
     return new DiskAsynchronousChannel(open(path, options, attrs), executor);
   }
@@ -126,7 +126,7 @@ final class DiskProvider extends FileSystemProvider {
   public InputStream newInputStream(Path path, OpenOption... options) throws IOException {
     Set<OpenOption> chosen = Set.copyOf(List.of(options));
     if (chosen.contains(WRITE) || chosen.contains(APPEND)) {
-      throw new UnsupportedOperationException("options=" + chosen + ": an input stream only reads");
+      throw new UnsupportedOperationException("options=" + chosen + ": WRITE and APPEND are not allowed for an input stream");
     }
     return Channels.newInputStream(DiskChannel.uninterruptible(open(path, chosen)));
   }
@@ -136,7 +136,7 @@ final class DiskProvider extends FileSystemProvider {
     Set<OpenOption> chosen =
         new HashSet<>(options.length == 0 ? List.of(CREATE, TRUNCATE_EXISTING) : List.of(options));
     if (chosen.contains(READ)) {
-      throw new IllegalArgumentException("options=" + chosen + ": an output stream only writes");
+      throw new IllegalArgumentException("options=" + chosen + ": READ is not allowed for an output stream");
     }
     chosen.add(WRITE);
     return Channels.newOutputStream(DiskChannel.uninterruptible(open(path, chosen)));
@@ -170,7 +170,7 @@ final class DiskProvider extends FileSystemProvider {
   public void createSymbolicLink(Path link, Path target, FileAttribute<?>... attrs)
       throws IOException {
     if (attrs.length > 0) {
-      throw new UnsupportedOperationException("a symbolic link is created without attributes");
+      throw new UnsupportedOperationException("attributes can't be set when creating a symbolic link");
     }
     fileSystem.run(disk -> directories.createSymbolicLink(own(link), own(target).plainText()));
   }
@@ -243,7 +243,7 @@ final class DiskProvider extends FileSystemProvider {
       Path path, Class<A> type, LinkOption... options) throws IOException {
     if (type != BasicFileAttributes.class && type != PosixFileAttributes.class) {
       throw new UnsupportedOperationException(
-          "type=" + type.getName() + ": there are only basic and POSIX attributes");
+          "type=" + type.getName() + ": only basic and POSIX attributes are supported");
     }
     return type.cast(
         getFileAttributeView(path, PosixFileAttributeView.class, options).readAttributes());

@@ -5,9 +5,9 @@ import java.nio.file.attribute.FileAttributeView;
 import java.nio.file.attribute.FileStoreAttributeView;
 import org.ackmark.wal.sim.SimDisk;
 
-/** The space of the disk: its capacity, less the blocks that files take. */
+/** Reports the total and free space of the simulated disk. Free space is the capacity minus the allocated blocks. */
 final class DiskStore extends FileStore {
-  /** What a disk without a capacity reports; sums and products of it do not overflow. */
+  /** The size reported if no capacity is set; small enough to avoid overflow in callers. */
   private static final long UNLIMITED_BYTES = 1L << 40;
 
   private final SimDisk disk;
@@ -76,7 +76,7 @@ final class DiskStore extends FileStore {
       case "usableSpace", "unallocatedSpace" -> getUsableSpace();
       default ->
           throw new UnsupportedOperationException(
-              "attribute=%s: there are only totalSpace, usableSpace and unallocatedSpace"
+              "attribute=%s: only totalSpace, usableSpace and unallocatedSpace are supported"
                   .formatted(attribute));
     };
   }

@@ -7,8 +7,7 @@ import java.nio.file.attribute.UserPrincipalLookupService;
 import java.nio.file.attribute.UserPrincipalNotFoundException;
 
 /**
- * The only user and the only group, which own all files. Both have the name of the user who runs
- * the JVM, but never the rights of root.
+ * The single user and group that own all files on the simulated file system. Both are named after the user running the JVM, and never have root privileges.
  */
 final class DiskUsers extends UserPrincipalLookupService {
   static final UserPrincipal USER = new User(System.getProperty("user.name"));

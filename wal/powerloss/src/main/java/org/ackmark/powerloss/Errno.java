@@ -6,7 +6,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
-/** An error of a system call, which becomes the exception that the JDK makes of it. */
+/** Linux error codes, each mapped to the exception that the JDK throws for it. */
 enum Errno {
   EACCES("Permission denied"),
   EBUSY("Device or resource busy"),

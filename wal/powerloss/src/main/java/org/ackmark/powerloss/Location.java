@@ -9,13 +9,13 @@ import java.util.Set;
 import org.ackmark.wal.sim.SimDisk;
 
 /**
- * Where a path leads, whether there is a file or not. Valid while the file system's lock is held.
+ * The result of resolving a path on the simulated file system. The file need not exist. Valid only while the file system lock is held.
  *
  * @param path the path as it was given, for messages
- * @param names the way from the top directory, without symbolic links and dots
+ * @param names the path elements from the root, with symbolic links, "." and ".." resolved
  * @param directory the directory in which the last name was looked up
- * @param entry what is there; null if nothing is
- * @param lastName the last name that was looked up, which may be dots; empty for the top directory
+ * @param entry the file or directory found; null if it does not exist
+ * @param lastName the last element looked up, which may be "." or ".."; empty for the root
  */
 record Location(
     DiskPath path,

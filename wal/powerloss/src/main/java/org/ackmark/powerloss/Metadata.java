@@ -9,7 +9,7 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * What a file or directory has besides its names and contents.
+ * The permissions, timestamps and symbolic link target of a simulated file or directory.
  *
  * @param linkTarget where a symbolic link points; null for all others
  */
@@ -29,7 +29,7 @@ record Metadata(
     permissions = Set.copyOf(permissions);
   }
 
-  /** Returns that of a file or directory that is created now, under the umask 022. */
+  /** Returns the metadata for a new file or directory, applying umask 022. */
   static Metadata ofNew(Set<PosixFilePermission> wanted) {
     Set<PosixFilePermission> permissions = new HashSet<>(wanted);
     permissions.removeAll(UMASK);
@@ -42,7 +42,7 @@ record Metadata(
     return new Metadata(EnumSet.allOf(PosixFilePermission.class), now, now, now, target);
   }
 
-  /** Returns that of the top directory, and of what was created on the disk below. */
+  /** Returns default metadata, for the root and for files created directly on the underlying disk. */
   static Metadata ofUnknown(boolean isDirectory) {
     FileTime never = FileTime.fromMillis(0);
     return new Metadata(isDirectory ? OF_DIRECTORY : OF_FILE, never, never, never, null);
@@ -56,7 +56,7 @@ record Metadata(
     return new Metadata(newPermissions, created, modified, accessed, linkTarget);
   }
 
-  /** Returns this with other times; one that is null stays. */
+  /** Returns a copy with new timestamps; a null argument keeps the current value. */
   Metadata withTimes(FileTime newModified, FileTime newAccessed) {
     return new Metadata(
         permissions,

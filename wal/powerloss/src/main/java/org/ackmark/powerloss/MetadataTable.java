@@ -5,8 +5,7 @@ import java.util.Map;
 import org.ackmark.wal.sim.SimDisk;
 
 /**
- * The metadata of the files of a disk, by their ids. A loss of power leaves it as it was last set.
- * Guarded by the file system's lock.
+ * Maps simulated file IDs to their permissions, timestamps and link targets. This metadata always survives a simulated power loss. Guarded by the file system lock.
  */
 final class MetadataTable {
   private final Map<Long, Metadata> byId = new HashMap<>();

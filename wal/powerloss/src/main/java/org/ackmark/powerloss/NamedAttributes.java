@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** Attributes by their names, such as {@code "size"} or {@code "posix:permissions,owner"}. */
+/** Reads and sets file attributes by name, such as {@code "size"} or {@code "posix:permissions,owner"}. */
 final class NamedAttributes {
   private static final Map<String, Function<DiskAttributes, Object>> BASIC =
       Map.of(
@@ -37,7 +37,7 @@ final class NamedAttributes {
     names = text.substring(colon + 1);
     if (!DiskAttributeView.NAMES.containsValue(view.name())) {
       throw new UnsupportedOperationException(
-          "attributes=" + text + ": there are only the views basic, owner and posix");
+          "attributes=" + text + ": only the basic, owner and posix views are supported");
     }
     if (!view.name().equals("owner")) {
       known.putAll(BASIC);
@@ -72,7 +72,7 @@ final class NamedAttributes {
       wanted.addAll(known.keySet());
     }
     if (!known.keySet().containsAll(wanted)) {
-      throw new IllegalArgumentException("attributes=" + names + ", known: " + known.keySet());
+      throw new IllegalArgumentException("attributes=" + names + ": unknown attribute; supported: " + known.keySet());
     }
     DiskAttributes all = view.readAttributes();
     Map<String, Object> values = new TreeMap<>();

@@ -31,8 +31,7 @@ import org.ackmark.wal.io.LogFile;
 import org.ackmark.wal.sim.SimDisk;
 
 /**
- * A file or directory that is open, whatever becomes of its name: what a file descriptor refers to.
- * Those who read or change it hold the file system's lock.
+ * An open file or directory on the simulated file system, like a POSIX open file description. Remains valid after a rename or delete. Callers must hold the file system lock to read or modify it.
  */
 final class OpenFile {
   /** The disk numbers blocks of 4 KiB with an int. */
@@ -94,13 +93,13 @@ final class OpenFile {
     Set<OpenOption> options = new HashSet<>(List.copyOf(given));
     for (OpenOption option : options) {
       if (!(option instanceof StandardOpenOption) && option != LinkOption.NOFOLLOW_LINKS) {
-        throw new UnsupportedOperationException("option=" + option + " is not supported here");
+        throw new UnsupportedOperationException("option=" + option + " is not supported by PowerLossFileSystem");
       }
     }
     if (options.contains(APPEND)) {
       if (options.contains(READ) || options.contains(TRUNCATE_EXISTING)) {
         throw new IllegalArgumentException(
-            "options=" + given + ": APPEND excludes READ and TRUNCATE_EXISTING");
+            "options=" + given + ": APPEND can't be combined with READ or TRUNCATE_EXISTING");
       }
       options.add(WRITE);
     } else if (!options.contains(WRITE)) {
@@ -175,7 +174,7 @@ final class OpenFile {
 
   static void checkNotReadOnly(ByteBuffer target) {
     if (target.isReadOnly()) {
-      throw new IllegalArgumentException("target is read-only");
+      throw new IllegalArgumentException("the target buffer is read-only");
     }
   }
 

@@ -9,7 +9,7 @@ import org.ackmark.wal.sim.Operation;
 import org.ackmark.wal.sim.OperationHook;
 import org.ackmark.wal.sim.SimDisk;
 
-/** Checks what a loss of power would leave before each operation, until a check fails. */
+/** Simulates a power loss before each operation that changes the disk, and runs the user's check on the resulting files. Stops checking after the first failure. */
 final class PowerCuts implements OperationHook {
   private final PowerLossFileSystem fileSystem;
   private final int seeds;
@@ -51,7 +51,7 @@ final class PowerCuts implements OperationHook {
     };
   }
 
-  /** Where everything is durable, all seeds leave the same. */
+  /** Checks one crash state per seed, or a single state if all data is durable. */
   void cut() {
     int copies = fileSystem.disk().unsynced().isEmpty() ? 1 : seeds;
     for (int i = 0; i < copies && failure == null; i++) {
@@ -81,7 +81,7 @@ final class PowerCuts implements OperationHook {
     return lines.toString();
   }
 
-  /** The files that a loss of power leaves, with their sizes. */
+  /** The files that a power loss leaves, with their sizes. */
   private List<String> found() {
     List<String> found = new ArrayList<>();
     try {
@@ -92,7 +92,7 @@ final class PowerCuts implements OperationHook {
     return found.isEmpty() ? List.of("no file") : found;
   }
 
-  /** Goes past the provider, so that permissions hide nothing. */
+  /** Bypasses the provider, so that permissions hide nothing. */
   private static void list(PowerLossFileSystem copy, String directory, List<String> found)
       throws IOException {
     for (String name : copy.disk().list(directory).reversed()) {

@@ -23,9 +23,7 @@ import org.ackmark.wal.sim.SimDisk;
 import org.ackmark.wal.sim.Strictness;
 
 /**
- * A file system in memory that can lose power, for tests of code that stores something. What was
- * not synced is then lost, kept or torn; a seed decides which. Give its paths to the code under
- * test:
+ * An in-memory file system that simulates power loss, for testing code that persists data. Unsynced data is lost, preserved or torn, depending on a random seed. Pass paths of this file system to the code under test:
  *
  * {@snippet file="org/ackmark/powerloss/SettingsExampleTest.java" region="test"}
  *
@@ -33,27 +31,25 @@ import org.ackmark.wal.sim.Strictness;
  *
  * {@snippet file="org/ackmark/powerloss/SettingsExampleTest.java" region="naive"}
  *
- * It says which operation was the last, and what was not synced then:
+ * The failure message shows the last operation and the changes that were not yet synced:
  *
  * {@snippet file="org/ackmark/powerloss/SettingsExampleTest.java" region="report"}
  *
- * And it passes with a sync of the file before, and of the directory after:
+ * The test passes if the code syncs the file before the rename and the directory after it:
  *
  * {@snippet file="org/ackmark/powerloss/SettingsExampleTest.java" region="safe"}
  *
- * <p>A file's contents, size and name are lost separately. {@link FileChannel#force} makes a file's
- * contents and size durable; a write with {@code DSYNC} or {@code SYNC} only its own bytes. Names
- * that were created, linked, moved or deleted are durable after a sync of the directory that they
- * are in: {@code FileChannel.open(directory).force(true)}, as on Linux. Permissions and times are
+ * <p>A file's contents, size and name are lost independently. {@link FileChannel#force} makes a file's
+ * contents and size durable; a write with {@code DSYNC} or {@code SYNC} makes only the written bytes durable. Creating, linking, moving or deleting a file becomes durable when the parent directory is synced with {@code FileChannel.open(directory).force(true)}, as on Linux. Permissions and times are
  * never lost.
  *
- * <p>All else is as the JDK does it on Linux, including the order of its system calls: {@code
+ * <p>Everything else behaves like the JDK on Linux, including the order of its system calls: {@code
  * Files.move} without {@code ATOMIC_MOVE} deletes the file that it replaces first. One user, who is
  * not root, owns all files; the umask is 022, and the working directory is {@code "/"}. Mapped
- * files, {@link java.io.File}, watching, and the attribute views other than basic, owner and posix
- * are refused.
+ * files, {@link java.io.File}, watch services, and the attribute views other than basic, owner and posix
+ * are not supported.
  *
- * <p>Thread-safe. Operations take place one after another.
+ * <p>Thread-safe. Operations are serialised.
  */
 public final class PowerLossFileSystem extends FileSystem {
   static final String SCHEME = "powerloss";
@@ -70,7 +66,7 @@ public final class PowerLossFileSystem extends FileSystem {
   private boolean checking;
   private volatile boolean open = true;
 
-  /** Creates an empty file system that keeps as little as POSIX allows. */
+  /** Creates an empty file system that preserves as little unsynced data as POSIX allows. */
   public PowerLossFileSystem() {
     this(Strictness.POSIX_WORST);
   }
@@ -78,8 +74,7 @@ public final class PowerLossFileSystem extends FileSystem {
   /**
    * Creates an empty file system.
    *
-   * @param strictness what survives without a sync: {@link Strictness#ORDERED} for as much as ext4
-   *     and xfs keep
+   * @param strictness the ordering guarantees for unsynced changes; {@link Strictness#ORDERED} models ext4 and xfs
    */
   public PowerLossFileSystem(Strictness strictness) {
     this(new SimDisk("disk", strictness, SimDisk.SECTOR_BYTES), new MetadataTable(), false);
@@ -95,44 +90,36 @@ public final class PowerLossFileSystem extends FileSystem {
     this.store = new DiskStore(disk);
   }
 
-  /** Code that stores something. */
+  /** The code under test. */
   @FunctionalInterface
   public interface Body {
-    /** Runs to its end. */
+    /** Runs the code to completion. */
     void run() throws Exception;
   }
 
-  /** Checks whether what a loss of power has left is right. */
+  /** Verifies the files that remain after a simulated power loss. */
   @FunctionalInterface
   public interface Check {
     /**
-     * Fails by any exception or error. May change {@code found}, as recovery does, and may cut its
-     * power in turn.
+     * Verifies {@code found}; any exception or error fails the check. The check may modify {@code found}, as recovery does, and may simulate further power losses on it.
      */
     void accept(PowerLossFileSystem found) throws Exception;
   }
 
   /**
-   * Runs {@code body} once, and cuts the power before each of its operations and after the last.
-   * Each time {@code check} gets copies of what a cut at that moment could leave, for 50 seeds; the
-   * body itself notices nothing.
+   * Runs {@code body} once, simulating a power loss before each of its operations and after the last. At each point, {@code check} is called with copies of the file system in possible crash states, for 50 seeds. The body is not affected.
    *
-   * <p>The check runs on the thread of the operation while all other operations wait. So it can
-   * compare with what the body has noted as acknowledged so far. It must not use paths of this file
-   * system, but those of the one it gets.
+   * <p>The check runs on the operation's thread while all other operations are blocked, so it can compare the files with the writes that the body has recorded as acknowledged. The check must use only paths of the file system passed to it.
    *
-   * @throws AssertionError when a check fails, with the last operation before the cut, the seed,
-   *     and what was not synced; and when the body changes nothing here, because it uses other
-   *     paths (a body that recovers from a loss of power may change nothing)
-   * @throws Exception what {@code body} throws
+   * @throws AssertionError if a check fails; the message shows the last operation, the seed and the unsynced changes. Also thrown if the body does not modify this file system, which suggests that it uses other paths, unless this file system is itself the result of a power loss
+   * @throws Exception any exception thrown by {@code body}
    */
   public void cutPowerDuring(Body body, Check check) throws Exception {
     cutPowerDuring(SEEDS, body, check);
   }
 
   /**
-   * Like {@link #cutPowerDuring(Body, Check)}, with another number of copies for each moment: fewer
-   * where the check takes long.
+   * Like {@link #cutPowerDuring(Body, Check)}, but checks {@code seeds} crash states at each point. Use fewer seeds if the check is slow.
    */
   public void cutPowerDuring(int seeds, Body body, Check check) throws Exception {
     if (seeds < 1) {
@@ -153,18 +140,15 @@ public final class PowerLossFileSystem extends FileSystem {
     cuts.throwFailure(null);
     if (disk.operations() == operations && !found) {
       throw new AssertionError(
-          "The code under test changed nothing on this file system. Does it make paths of its own,"
-              + " as by Path.of(path.toString())?");
+          "The code under test changed nothing on this file system. Check whether it creates paths on the default file system, for example with Path.of(path.toString()).");
     }
   }
 
   /**
-   * Returns what a loss of power at this moment would leave. This file system does not change. The
+   * Returns a copy of this file system as a power loss at this moment could leave it. This file system does not change. The
    * same operations and the same seed give the same files.
    *
-   * <p>The copy's files have other file keys than these, and their real paths have another text,
-   * such as {@code /power-loss-7/../index}, which equals {@code /index} as a path. So code that
-   * remembers what is open in this JVM can open them while these are open.
+   * <p>Files in the copy have different file keys, and their real paths have a different string form, such as {@code /power-loss-7/../index} (equal to {@code /index} as a path). Code that tracks open files per JVM can therefore open the copies while the originals are still open.
    */
   public PowerLossFileSystem afterPowerLoss(long seed) {
     synchronized (disk) {
@@ -177,7 +161,7 @@ public final class PowerLossFileSystem extends FileSystem {
     run(d -> sync("."));
   }
 
-  /** Goes past the provider, since neither permissions nor symbolic links matter here. */
+  /** Bypasses the provider, since neither permissions nor symbolic links matter here. */
   private void sync(String path) throws IOException {
     try (LogFile file = disk.open(path, FileMethod.FSYNC)) {
       file.sync();
@@ -190,9 +174,7 @@ public final class PowerLossFileSystem extends FileSystem {
   }
 
   /**
-   * The disk below. It can be cut off at an operation ({@link SimDisk#crashAt}), so that the code
-   * under test gets an exception there; it can fail, lie or be full ({@link SimDisk#faults}); and
-   * it reports what is not synced ({@link SimDisk#unsynced}).
+   * Returns the underlying simulated disk. Use it to crash at a given operation, which throws an exception in the code under test ({@link SimDisk#crashAt}); to inject I/O errors, ignored flushes or a full disk ({@link SimDisk#faults}); or to list unsynced changes ({@link SimDisk#unsynced}).
    */
   public SimDisk disk() {
     return disk;
@@ -216,8 +198,7 @@ public final class PowerLossFileSystem extends FileSystem {
       }
       if (checking) {
         throw new IllegalStateException(
-            "this path is on the disk before the loss of power: the check must take its paths from"
-                + " the file system that it gets");
+            "the check used a path from before the power loss; use paths of the file system that is passed to the check");
       }
       return call.run(disk);
     }
@@ -244,7 +225,7 @@ public final class PowerLossFileSystem extends FileSystem {
     if (path instanceof DiskPath own && own.getFileSystem() == this) {
       return own;
     }
-    throw new ProviderMismatchException("path=" + path + " is of another file system");
+    throw new ProviderMismatchException("path=" + path + " belongs to a different file system");
   }
 
   MetadataTable metadata() {
@@ -324,10 +305,10 @@ public final class PowerLossFileSystem extends FileSystem {
 
   @Override
   public WatchService newWatchService() {
-    throw new UnsupportedOperationException("files can't be watched here");
+    throw new UnsupportedOperationException("PowerLossFileSystem does not support WatchService");
   }
 
-  /** The losses of power that led here, with their seeds. */
+  /** Describes the simulated power losses, with their seeds, that produced this file system. */
   @Override
   public String toString() {
     return disk.toString();

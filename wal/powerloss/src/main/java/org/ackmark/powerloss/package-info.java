@@ -1,8 +1,6 @@
 /**
- * A {@link java.nio.file.FileSystem} in memory that loses power, for the tests of any program.
- * {@link org.ackmark.powerloss.PowerLossFileSystem} is all that a test needs.
+ * An in-memory {@link java.nio.file.FileSystem} that simulates power loss in unit tests. The entry point is {@link org.ackmark.powerloss.PowerLossFileSystem}.
  *
- * <p>The disk below is {@link org.ackmark.wal.sim.SimDisk}; {@link org.ackmark.wal.sim} says what
- * it may lose. Depends only on {@code ackmark-wal}.
+ * <p>The underlying disk is {@link org.ackmark.wal.sim.SimDisk}; {@link org.ackmark.wal.sim} describes its crash model. Depends only on {@code ackmark-wal}.
  */
 package org.ackmark.powerloss;
