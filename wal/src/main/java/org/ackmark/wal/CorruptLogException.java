@@ -3,8 +3,7 @@ package org.ackmark.wal;
 import java.io.IOException;
 
 /**
- * The log holds wrong bytes at a place where a record was known to be durable, or a segment has a
- * bad header. The log is left as it was found.
+ * Thrown when a log record that was known to be durable is corrupt, or a segment header is invalid. The log files are left unchanged.
  */
 public class CorruptLogException extends IOException {
   private static final long serialVersionUID = 1L;
@@ -14,7 +13,7 @@ public class CorruptLogException extends IOException {
   private final long lsn;
 
   /**
-   * Creates an exception that names the damaged place.
+   * Creates an exception that identifies the location of the corruption.
    *
    * @param file name of the segment file
    * @param offset bytes from the start of the file

@@ -1,6 +1,6 @@
 package org.ackmark.wal;
 
-/** What an acknowledged commit survives. Ordered: each guarantee includes those before it. */
+/** The kind of failure that an acknowledged commit survives. Each guarantee includes the preceding guarantees. */
 public enum Guarantee {
   /** Lost when the process ends. */
   NOTHING,
@@ -8,6 +8,6 @@ public enum Guarantee {
   PROCESS_CRASH,
   /** Survives a crash of the kernel: the device holds the record, perhaps in a volatile cache. */
   OS_CRASH,
-  /** Survives a loss of power, on a device that honours flush. */
+  /** Survives a power loss, on a device that honours flush. */
   POWER_LOSS
 }

@@ -1,8 +1,7 @@
 package org.ackmark.wal;
 
 /**
- * How far one copy of a record has come. Ordered: a record at one level is also at all lower
- * levels.
+ * The durability level that one copy of a log record has reached. Each level implies all lower levels.
  */
 public enum Level {
   /** The log holds a copy in its own memory; a crash of the process loses it. */
@@ -12,7 +11,7 @@ public enum Level {
   /** The bytes were flushed to the device. */
   SYNCED;
 
-  /** What a copy at this level survives. */
+  /** Returns the durability guarantee for a record at this level. */
   public Guarantee guarantee() {
     return switch (this) {
       case RECEIVED -> Guarantee.NOTHING;

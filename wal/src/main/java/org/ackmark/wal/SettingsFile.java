@@ -11,9 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * A file with one setting per line, {@code key: value}. This is flat YAML, which can be read
- * without a library. Empty lines and comments, which begin with {@code #}, are ignored, and so are
- * quotes and the markers of a document. Not thread-safe.
+ * Parses a log settings file with one {@code key: value} pair per line. The format is flat YAML, so no library is needed. Blank lines, {@code #} comments, quotes and YAML document markers are ignored. Not thread-safe.
  */
 final class SettingsFile {
   private static final int MAX_BYTES = 1 << 16;
@@ -51,7 +49,7 @@ final class SettingsFile {
   }
 
   /**
-   * Tells the encoding by the byte order mark or the zeros of the first letter, as YAML does. Keys
+   * Detects the encoding from the byte order mark or the zeros of the first letter, as YAML does. Keys
    * and values are ASCII, so UTF-8 also serves for the code pages of Windows.
    */
   private static Charset charset(byte[] bytes) {
@@ -83,7 +81,7 @@ final class SettingsFile {
     }
     String key = unquoted(line.substring(0, colon));
     if (given.put(key, unquoted(line.substring(colon + 1))) != null) {
-      throw wrong(number, key + " is in line " + lines.get(key) + " already", null);
+      throw wrong(number, key + " is already set in line " + lines.get(key), null);
     }
     lines.put(key, number);
   }

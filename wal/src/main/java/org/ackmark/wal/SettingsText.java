@@ -6,8 +6,7 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Converts options to texts and back, by the names of their fields. {@code knownDurableLsn} is not
- * a setting, because it belongs to the data of one log.
+ * Converts {@link WalOptions} to and from a string map keyed by field name. {@code knownDurableLsn} is excluded, because it describes one log's data and is not a setting.
  */
 final class SettingsText {
   private static final String VARIANT = "variant";

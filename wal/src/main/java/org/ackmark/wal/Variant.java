@@ -7,15 +7,13 @@ import java.util.Optional;
 import org.ackmark.wal.io.FileMethod;
 
 /**
- * How a log writes and syncs: the named pairs of commit policy and log file. Take {@link #GROUP} if
+ * A log variant: a named combination of a commit policy (when to sync) and a file method (how to write and sync). Use {@link #GROUP} if
  * unsure, and {@link #ASYNC} only if the newest writes may be lost when the kernel crashes or the
  * power fails. {@link #GROUP_DIRECT} can be faster than {@link #GROUP} on a device that completes
  * several synced writes at the same time; {@code ackmark run} measures both.
  *
  * <p>{@link #MEMORY}, {@link #BUFFERED}, {@link #SYNC}, {@link #SYNC_FULL}, {@link #GROUP} and
- * {@link #ASYNC} run on every system. The others need Linux and foreign functions, and the mapped
- * ones also the library chronicle-bytes, which the artifact {@code ackmark-wal-mmap} brings, and
- * JVM flags that open packages of the JDK to it. Opening a log without them fails with a message
+ * {@link #ASYNC} run on every system. The others need Linux and foreign functions, and the memory-mapped variants also need the chronicle-bytes library (a dependency of {@code ackmark-wal-mmap}) and JVM flags that open JDK packages to that library. Opening a log without them fails with a message
  * that names what is missing.
  *
  * <p>To add a variant, add a constant. The compiler and the tests then name the other places,
@@ -46,13 +44,12 @@ public enum Variant {
   /** One {@code fdatasync} for all waiting commits. */
   GROUP(Policy.GROUP, FileMethod.FDATASYNC, Guarantee.POWER_LOSS),
   /**
-   * One {@code O_DIRECT | O_DSYNC} write for each group, acknowledged in LSN order. Several are in
-   * flight where the log finds that records wait less then.
+   * One {@code O_DIRECT | O_DSYNC} write for each group, acknowledged in LSN order. Several groups are written concurrently when that reduces the measured latency.
    */
   GROUP_DIRECT(Policy.PIPELINED_GROUP, FileMethod.DIRECT_DSYNC, Guarantee.POWER_LOSS),
   /** Acknowledged when written; {@code fdatasync} at an interval, with a bounded lag. */
   ASYNC(Policy.INTERVAL, FileMethod.FDATASYNC, Guarantee.PROCESS_CRASH),
-  /** Stored into a mapping, never synced. */
+  /** Written to a memory-mapped file, never synced. */
   MMAP(Policy.NEVER, FileMethod.MAPPED, Guarantee.PROCESS_CRASH),
   /** One ranged {@code msync} for each commit. */
   MMAP_SYNC(Policy.PER_COMMIT, FileMethod.MAPPED, Guarantee.POWER_LOSS),
@@ -61,7 +58,7 @@ public enum Variant {
   /** Acknowledged when stored; ranged {@code msync} at an interval, with a bounded lag. */
   MMAP_ASYNC(Policy.INTERVAL, FileMethod.MAPPED, Guarantee.PROCESS_CRASH);
 
-  /** When a log syncs. */
+  /** The commit policy, which determines when a log syncs. */
   public enum Policy {
     /** Has no file. */
     NONE,
@@ -90,17 +87,17 @@ public enum Variant {
     this.guarantee = guarantee;
   }
 
-  /** When the log syncs. */
+  /** Returns the commit policy, which determines when the log syncs. */
   public Policy policy() {
     return policy;
   }
 
-  /** How the log's bytes become durable; null for {@link #MEMORY}. */
+  /** Returns the method used to write and sync files; null for {@link #MEMORY}. */
   public FileMethod fileMethod() {
     return fileMethod;
   }
 
-  /** What an acknowledged commit survives, on every file system. */
+  /** Returns the durability guarantee for acknowledged commits that holds on every file system. */
   public Guarantee guarantee() {
     return guarantee;
   }

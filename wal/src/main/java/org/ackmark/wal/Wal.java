@@ -7,27 +7,25 @@ import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.io.PosixDisk;
 
 /**
- * A write-ahead log. Records are appended, acknowledged when they are as safe as the caller asked,
+ * A write-ahead log. Records are appended, acknowledged when they reach the requested durability level,
  * and replayed in order after a crash.
  *
- * <p>Any number of threads may append and await. LSNs are dense and start at 1. An LSN is given out
- * again if its record was cut off or lost in a crash; an acknowledged record is lost only in a
- * crash that {@link #guarantee} does not cover. Three watermarks say how far the log has come:
+ * <p>Any number of threads may append and await. LSNs are consecutive and start at 1. An LSN is reused if its record was truncated or lost in a crash; an acknowledged record is lost only in a
+ * crash that {@link #guarantee} does not cover. Three watermarks track progress:
  * {@code appendedLsn >= writtenLsn >= durableLsn}; 0 means "no record yet". Records are
- * acknowledged in LSN order. {@link #durableLsn} never exceeds what is on the device, and goes back
- * only by {@link #truncateAfter} and {@link #skipTo}.
+ * acknowledged in LSN order. {@link #durableLsn} never exceeds what is on the device, and decreases only through {@link #truncateAfter} and {@link #skipTo}.
  *
- * <p>The first failed write or sync fails the log for good: waiters at or below the durable LSN
+ * <p>The first failed write or sync fails the log permanently: waiters at or below the durable LSN
  * succeed, and every other waiter and every later append or await gets a {@link
  * WalFailedException}. No sync is retried, and nothing more is acknowledged. {@link #replay} and
  * {@link #close} still work. To append again, close the log and open it again; if the disk was
  * full, free space first. Records that were not acknowledged may then be in the log or missing.
  *
  * <p>Any kind of thread may call: platform or virtual, a worker of a {@code ForkJoinPool}, an event
- * loop. The log runs no code of the caller except listeners and visitors. A waiting thread that is
+ * loop. The log runs no application code except listeners and visitors. A waiting thread that is
  * interrupted gets an {@link InterruptedException}, within 50 ms if many threads wait; the log and
  * its files are not affected. After an {@link Error} in a call, such as for a full heap or stack,
- * the log either works on or has failed for good with that error as the cause.
+ * the log either keeps working or has failed permanently with that error as the cause.
  */
 public interface Wal extends AutoCloseable {
 
@@ -36,10 +34,10 @@ public interface Wal extends AutoCloseable {
    * they are missing; their names are durable when this method returns. Blocks while it reads and
    * repairs the log.
    *
-   * @throws CorruptLogException when something durable is damaged or missing; the files are left
+   * @throws CorruptLogException when durable data is corrupt or missing; the files are left
    *     unchanged
    * @throws org.ackmark.wal.io.LogLockedException when the directory is in use by another log
-   * @throws IllegalArgumentException when the variant is a mapped one and {@code options} ask for
+   * @throws IllegalArgumentException when the variant is memory-mapped and {@code options} specify
    *     {@link Preallocation#APPEND}, since a mapped file can't grow
    * @throws IOException when reading or writing fails, or this system does not support the variant
    */
@@ -57,8 +55,7 @@ public interface Wal extends AutoCloseable {
   }
 
   /**
-   * Copies a record into the log. Nothing is durable when this method returns: only {@link #commit}
-   * and {@link #await} say how safe the record is.
+   * Copies a record into the log. Gives no durability guarantee; call {@link #commit} or {@link #await} to wait for durability.
    *
    * <p>Blocks while the log's buffer is full. The position of {@code record} does not change.
    *
@@ -74,13 +71,13 @@ public interface Wal extends AutoCloseable {
    * at once (an asynchronous log syncs now). If it is below, the call returns as soon as the record
    * reaches it.
    *
-   * <p>After a cut, LSNs are given out again. This call waits for the record that has {@code lsn}
-   * when the call begins: it fails when that record is cut off, whatever happens to a later record
+   * <p>After a truncation, LSNs are reused. This call waits for the record that has {@code lsn}
+   * when the call begins: it fails when that record is truncated, whatever happens to a later record
    * with the same LSN.
    *
    * @throws IllegalArgumentException when no record has {@code lsn}, or this log can never reach
    *     {@code level}
-   * @throws IOException when the log fails, is closed, or loses the record to a cut before the
+   * @throws IOException when the log fails, is closed, or loses the record to a truncation before the
    *     level is reached
    * @throws InterruptedException when interrupted while waiting; the record may still become
    *     durable
@@ -94,8 +91,7 @@ public interface Wal extends AutoCloseable {
   void await(long lsn, Level level, AckListener listener) throws IOException;
 
   /**
-   * Blocks until the record is acknowledged at the log's own {@link #level}; throws what {@link
-   * #await(long, Level)} throws.
+   * Blocks until the record is acknowledged at the log's own {@link #level}; throws the same exceptions as {@link #await(long, Level)}.
    */
   default void commit(long lsn) throws IOException, InterruptedException {
     await(lsn, level());
@@ -107,8 +103,7 @@ public interface Wal extends AutoCloseable {
   }
 
   /**
-   * Whether the calling thread is the one that calls this log's listeners, so that it must not wait
-   * for one of them. False if the log doesn't know.
+   * Returns whether the current thread runs this log's listeners, and therefore must not wait for a listener. Returns false if unknown.
    */
   default boolean isCompletionThread() {
     return false;
@@ -117,7 +112,7 @@ public interface Wal extends AutoCloseable {
   /** The level at which {@link #commit} acknowledges. */
   Level level();
 
-  /** What a record acknowledged by {@link #commit} survives. */
+  /** Returns the durability guarantee for records acknowledged by {@link #commit}. */
   Guarantee guarantee();
 
   /** The low-water mark: the lowest LSN that {@link #replay} can start from; 1 in a new log. */
@@ -138,7 +133,7 @@ public interface Wal extends AutoCloseable {
   /**
    * Visits every record from {@code fromLsn} to the LSN that was written when the call began. These
    * can include records whose commit never returned, also after a crash. Other threads may append
-   * meanwhile. Blocks only to read, and while the log is being cut. {@link RecordVisitor} says
+   * meanwhile. Blocks only to read, and while the log is being truncated. {@link RecordVisitor} says
    * which calls the visitor may make.
    *
    * @return the LSN of the last record visited, {@code fromLsn - 1} when there was none
@@ -149,9 +144,8 @@ public interface Wal extends AutoCloseable {
   long replay(long fromLsn, RecordVisitor visitor) throws IOException;
 
   /**
-   * Like {@link #replay(long, RecordVisitor)}, but ends after {@code toLsn} if the log is written
-   * further. {@code replay(lsn, lsn, visitor)} reads one record, and {@code replay(fromLsn,
-   * durableLsn(), visitor)} only what no crash can take back.
+   * Like {@link #replay(long, RecordVisitor)}, but ends after {@code toLsn} even if later records exist. {@code replay(lsn, lsn, visitor)} reads one record, and {@code replay(fromLsn,
+   * durableLsn(), visitor)} reads only durable records.
    *
    * <p>This default reads to the end and skips the rest; Ackmark's logs stop at {@code toLsn}.
    */
@@ -170,11 +164,10 @@ public interface Wal extends AutoCloseable {
 
   /**
    * Visits every record from {@code fromLsn} on as soon as it is at {@code level}, on the calling
-   * thread, and sleeps when there is none. Makes the log neither write nor sync. Blocks until the
-   * log is closed or something is thrown; records that it has not visited by then are left for a
-   * replay after the next opening.
+   * thread, and sleeps when there is none. Triggers no write or sync. Blocks until the
+   * log is closed or an exception is thrown. Records not visited by then can be replayed after the log is reopened.
    *
-   * <p>This default polls for new records every millisecond, and does not notice a cut; Ackmark's
+   * <p>This default polls for new records every millisecond, and does not notice a truncation; Ackmark's
    * logs wake the thread.
    *
    * @param fromLsn from {@code firstLsn()} to {@code appendedLsn() + 1}
@@ -183,8 +176,8 @@ public interface Wal extends AutoCloseable {
    *     there was none; also if a call of the visitor was refused because the log is being closed
    * @throws IllegalArgumentException when {@code fromLsn} is outside that range, or no record of
    *     this log can be read at {@code level}
-   * @throws IOException when the log has failed and its durable records were visited; when a cut
-   *     removes a record that was visited, or the low-water mark one that was not; and for the same
+   * @throws IOException when the log has failed and its durable records were visited; when a truncation
+   *     removes a record that was visited, or the low-water mark passes an unvisited record; and for the same
    *     reasons as a replay
    * @throws InterruptedException when the thread is interrupted
    */
@@ -208,7 +201,7 @@ public interface Wal extends AutoCloseable {
    * Raises the low-water mark: records below {@code lsn} are no longer needed. The mark is durable
    * in the log before any segment is deleted or recycled. Blocks for a sync. Running replays still
    * visit all their records, whose segments are freed afterwards. Does nothing when {@code lsn} is
-   * at or below the present mark.
+   * at or below the current mark.
    *
    * <p>A log that never syncs by itself, such as {@link Variant#BUFFERED}, raises its durable LSN
    * only on request: call {@code await(lsn - 1, Level.SYNCED)} first.
@@ -220,12 +213,12 @@ public interface Wal extends AutoCloseable {
 
   /**
    * Removes the records above {@code lsn} and starts a new epoch. When this method returns, the
-   * records that are left and the cut are durable. Threads and listeners that wait for a removed
+   * remaining records and the truncation are durable. Threads and listeners that wait for a removed
    * record get an {@link IOException}. Blocks until running replays end. The caller must make sure
    * that no thread appends during the call.
    *
    * @throws IllegalArgumentException unless {@code firstLsn() - 1 <= lsn <= appendedLsn()}
-   * @throws UnsupportedOperationException when this log can't be cut, such as one in memory
+   * @throws UnsupportedOperationException when this log can't be truncated, such as an in-memory log
    * @throws IOException when the log has failed or is closed, or fails during the call
    */
   void truncateAfter(long lsn) throws IOException;
@@ -244,13 +237,12 @@ public interface Wal extends AutoCloseable {
    */
   void skipTo(long lsn) throws IOException;
 
-  /** What this log has done since it was opened. */
+  /** Returns the operation counts since this log was opened. */
   WalCounters counters();
 
   /**
-   * Syncs all appended records, writes and syncs a seal, completes every listener and releases the
-   * files. On a failed log it only completes the listeners and releases the files. A second call
-   * does nothing.
+   * Syncs all appended records, writes and syncs a clean-shutdown marker (seal), completes every listener and releases the
+   * files. On a failed log it only completes the listeners and releases the files. Idempotent.
    *
    * <p>As soon as this call begins, every new append, await, replay and truncation is refused with
    * a {@link WalClosedException}, even on a failed log and for records that are durable. Watermarks
@@ -261,7 +253,7 @@ public interface Wal extends AutoCloseable {
    * <p>Blocks until running replays, truncations and listeners end. If it throws an {@link Error},
    * the directory may still be locked, and another call finishes the closing.
    *
-   * @throws WalFailedException when a write or sync failed that this call needed
+   * @throws WalFailedException when a write or sync required by this call failed
    */
   @Override
   void close() throws IOException;

@@ -2,7 +2,7 @@ package org.ackmark.wal;
 
 import java.io.IOException;
 
-/** The log was closed before the call, or while the call waited. */
+/** Thrown when the log was closed before a call, or while the call was waiting. */
 public class WalClosedException extends IOException {
   private static final long serialVersionUID = 1L;
 

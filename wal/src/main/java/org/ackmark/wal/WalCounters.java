@@ -1,13 +1,13 @@
 package org.ackmark.wal;
 
 /**
- * What a log has done since it was opened. The numbers are a snapshot and do not change.
+ * An immutable snapshot of a log's operation counts since the log was opened.
  *
  * @param appends records appended
  * @param writes write calls, or stores into a mapping, for records and marks
  * @param writtenBytes bytes of those writes, including headers and padding
  * @param syncs sync calls for records and marks; with O_DSYNC each write counts as one
- * @param rolls changes to a new segment
+ * @param rolls switches to a new segment
  */
 public record WalCounters(long appends, long writes, long writtenBytes, long syncs, long rolls) {
   /** All counters at 0. */

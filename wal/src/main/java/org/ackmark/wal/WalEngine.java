@@ -4,10 +4,9 @@ import java.io.IOException;
 import org.ackmark.wal.io.Disk;
 
 /**
- * The service through which {@link Wal#open} reaches Ackmark's own logs, so that this package does
- * not depend on the packages that implement it. Thread-safe.
+ * The internal service that {@link Wal#open} uses to create the built-in logs. Keeps the API package independent of the implementation packages. Thread-safe.
  *
- * <p>Applications neither call nor implement it. To have another log measured, implement {@link
+ * <p>Applications neither call nor implement it. To benchmark a third-party log, implement {@link
  * org.ackmark.wal.spi.LogProvider}.
  */
 public interface WalEngine {

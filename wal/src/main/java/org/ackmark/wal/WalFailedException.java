@@ -3,8 +3,7 @@ package org.ackmark.wal;
 import java.io.IOException;
 
 /**
- * The log has failed for good after a write or sync failed, and acknowledges nothing more; the
- * cause is that failure.
+ * Thrown when the log has failed permanently after a write or sync error, which is attached as the cause. A failed log acknowledges no further records.
  */
 public class WalFailedException extends IOException {
   private static final long serialVersionUID = 1L;

@@ -8,7 +8,7 @@ import org.ackmark.wal.format.EntryHeader;
 import org.ackmark.wal.format.SegmentHeader;
 
 /**
- * A variant and its settings; immutable. {@link #of(Variant)} returns the defaults, and each {@code
+ * The immutable configuration of a log: its variant and settings. {@link #of(Variant)} returns the defaults, and each {@code
  * with…} method returns a changed copy.
  *
  * <p>A setting has no effect on variants that do not use it: {@code groupDelayNs} and {@code
@@ -16,13 +16,13 @@ import org.ackmark.wal.format.SegmentHeader;
  * {@code intervalNs}, {@code lagNs} and {@code lagBytes} are for the interval policy. {@link
  * Variant#MEMORY} uses only {@code bufferBytes}.
  *
- * @param variant commit policy and log file
+ * @param variant commit policy and file method
  * @param segmentBytes size of a segment file; a larger record gets a larger segment (default: 64
  *     MiB)
  * @param preallocation how a segment's blocks are allocated (default: {@link
  *     Preallocation#RECYCLED})
  * @param spareSegments how many segments below the low-water mark are kept for reuse, or with
- *     {@link Preallocation#PREPARED} made beforehand (default: 2)
+ *     {@link Preallocation#PREPARED} created in advance (default: 2)
  * @param bufferBytes memory for records that are appended and not yet written; a power of two
  *     (default: 8 MiB)
  * @param groupCapBytes the maximum number of bytes that one group holds; a larger record forms its
@@ -30,9 +30,7 @@ import org.ackmark.wal.format.SegmentHeader;
  * @param groupDelayNs how long the group policies wait for more commits before they write a group;
  *     0, the default, for natural batching
  * @param groupSiblings the delay applies only when at least this many commits wait (default: 5)
- * @param groupsInFlight the maximum number of writes in flight at the same time, for the pipelined
- *     policy, which writes one at a time while it finds that records wait less then, and always on
- *     a file system that copies on write (default: 4)
+ * @param groupsInFlight the maximum number of concurrent writes for the pipelined policy. The policy writes one group at a time when that measures as lower latency, and always on a copy-on-write file system (default: 4)
  * @param intervalNs how long the interval policy delays a sync after the first unsynced record; it
  *     syncs earlier when half of {@code lagNs} or {@code lagBytes} is reached (default: 10 ms)
  * @param lagNs while the oldest acknowledged and unsynced record is older than this, no further
@@ -41,9 +39,7 @@ import org.ackmark.wal.format.SegmentHeader;
  *     is acknowledged only when it is synced (default: 4 MiB)
  * @param idleMarkNs how long the log must be idle before it writes a mark with its durable LSN
  *     (default: 100 ms)
- * @param knownDurableLsn an LSN that something outside the log proves durable, such as a snapshot
- *     taken after the log was synced up to this LSN; a log that ends below it is refused. 0, the
- *     default, if nothing does
+ * @param knownDurableLsn an LSN known to be durable from external evidence, such as a snapshot taken after the log was synced up to this LSN; a log that ends below it fails to open (default: 0, for none)
  */
 public record WalOptions(
     Variant variant,
@@ -152,7 +148,7 @@ public record WalOptions(
   }
 
   /**
-   * Returns the variant and every setting as texts that {@link #of(Map)} reads, without {@code
+   * Returns the variant and every setting as strings that {@link #of(Map)} reads, without {@code
    * knownDurableLsn}.
    */
   public Map<String, String> settings() {
@@ -206,7 +202,7 @@ public record WalOptions(
     return with(Map.of("idleMarkNs", value));
   }
 
-  /** Returns a copy with another LSN that something outside the log proves durable. */
+  /** Returns a copy with another {@link #knownDurableLsn}. */
   public WalOptions withKnownDurableLsn(long value) {
     return SettingsText.options(settings(), value);
   }

@@ -99,7 +99,7 @@ class SettingsFileTest {
         "spareSegments: -1   | , line 2: spareSegments=-1, must be at least 0",
         "groupSiblings: 3000000000 | , line 2: groupSiblings=3000000000, must be at most",
         "preallocation: none | , line 2: preallocation=none, must be one of append, sparse",
-        "variant: sync       | , line 2: variant is in line 1 already",
+        "variant: sync       | , line 2: variant is already set in line 1",
         "group               | , line 2: 'group' is not of the form 'variant: group'",
         ": group             | , line 2: ': group' is not of the form 'variant: group'",
         "knownDurableLsn: 1  | , line 2: knownDurableLsn is not a setting",

@@ -14,13 +14,13 @@ import org.ackmark.wal.format.EntryHeader;
 import org.ackmark.wal.format.EntryType;
 
 /**
- * The buffer between the threads that append and the thread that writes. An appending thread claims
+ * The log's ring buffer, which passes records from appending threads to the writing thread. An appending thread claims
  * an LSN and space under a spin lock that it holds for a few instructions. It then copies and
  * checksums its record in parallel with others, and publishes it. The writing thread takes the
  * published records in LSN order and releases their space.
  *
  * <p>Any number of threads may append; one at a time may drain (the holder of the log's I/O lock).
- * Records too large for the ring get memory of their own.
+ * Records too large for the ring get a separate buffer.
  *
  * <p>If anything is thrown between the claim and the publication, all later records would wait for
  * this one, so the ring reports a {@link Fault}.
@@ -109,7 +109,7 @@ final class AppendRing {
     }
   }
 
-  /** Lets go of the memory of a closed ring; no thread may drain it any more. */
+  /** Releases the memory of a closed ring; no thread may drain it any more. */
   void free() {
     bytes = null;
     memory = null;

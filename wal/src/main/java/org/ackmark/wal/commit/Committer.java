@@ -6,8 +6,7 @@ import java.util.function.LongSupplier;
 import org.ackmark.wal.io.Joining;
 
 /**
- * A thread of the log that runs while there is work. It starts when it is first signalled. Whatever
- * the work throws, the thread goes on, and the log has failed.
+ * A background thread that writes and syncs the log while there is pending work. Starts on the first signal. An exception from the work fails the log but does not terminate the thread.
  */
 final class Committer {
   private final Progress progress;
@@ -79,7 +78,7 @@ final class Committer {
           round.run();
         }
       } catch (IOException e) {
-        // the log has failed or was cut, and every waiting thread knows
+        // the log has failed or was truncated, and every waiting thread knows
       } catch (Throwable e) {
         progress.fail(e);
       }

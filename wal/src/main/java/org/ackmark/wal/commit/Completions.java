@@ -13,12 +13,7 @@ import org.ackmark.wal.WalClosedException;
 import org.ackmark.wal.io.Joining;
 
 /**
- * Calls listeners on the log's completion thread, which starts with the first listener. {@linkplain
- * AckListener.Brief Brief} listeners are called on the thread that moved a watermark. The
- * completion thread spins only while it waits for a write to the page cache. While another thread
- * waits for the device, it sleeps: a spinning thread slows down the device of a virtual machine by
- * more than a wake-up costs, because the host runs the device on the same processors (measured:
- * {@code fdatasync} takes 10 to 80 % longer).
+ * Invokes a log's acknowledgement listeners on the completion thread, which starts when the first listener is added. {@linkplain AckListener.Brief Non-blocking} listeners run directly on the thread that advanced the written or durable LSN. The completion thread spins only while waiting for a page cache write, and sleeps during device I/O. In a virtual machine, the host emulates the device on the same CPUs, so spinning costs more than a wake-up (measured: {@code fdatasync} takes 10 to 80 % longer).
  */
 final class Completions {
   /** Longer than a write to the page cache takes. */
@@ -106,10 +101,10 @@ final class Completions {
     return Thread.currentThread() == thread;
   }
 
-  /** Refuses a brief listener, whose thread may hold what the call would wait for. */
+  /** Throws if called from a brief listener, whose thread may hold a lock that the call needs. */
   void requireMayWait(String call) {
     if (briefCaller == Thread.currentThread()) {
-      throw new IllegalStateException("call=" + call + ": a brief listener must not wait");
+      throw new IllegalStateException("call=" + call + ": blocking calls are not allowed in an AckListener.Brief");
     }
   }
 
@@ -179,7 +174,7 @@ final class Completions {
     notifyListeners(
         ended != null
             ? ended
-            : new WalClosedException("the log was closed before this level was reached"));
+            : new WalClosedException("the log was closed before the record reached the requested durability level"));
   }
 
   private void notifyListeners(IOException ended) {
@@ -199,7 +194,7 @@ final class Completions {
   /** Fails the epoch's listeners above {@code lsn}, and accepts no more of them. */
   void cutAfter(Epoch epoch, long lsn) {
     epoch.cutAfter(lsn); // first, so that a listener added too late to be failed here is refused
-    IOException cut = new IOException("the log was cut after lsn=" + lsn);
+    IOException cut = new IOException("the log was truncated after lsn=" + lsn);
     for (Listeners queue : new Listeners[] {listeners, brief}) {
       queue.removeAbove(
           lsn, (listener, at) -> cutListeners.add(() -> ListenerQueue.tell(listener, at, cut)));

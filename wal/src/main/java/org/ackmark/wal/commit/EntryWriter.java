@@ -13,7 +13,7 @@ import org.ackmark.wal.format.EntryType;
 import org.ackmark.wal.segment.SegmentWriter;
 
 /**
- * Writes records from the ring, and marks, to the active segment. Only the holder of the log's I/O
+ * Writes buffered records and control entries (marks) to the active log segment. Only the holder of the log's I/O
  * lock may use it; any thread may read the counters.
  */
 final class EntryWriter {
@@ -218,7 +218,7 @@ final class EntryWriter {
     return direct ? blockBytes : EntryHeader.BYTES;
   }
 
-  /** Writes a mark if no entry contains the present durable LSN yet and the segment has space. */
+  /** Writes a mark if no entry contains the current durable LSN yet and the segment has space. */
   void markIfBehind() throws IOException {
     if (markedLsn < progress.durableLsn() && segment.roomBytes() >= markBytes()) {
       mark(EntryType.MARK, 0);

@@ -3,17 +3,14 @@ package org.ackmark.wal.commit;
 import java.io.IOException;
 
 /**
- * The time between two cuts of a log. After a cut, LSNs are given out again, so an LSN alone does
- * not identify a record. A thread that waits for a record keeps the epoch in which the wait began,
- * and checks with it that the record still exists before it reports success.
+ * The period between two truncations of a log's tail. LSNs are reused after a truncation, so an LSN alone does not identify a record. A waiting thread saves the epoch in which its wait began, and uses it to verify that the record still exists before reporting success.
  *
- * <p>The epoch must be read before the LSN is compared with the appended one. The cutting thread
+ * <p>The epoch must be read before the LSN is compared with the appended one. The truncating thread
  * calls {@link #cutAfter} before any watermark moves, and publishes {@link #next} when new records
- * can be appended. So a thread that reads an epoch either sees the log as it is after the cut, or
- * learns of the cut from the epoch.
+ * can be appended. So a thread that reads an epoch either sees the log as it is after the truncation, or
+ * learns of the truncation from the epoch.
  *
- * <p>Any number of threads may check; one at a time may cut. A check reads two fields that only a
- * cut writes.
+ * <p>Any number of threads may check; only one at a time may truncate. A check reads two fields that only a truncation writes.
  */
 public final class Epoch {
   private volatile long keptLsn = Long.MAX_VALUE;
@@ -21,18 +18,18 @@ public final class Epoch {
 
   public Epoch() {}
 
-  /** Notes that a cut removes the records above {@code lsn}. */
+  /** Notes that a truncation removes the records above {@code lsn}. */
   public void cutAfter(long lsn) {
     keptLsn = lsn;
   }
 
-  /** Starts and returns the epoch that follows the cut. */
+  /** Starts and returns the epoch that follows the truncation. */
   public Epoch next() {
     next = new Epoch();
     return next;
   }
 
-  /** Whether a cut, by this epoch or later, removed the record that had this LSN in it. */
+  /** Whether the record that had this LSN in this epoch has since been truncated. */
   public boolean hasLost(long lsn) {
     for (Epoch epoch = this; epoch != null; epoch = epoch.next) {
       if (lsn > epoch.keptLsn) {
@@ -42,7 +39,7 @@ public final class Epoch {
     return false;
   }
 
-  /** Throws when the record that had this LSN in this epoch was cut off. */
+  /** Throws when the record that had this LSN in this epoch was truncated. */
   public void requireKept(long lsn) throws IOException {
     if (hasLost(lsn)) {
       throw cutOff(lsn);
@@ -50,6 +47,6 @@ public final class Epoch {
   }
 
   static IOException cutOff(long lsn) {
-    return new IOException("lsn=" + lsn + " was cut off from the log");
+    return new IOException("lsn=" + lsn + " was removed by a log truncation");
   }
 }

@@ -1,8 +1,7 @@
 package org.ackmark.wal.commit;
 
 /**
- * What was thrown in the middle of a step of the log, and may have left its state half changed.
- * From the assignment on the log does no further step, and {@link Progress} fails it for good.
+ * Holds an exception that aborted a log operation and may have left the log's state inconsistent. Once the field is set, the log starts no further operation, and {@link Progress} marks it as permanently failed.
  *
  * <p>A handler assigns the field before it calls anything. The thread may have run out of stack or
  * heap, and an assignment needs neither.

@@ -5,15 +5,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.ackmark.wal.Level;
 
 /**
- * One sync for all waiting commits. {@link LogCore#write(long, long)} chooses the records.
+ * The group commit policy: one sync covers all waiting commits. {@link LogCore#write(long, long)} selects the records.
  *
- * <p>A caller that waits alone leads its own group: it writes and syncs on its own thread and wakes
- * no other. Where {@link Linger} finds that it pays, the log waits until the threads that the last
- * group acknowledged have returned with their next records. The last one to return leads the next
- * group. It is running already, so between two syncs only the acknowledged threads must be woken.
- * Where listeners append the next records, the completion thread leads after it has called all of
- * them, so no thread must be woken at all. In all other cases the log's committer thread leads one
- * group after the other. It also takes over when the completion thread or the callers are late.
+ * <p>The thread that writes and syncs a group is its leader. A single waiting caller leads its own group and wakes no other thread. If {@link Linger} measures a benefit, the log waits until the previous group's threads have submitted their next records. The last of these threads leads the next group; it is already running, so only the acknowledged threads need waking between two syncs. If listeners append the next records, the completion thread leads after calling all listeners, so no wake-up is needed. In all other cases, or when these threads are late, the committer thread leads.
  *
  * <p>In LevelDB and PostgreSQL callers lead too; there the first caller of a group does, and it
  * must be woken before its sync can start. Threads that take turns at leading, so that no event is
@@ -246,7 +240,7 @@ final class GroupCommit implements CommitPolicy {
     core.writeTo(lsn);
   }
 
-  /** Takes the lead and keeps it until the cut is done. */
+  /** Takes the lead and keeps it until the truncation is done. */
   @Override
   public void pause() {
     while (progress.isWorking() && !leading.compareAndSet(false, true)) {
@@ -254,7 +248,7 @@ final class GroupCommit implements CommitPolicy {
     }
   }
 
-  // The writers expected to return are counted by LSNs, which the cut has changed.
+  // The writers expected to return are counted by LSNs, which the truncation has changed.
   @Override
   public void resume() {
     expectedLsn = 0;

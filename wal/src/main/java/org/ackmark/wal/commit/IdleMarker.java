@@ -6,12 +6,9 @@ import java.util.concurrent.TimeUnit;
 import org.ackmark.wal.io.Joining;
 
 /**
- * Writes a mark with the durable LSN when no record has been appended for a while. Until an entry
- * contains that LSN, damage to the last group looks like a torn tail. The mark is not synced. The
- * thread starts with the first append, because a log that is only read does not need one.
+ * A background thread that writes the durable LSN into the log when the log becomes idle. Without this marker entry, recovery would mistake corruption of the last commit group for a torn tail. The marker is not synced. The thread starts with the first append, because a log that is only read does not need it.
  *
- * <p>When the log has failed, the thread wakes all that wait before it ends. The thread that met
- * the failure does so first, but it may have run out of stack or heap on the way.
+ * <p>If the log fails, this thread wakes all waiters before exiting. This is a fallback in case the thread that hit the failure ran out of stack or heap while waking them.
  */
 final class IdleMarker {
   /** The longest time for which a failure can go unnoticed. */

@@ -1,15 +1,10 @@
 package org.ackmark.wal.commit;
 
 /**
- * Decides whether the leader of a group waits for the writers that the last group acknowledged to
- * return, or, in a {@link PipelinedGroup}, for the end of the last group's write.
+ * Decides adaptively whether a group commit should wait for the previous group's writers to submit their next records. For a {@link PipelinedGroup}, decides whether to wait for the previous group's write to complete.
  *
  * <p>Without waiting, a closed loop of w writers splits into two halves that alternate: the log
- * syncs w / 2 records at a time, and each writer waits almost two syncs. Waiting for all writers
- * pays where they return soon: listeners, virtual threads, few threads. It does not pay where a
- * wake-up takes as long as a sync, because then one half wakes up while the other half is synced,
- * or where writers arrive at random. This class measures instead of guessing: from time to time it
- * uses the other method for some rounds, and keeps it if records waited less. Not thread-safe.
+ * syncs w / 2 records at a time, and each writer waits almost two syncs. Waiting helps when writers resubmit quickly, as with listeners, virtual threads or few threads. It does not help when writers arrive at random, or when a wake-up takes as long as a sync, because one half then wakes up while the other half is synced. This class periodically tries the opposite strategy for some groups, and keeps it if latency was lower. Not thread-safe.
  */
 final class Linger {
   /** Rounds after a change of method before measuring starts. */

@@ -12,12 +12,11 @@ import java.util.function.Predicate;
 import org.ackmark.wal.AckListener;
 
 /**
- * The listeners for one level, by LSN. They are kept in pages with a slot for each of 64 LSNs, so
- * that neighbours are cheap and the distance between two listeners costs nothing. Thread-safe,
+ * The pending acknowledgement listeners for one durability level, ordered by LSN. Listeners are stored in pages of 64 LSNs, so consecutive LSNs are cheap and large gaps use no memory. Thread-safe,
  * except that only one thread at a time may call {@link #tell(IOException)}.
  *
- * <p>The queue reads the watermark itself, under its lock. After a cut, LSNs are given out again,
- * and a watermark read before the cut would report success to the listener of a new record.
+ * <p>The queue reads the watermark itself, under its lock. After a truncation, LSNs are reused,
+ * and a watermark read before the truncation would report success to the listener of a new record.
  */
 public final class ListenerQueue {
   private static final int PAGE_SLOTS = Long.SIZE;
@@ -71,7 +70,7 @@ public final class ListenerQueue {
    * run in the order they were added.
    *
    * @return false when the queue is closed
-   * @throws IOException when the record was cut off, so that {@link #removeAbove} may have been
+   * @throws IOException when the record was truncated, so that {@link #removeAbove} may have been
    *     called already
    */
   public synchronized boolean add(long lsn, Epoch epoch, AckListener listener) throws IOException {
@@ -79,7 +78,7 @@ public final class ListenerQueue {
     return add(lsn, listener);
   }
 
-  /** For a record that can't be cut off meanwhile. Returns false when the queue is closed. */
+  /** Adds a listener for a record that can't be truncated concurrently. Returns false if the queue is closed. */
   public synchronized boolean add(long lsn, AckListener listener) {
     if (closed) {
       return false;

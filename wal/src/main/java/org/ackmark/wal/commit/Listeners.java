@@ -7,8 +7,7 @@ import org.ackmark.wal.AckListener;
 import org.ackmark.wal.Level;
 
 /**
- * The listeners of a log, by level. Thread-safe, but callers of {@link #notifyListeners} must take
- * turns.
+ * A log's pending acknowledgement listeners, with one queue per durability level. Thread-safe, except that calls to {@link #notifyListeners} must be serialised.
  */
 final class Listeners {
   private final Progress progress;
@@ -35,7 +34,7 @@ final class Listeners {
     return List.of(received, written, synced);
   }
 
-  /** Returns false when the queues are closed; throws when the record of that epoch was cut off. */
+  /** Returns false when the queues are closed; throws when the record of that epoch was truncated. */
   boolean add(long lsn, Epoch epoch, Level level, AckListener listener) throws IOException {
     return queue(level).add(lsn, epoch, listener);
   }

@@ -13,19 +13,18 @@ import org.ackmark.wal.segment.Segment;
 import org.ackmark.wal.segment.SegmentWriter;
 
 /**
- * The operations that every policy uses: write appended records, sync written ones, move the
- * watermarks, and fail for good.
+ * The log operations shared by all commit policies: writing records, syncing, advancing the written and durable LSNs, and failing the log permanently.
  *
  * <p>There are two locks, taken in this order: the sync lock, held during a whole sync, and the I/O
  * lock, held while entries are written. So other threads can write during a sync. A sync covers
  * what was written before it began, and publishes that LSN after it has returned. Thread-safe.
  *
- * <p>Whatever is thrown under a lock is reported as a {@link Fault} before another thread gets the
+ * <p>Any exception thrown under a lock is reported as a {@link Fault} before another thread gets the
  * lock. The methods that run for each group do this themselves, because calling {@link #locked}
- * allocates. The locks are monitors, which even a thread without stack releases.
+ * allocates. The locks are monitors, which are released even after a stack overflow.
  */
 final class LogCore {
-  /** A log that goes without a sync for more segments syncs the oldest, to close its file. */
+  /** Above this many unsynced segments, the log syncs the oldest so that it can close the file. */
   private static final int MAX_UNSYNCED_SEGMENTS = 64;
 
   private final WalOptions options;
@@ -68,7 +67,7 @@ final class LogCore {
     return entries.writtenBytes();
   }
 
-  /** The segments of the log, oldest first. The caller must prevent cuts while it uses them. */
+  /** The segments of the log, oldest first. The caller must prevent truncations while it uses them. */
   List<Segment> segments() {
     return entries.segment().segments();
   }

@@ -1,6 +1,6 @@
 package org.ackmark.wal.commit;
 
-/** Starts the threads of a log, which take nothing over from the caller that first needs them. */
+/** Starts a log's background threads, without inheriting the caller's priority or thread-local values. */
 final class LogThreads {
   private LogThreads() {}
 

@@ -13,8 +13,7 @@ import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.format.EntryHeader;
 
 /**
- * A log without a file. It accepts records like the other logs and discards them, so it shows what
- * the measurement itself costs. Its records reach {@link Level#RECEIVED} and no higher level, and
+ * A log without a file. It accepts records like the other logs and discards them, so it measures the overhead of the benchmark itself. Its records reach {@link Level#RECEIVED} and no higher level, and
  * can't be replayed.
  */
 public final class MemoryLog implements Wal, Watermarks {
@@ -81,7 +80,7 @@ public final class MemoryLog implements Wal, Watermarks {
   private void requireReachable(long lsn, Level level) {
     if (level != Level.RECEIVED) {
       throw new IllegalArgumentException(
-          "level=" + level + ": a log in memory reaches only RECEIVED");
+          "level=" + level + ": an in-memory log supports only level RECEIVED");
     }
     progress.requireAppended(lsn);
   }
@@ -169,7 +168,7 @@ public final class MemoryLog implements Wal, Watermarks {
   /** Not supported, because the records were discarded. */
   @Override
   public void truncateAfter(long lsn) {
-    throw new UnsupportedOperationException("a log in memory can't be cut, lsn=" + lsn);
+    throw new UnsupportedOperationException("an in-memory log can't be truncated, lsn=" + lsn);
   }
 
   @Override

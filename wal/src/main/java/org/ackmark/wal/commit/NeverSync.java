@@ -4,9 +4,7 @@ import java.io.IOException;
 import org.ackmark.wal.Level;
 
 /**
- * Acknowledges records when the operating system holds them. A blocking caller writes its own
- * record and all earlier ones; one thread writes for listeners. Syncs only when a caller asks for
- * {@link Level#SYNCED}.
+ * The commit policy that acknowledges records as soon as they are written to the operating system. A blocking caller writes its own record and all earlier records; a background thread writes for callers that use listeners. Syncs only when a caller requests {@link Level#SYNCED}.
  */
 class NeverSync implements CommitPolicy {
   private static final long SPIN_NS = 50_000;

@@ -4,8 +4,7 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 
 /**
- * A long that shares no cache line with other data. Otherwise the values that one side of the ring
- * writes for each record would evict what the other side reads.
+ * A long padded to its own cache line, to prevent false sharing between the producers and the consumer of the log's ring buffer.
  */
 final class PaddedLong {
   private static final VarHandle ELEMENT = MethodHandles.arrayElementVarHandle(long[].class);

@@ -5,12 +5,10 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * Where one thread of a log waits for work. It spins for a while first, because a wake-up takes
- * longer. If work never arrives that soon, it spins only now and then and leaves the processor to
- * the threads that create the work.
+ * A spin-then-park wait for one of the log's background threads. The thread spins briefly first, because being woken takes longer. If spinning repeatedly finds no work, the thread spins only occasionally, leaving the CPU to the producers.
  */
 final class Parking {
-  /** On a single processor, spinning keeps the awaited thread from running. */
+  /** On a single CPU, spinning keeps the awaited thread from running. */
   private static final boolean CAN_SPIN = Runtime.getRuntime().availableProcessors() > 1;
 
   private static final boolean ONE_CARRIER =
@@ -119,7 +117,7 @@ final class Parking {
 
   /**
    * Sleeps for a moment; for a thread that waits for the device in a loop and is not urgent, so
-   * that the awaited thread can use the processor.
+   * that the awaited thread can use the CPU.
    */
   static void nap() {
     sleep(NAP_NS);

@@ -8,18 +8,11 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.ackmark.wal.Level;
 
 /**
- * Groups as in {@link GroupCommit}, with several groups on their way to the device at the same
- * time. Each group is one write to its own place in the file, and is durable when the write
- * returns. Writes may end in any order; records are acknowledged in LSN order. (TigerBeetle's
- * journal works like this, with io_uring.) Direct files only: in the page cache a sync waits for
- * the pages of another.
+ * A group commit policy like {@link GroupCommit}, but with several group writes in flight. Each group is one write to a separate file range, and is durable when the write returns. Writes may complete in any order, but records are acknowledged in LSN order. (TigerBeetle's journal does the same with io_uring.) Requires direct I/O, because in the page cache one sync waits for the pages of another sync.
  *
- * <p>On some devices writes at the same time delay each other, for example where each must flush a
- * cache. Records then wait less if one large group is written after the other. {@link Linger}
- * measures which is better.
+ * <p>On some devices concurrent writes delay each other, for example when each must flush a cache. Writing one large group at a time then gives lower latency. {@link Linger} measures which is better.
  *
- * <p>The threads are leader and followers: one of a few threads gathers a group; when it has one,
- * it lets another thread gather, and writes. A blocking caller that finds no write in flight writes
+ * <p>The committer threads use the Leader/Followers pattern: one thread collects a group, hands the collecting role to another thread, and writes the group. A blocking caller that finds no write in flight writes
  * its group itself.
  */
 final class PipelinedGroup implements CommitPolicy {
@@ -252,7 +245,7 @@ final class PipelinedGroup implements CommitPolicy {
     awaitAllIdle();
   }
 
-  // After a cut, the next group follows the LSN that was kept.
+  // After a truncation, the next group follows the LSN that was kept.
   @Override
   public void resume() {
     synchronized (this) {

@@ -6,9 +6,7 @@ import org.ackmark.wal.WalClosedException;
 import org.ackmark.wal.WalFailedException;
 
 /**
- * The watermarks of a log, the threads and listeners that wait for them, and how the log ended. A
- * thread that moves a watermark holds the lock named at the field, and then calls {@link
- * #announce}. Thread-safe.
+ * Tracks a log's watermarks (the appended, written and durable LSNs), the threads and listeners waiting on them, and whether the log has failed or closed. To advance a watermark, a thread must hold the lock named at the field and then call {@link #announce}. Thread-safe.
  */
 final class Progress implements Watermarks {
   private final AppendRing ring;
@@ -119,7 +117,7 @@ final class Progress implements Watermarks {
     }
   }
 
-  /** The present epoch; must be read before an LSN is compared with the appended one. */
+  /** The current epoch; must be read before an LSN is compared with the appended one. */
   Epoch epoch() {
     return epoch;
   }
@@ -168,14 +166,14 @@ final class Progress implements Watermarks {
     epoch = epoch.next();
   }
 
-  /** Sets both watermarks, when the log was opened or cut. */
+  /** Sets both watermarks, when the log was opened or truncated. */
   private synchronized void restartAfter(long lsn) {
     writtenLsn = lsn;
     durableLsn = lsn;
     admittedLsn = admittedLsn == Long.MAX_VALUE ? admittedLsn : lsn;
   }
 
-  /** Fails the log for good; returns the exception that the caller must throw. */
+  /** Fails the log permanently; returns the exception that the caller must throw. */
   IOException failed(Throwable cause) {
     fault.thrown = cause;
     Object what = cause instanceof IOException ? cause.getMessage() : cause;
@@ -222,7 +220,7 @@ final class Progress implements Watermarks {
   }
 
   /**
-   * Sleeps until the log has reached {@code lsn}, is cut below it, or ends. The record need not
+   * Sleeps until the log has reached {@code lsn}, is truncated below it, or ends. The record need not
    * exist yet, and nothing is written or synced for this caller.
    */
   void awaitPassively(long lsn, Epoch since, Level level) throws InterruptedException {
@@ -233,7 +231,7 @@ final class Progress implements Watermarks {
     }
   }
 
-  /** The condition that ends a wait for the sync of an LSN, unless a cut ends it. */
+  /** The condition that ends a wait for the sync of an LSN, unless a truncation ends it. */
   Waiters.Settled settledCondition() {
     return settled;
   }

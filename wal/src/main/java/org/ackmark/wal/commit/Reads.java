@@ -9,7 +9,7 @@ import org.ackmark.wal.WalClosedException;
 import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.segment.LogReader;
 
-/** Replays a log, or follows its tail, while it is written, cleaned and cut. Thread-safe. */
+/** Replays or tails a log, concurrently with appends and truncations. Thread-safe. */
 final class Reads {
   /**
    * After so many records a follower that is behind checks for an interrupt, and frees segments.
@@ -71,7 +71,7 @@ final class Reads {
     return current(spare.getAndSet(null));
   }
 
-  /** Returns {@code old} unless it is null or the log was cut since; no cut may be running. */
+  /** Returns {@code old} unless it is null or the log was truncated since; no truncation may be running. */
   private Reader current(Reader old) {
     Epoch epoch = progress.epoch();
     return old != null && old.epoch == epoch
@@ -79,7 +79,7 @@ final class Reads {
         : new Reader(new LogReader(disk, core.segments()), epoch);
   }
 
-  /** Lets go of the spare reader's memory; no replay may run any more. */
+  /** Releases the spare reader's memory; no replay may run any more. */
   void free() {
     spare.set(null);
   }
@@ -136,7 +136,7 @@ final class Reads {
       epoch = progress.epoch();
       if (visitedLsn + 1 < truncations.firstLsn()) {
         throw new IOException(
-            "lsn=%s was removed before it was visited, firstLsn=%s"
+            "lsn=%s was removed from the log before it was read, firstLsn=%s"
                 .formatted(visitedLsn + 1, truncations.firstLsn()));
       }
       own = current(own);

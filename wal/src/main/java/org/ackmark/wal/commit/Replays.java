@@ -6,8 +6,7 @@ import java.util.List;
 import org.ackmark.wal.io.Uninterrupted;
 
 /**
- * The replays that are running. Their segments must not be recycled, and a cut or a close must wait
- * for them. No lock is held while a visitor runs, so it can call the log. Thread-safe.
+ * Tracks the log replays in progress. Segments being replayed must not be recycled, and tail truncation and close must wait for replays to finish. No lock is held while a record visitor runs, so visitors can call the log. Thread-safe.
  */
 final class Replays {
   /** A thread that has run out of stack can't notify, so those that wait also poll. */
@@ -32,7 +31,7 @@ final class Replays {
   private final List<Replay> running = new ArrayList<>(); // guarded by this, like the next field
   private int excluding; // threads that wait for the replays, or keep new ones out
 
-  /** Keeps the records from {@code fromLsn} on while they are read. First waits for a cut. */
+  /** Keeps the records from {@code fromLsn} on while they are read. First waits for a truncation. */
   long run(long fromLsn, Reading reading) throws IOException {
     Replay replay = new Replay(fromLsn);
     try {
@@ -71,11 +70,11 @@ final class Replays {
     return false;
   }
 
-  /** Refuses a visitor, because the call would wait for the visitor's own replay. */
+  /** Throws if called from a visitor, because the call would wait for the visitor's own replay. */
   void requireOutside(String call) {
     if (isInside()) {
       throw new IllegalStateException(
-          "call=" + call + ": it waits for all replays, so a visitor must not make it");
+          "call=" + call + ": not allowed in a RecordVisitor, because the call waits for all replays to finish");
     }
   }
 

@@ -1,12 +1,9 @@
 package org.ackmark.wal.commit;
 
 /**
- * The time after a sync in which the log waits for the acknowledged writers to return. Writers are
- * blocked callers, of which the last one to return leads the next group, or listeners, which have
- * returned when the completion thread has called them. The committer checks the deadline in timed
- * sleeps and leads if writers are missing then; signalling it each time would cost a wake-up.
+ * The time window after a sync in which group commit waits for the acknowledged writers to submit their next records. With blocking callers, the last to submit leads the next group. With listeners, the window ends when the completion thread has called them all. If writers are still missing at the deadline, the committer thread leads. The committer polls the deadline, because signalling it would cost a wake-up per group.
  *
- * <p>The leader of a group begins it; any thread may end it or read its state.
+ * <p>The group leader opens the window; any thread may close it or read its state.
  */
 final class Reunion {
   /** The committer stops checking when no such wait has happened for this time. */
@@ -15,7 +12,7 @@ final class Reunion {
   private static final long POLL_INTERVAL_NS = 100_000;
 
   /**
-   * Frequent checks keep a second processor awake. A virtual machine with a CPU quota is then
+   * Frequent checks keep a second CPU awake. A virtual machine with a CPU quota is then
    * stopped by its host: for 10 ms of each 100 ms, where this was measured.
    */
   private static final long RELAXED_POLL_INTERVAL_NS = 2_000_000;

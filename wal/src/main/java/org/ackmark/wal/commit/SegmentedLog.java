@@ -19,10 +19,9 @@ import org.ackmark.wal.io.FileMethod;
 import org.ackmark.wal.segment.Recovery;
 
 /**
- * The log of every variant that has a file: segments on a disk, and a policy.
+ * The log implementation for all file-backed variants: segment files combined with a commit policy.
  *
- * <p>Callers write and sync on their own threads. If anything unchecked is thrown there, such as a
- * {@link StackOverflowError}, others may rely on a step that was not finished, so the log fails.
+ * <p>Callers write and sync on their own threads. An unchecked exception there, such as a {@link StackOverflowError}, fails the log, because other threads may depend on the unfinished operation.
  */
 public final class SegmentedLog implements Wal {
   private static final int MAX_CLOSING_ATTEMPTS = 100;
@@ -73,10 +72,10 @@ public final class SegmentedLog implements Wal {
   }
 
   /**
-   * Locks the directory, recovers the log in it, and starts a new epoch. Blocks for the device.
+   * Locks the directory, recovers the log in it, and starts a new epoch. Blocks on disk I/O.
    *
    * @throws IllegalArgumentException when a mapped file would have to grow, which it can't
-   * @throws org.ackmark.wal.CorruptLogException when something durable is damaged or missing
+   * @throws org.ackmark.wal.CorruptLogException when durable data is corrupt or missing
    * @throws org.ackmark.wal.io.LogLockedException when the directory is in use by another log
    */
   public static SegmentedLog open(Disk disk, WalOptions options) throws IOException {
@@ -219,7 +218,7 @@ public final class SegmentedLog implements Wal {
     return core.counters(truncations.appends());
   }
 
-  /** What was cut off when this log was opened: a torn tail, or nothing. */
+  /** Describes the torn tail, if any, that recovery truncated when this log was opened. */
   public Recovery.Cut recoveryCut() {
     return recoveryCut;
   }
@@ -278,7 +277,7 @@ public final class SegmentedLog implements Wal {
     }
   }
 
-  /** Nobody can call again where an opening has failed, and the directory would stay locked. */
+  /** Retries after an OutOfMemoryError. After a failed open the caller can't retry, and the directory would stay locked. */
   private void closeThoughHeapIsFull() throws IOException {
     try {
       sealAndRelease();

@@ -6,8 +6,7 @@ import java.lang.foreign.MemorySegment;
 import org.ackmark.wal.io.LogFile;
 
 /**
- * A group in aligned, padded memory of its own, as direct files need it; it can be written while
- * the next one is gathered. Used by one thread at a time, except for {@link #free}.
+ * A block-aligned, padded buffer that holds one commit group for direct I/O. One group can be written while the next is being collected. Not thread-safe, except for {@link #free}.
  */
 final class StagedGroup {
   private final int blockBytes;
@@ -35,7 +34,7 @@ final class StagedGroup {
     return (length + blockBytes - 1) & -blockBytes;
   }
 
-  /** Empties the group; the next entries will stand at {@code offset} of {@code target}. */
+  /** Empties the group; the next entries will be written at {@code offset} of {@code target}. */
   void begin(LogFile target, long offset, long lsn) {
     file = target;
     fileOffset = offset;

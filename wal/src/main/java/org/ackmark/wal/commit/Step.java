@@ -2,7 +2,7 @@ package org.ackmark.wal.commit;
 
 import java.io.IOException;
 
-/** Work of the log that another class runs under its lock or on its thread. */
+/** A log operation passed as a callback, to be run under a lock or on a background thread. */
 @FunctionalInterface
 interface Step {
   void run() throws IOException;

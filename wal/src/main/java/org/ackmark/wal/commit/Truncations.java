@@ -9,8 +9,7 @@ import org.ackmark.wal.segment.Recovery;
  * Removes records from either end of a log, one call at a time. Thread-safe.
  *
  * <p>No thread waits for a replay while it holds the lock of this class, because a visitor may want
- * that lock. A cut waits for the replays first. A low-water mark does not wait for them: the
- * segments that they still read are retired when they have ended.
+ * that lock. Tail truncation first waits for running replays. Raising the low-water mark does not wait; segments still being read are removed when the replays finish.
  */
 final class Truncations {
   private final Disk disk;

@@ -5,9 +5,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.ackmark.wal.io.Futex;
 
 /**
- * Threads that sleep until an LSN has reached a level. Waking many platform threads one by one
- * takes longer than a sync, so where a policy calls {@link #nextGroup}, one system call wakes all
- * of a large group.
+ * The list of threads that are blocked until a log record reaches a durability level. Waking many platform threads individually takes longer than a sync. If the commit policy calls {@link #nextGroup}, a large group is therefore woken with a single system call.
  *
  * <p>A thread stays in the list until it has been woken, and no thread relies on another waiter to
  * wake it. So the list always shows who waits, and a call of {@link #wake} that ended with an error
@@ -16,14 +14,14 @@ import org.ackmark.wal.io.Futex;
 public final class Waiters {
   /**
    * After a group of this many threads the next ones sleep on a {@link Futex}. For fewer it was no
-   * faster (measured on two processors).
+   * faster (measured on two CPUs).
    */
   private static final int LARGE_GROUP = 8;
 
   /** The longest time after which a thread that sleeps on a futex notices an interrupt. */
   private static final long INTERRUPT_NS = 50_000_000;
 
-  /** The epoch of threads that wait for a record of a log that is never cut. */
+  /** The epoch of threads that wait for a record of a log that is never truncated. */
   private static final Epoch ENDLESS = new Epoch();
 
   /** One wait of one thread. */
@@ -119,8 +117,7 @@ public final class Waiters {
   }
 
   /**
-   * Sleeps until {@code condition} holds for {@code lsn}, or its record of {@code epoch} is cut
-   * off. Runs {@code enlisted} once this thread can be woken.
+   * Sleeps until {@code condition} holds for {@code lsn}, or its record of {@code epoch} is truncated. Runs {@code enlisted} once this thread can be woken.
    */
   void await(long lsn, Epoch epoch, Settled condition, Runnable enlisted)
       throws InterruptedException {
@@ -139,7 +136,7 @@ public final class Waiters {
   }
 
   /**
-   * Parks until {@code condition} holds for {@code lsn}, or its record is cut off, at most until
+   * Parks until {@code condition} holds for {@code lsn}, or its record is truncated, at most until
    * {@code deadlineNs} of {@link System#nanoTime}.
    *
    * @param epoch the epoch in which the record was appended
@@ -166,9 +163,9 @@ public final class Waiters {
   }
 
   /**
-   * Waits for a record of a log that is never cut.
+   * Waits for a record of a log that is never truncated.
    *
-   * @deprecated after a cut another record may have the LSN; use {@link #await(long, Epoch,
+   * @deprecated after a truncation another record may have the LSN; use {@link #await(long, Epoch,
    *     Settled, long)}
    */
   @Deprecated

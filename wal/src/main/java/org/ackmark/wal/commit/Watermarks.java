@@ -3,11 +3,11 @@ package org.ackmark.wal.commit;
 import java.io.IOException;
 import org.ackmark.wal.Level;
 
-/** How far a log has come, and whether it still works. Safe to read from any thread. */
+/** Reports the highest LSN at each durability level, and whether the log has failed or closed. Thread-safe. */
 public interface Watermarks {
   /** The highest LSN that has reached {@code level}. */
   long lsnAt(Level level);
 
-  /** Why nothing more is acknowledged: the log has failed or is closed. Null while it works. */
+  /** Returns the exception describing the log's failure or closure; null while the log is running. */
   IOException ended();
 }

@@ -8,8 +8,8 @@
  * </pre>
  *
  * <p>{@link org.ackmark.wal.commit.LogCore} writes and syncs; {@link
- * org.ackmark.wal.commit.Progress} keeps the watermarks and how the log ended; a {@link
- * org.ackmark.wal.commit.CommitPolicy} decides which thread does so and when: per commit, for a
+ * org.ackmark.wal.commit.Progress} tracks the written and durable LSNs and the failure state; a {@link
+ * org.ackmark.wal.commit.CommitPolicy} decides which thread writes and syncs, and when: per commit, for a
  * group, at an interval, never.
  */
 package org.ackmark.wal.commit;

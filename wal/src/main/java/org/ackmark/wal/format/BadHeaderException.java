@@ -1,6 +1,6 @@
 package org.ackmark.wal.format;
 
-/** The first block of a file is not a readable segment header. */
+/** Thrown when the first block of a file is not a valid log segment header. */
 public class BadHeaderException extends Exception {
   private static final long serialVersionUID = 1L;
 

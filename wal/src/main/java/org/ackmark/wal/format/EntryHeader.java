@@ -5,7 +5,7 @@ import java.lang.foreign.ValueLayout;
 import java.nio.ByteOrder;
 
 /**
- * The header of an entry and the offsets of its fields.
+ * Defines the on-disk layout of a log entry header.
  *
  * <pre>
  *   0               4               8              12  13     16

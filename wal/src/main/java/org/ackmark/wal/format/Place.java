@@ -9,7 +9,7 @@ import java.util.UUID;
 import java.util.zip.CRC32C;
 
 /**
- * The segment in which entries stand. Completes and checks the headers of its entries.
+ * Computes and verifies entry checksums for one log segment. The header checksum includes the log ID, segment number and file offset, so an entry is valid only at its original location.
  *
  * <p>Not thread-safe, because it holds the scratch memory of its checksums.
  */
@@ -38,7 +38,7 @@ public final class Place {
   }
 
   /**
-   * Completes the header that {@link EntryHeader#begin} started, for an entry that will stand at
+   * Completes the header that {@link EntryHeader#begin} started, for an entry that will be written at
    * {@code fileOffset} of the segment.
    *
    * @param durableLsn how far the log is known to be durable

@@ -6,7 +6,7 @@ import java.util.UUID;
 import java.util.zip.CRC32C;
 
 /**
- * The first block of a segment file; written and synced before the file gets its name.
+ * The header in the first block of a log segment file. It is written and synced before the file is renamed to its final name.
  *
  * <pre>
  *   0        8         12          16               32        40
@@ -27,11 +27,11 @@ import java.util.zip.CRC32C;
  * durable.
  *
  * @param logId the log's identity; a segment of another log is refused
- * @param number numbers ascend; a number is reused only if no record in its segment ever counted
+ * @param number numbers ascend; a number is reused only if its segment never held a valid record
  * @param previousNumber number of the segment that was being written when this one was made; 0 for
  *     none
- * @param epoch number of the log's openings and cuts when this segment was made
- * @param keptLsn the last LSN that this epoch keeps of older epochs; the same in all its segments
+ * @param epoch how many times the log had been opened or truncated when this segment was created
+ * @param keptLsn the last LSN that this epoch retains from older epochs; the same in all its segments
  * @param lowWaterLsn the low-water mark when this segment was made
  * @param runAlignmentBytes each write starts at a multiple of this: 8, or the block size of a
  *     direct file
@@ -127,11 +127,11 @@ public record SegmentHeader(
       throw new BadHeaderException("the file ends inside its header, bytes=" + readBytes);
     }
     if (block.get(EntryHeader.LONG, MAGIC_AT) != MAGIC) {
-      throw new BadHeaderException("not a segment of a log: the magic number is missing");
+      throw new BadHeaderException("not a segment file: the magic number is missing");
     }
     int version = block.get(EntryHeader.INT, VERSION_AT);
     if (version != VERSION) {
-      throw new BadHeaderException("format version=" + version + ", this code reads " + VERSION);
+      throw new BadHeaderException("unsupported format version=" + version + ", expected " + VERSION);
     }
     if (block.get(EntryHeader.INT, CRC_AT) != crc(block, CRC_AT)) {
       throw new BadHeaderException("the header's checksum does not match");

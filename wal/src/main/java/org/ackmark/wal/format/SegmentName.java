@@ -6,9 +6,7 @@ import java.util.regex.Pattern;
 
 /**
  * Names of a log's files: {@code segment-000000000007} for a segment, {@code new-…} for a file that
- * is being prepared, and {@code spare-…} for one that is not in use. The last two differ so that an
- * opening knows which files were part of the log: the header of a file that was being prepared may
- * be only in the page cache.
+ * is being prepared, and {@code spare-…} for one that is not in use. The last two prefixes differ so that recovery can identify files that were once part of the log. The header of an unfinished file may exist only in the page cache.
  */
 public final class SegmentName {
   private static final int DIGITS = 12;
@@ -50,7 +48,7 @@ public final class SegmentName {
   }
 
   /**
-   * Uses ASCII digits in every locale; with other digits, the next opening would find no segment.
+   * Uses ASCII digits in every locale; with other digits, the next recovery would find no segment.
    */
   private static String name(String prefix, long number) {
     String digits = Long.toString(number);

@@ -1,5 +1,5 @@
 /**
- * The format of a log's files. No other package knows the offsets.
+ * Defines the on-disk format of log files. Field offsets are confined to this package.
  *
  * <p>A log is a directory of numbered segment files. A segment is a {@link
  * org.ackmark.wal.format.SegmentHeader} followed by entries; an entry is a {@link

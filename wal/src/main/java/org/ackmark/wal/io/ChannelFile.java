@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * A file that is accessed through the JDK's channels, for systems without {@link ForeignFunctions}.
- * It is slower than {@link PosixFile}, because each write is copied. Safe for concurrent use.
+ * It is slower than {@link PosixFile}, because each write is copied. Thread-safe.
  *
  * <p>A sync is {@code force}: {@code fdatasync} or {@code fsync} on Linux, {@code F_FULLFSYNC} on
  * macOS, which also flushes the device's cache (macosx/native/libnio/ch/FileDispatcherImpl.c of the
@@ -103,7 +103,7 @@ record ChannelFile(Path path, FileMethod method, AsynchronousFileChannel channel
     try {
       return operation.get();
     } catch (InterruptedException e) {
-      throw new IllegalStateException("an operation of this thread has not ended", e);
+      throw new IllegalStateException("a file operation did not complete on the calling thread", e);
     } catch (ExecutionException e) {
       if (e.getCause() instanceof ClosedChannelException) {
         throw new ClosedChannelException();

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The lock on the lock file of a directory. Thread-safe.
+ * Locks a log directory exclusively by means of a lock file. Thread-safe.
  *
  * <p>The JDK's file locks are record locks, and a process loses those as soon as it closes any
  * descriptor of the file, for example after it has copied the file (fcntl(2)). So on Linux this is
@@ -41,7 +41,7 @@ final class DirectoryLock {
     Attempt tryLock() throws IOException;
   }
 
-  /** Creates the file if it is missing. Returns what releases the lock; empty if it is held. */
+  /** Creates the file if it is missing. Returns a handle that releases the lock; empty if the lock is already held. */
   static synchronized Optional<Closeable> tryLock(Path path) throws IOException {
     LockFile kept = KEPT_OPEN.isEmpty() ? null : KEPT_OPEN.remove(identity(path));
     if (kept != null) {

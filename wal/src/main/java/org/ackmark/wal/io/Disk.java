@@ -5,8 +5,7 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * One directory that holds one log. The real disk and the simulated one both implement this
- * interface. Names are plain file names. Created, renamed and deleted names are durable only after
+ * The file operations on one log's directory, implemented by both the real and the simulated disk. Names are plain file names. Created, renamed and deleted names are durable only after
  * {@link #sync}.
  */
 public interface Disk {
@@ -36,7 +35,7 @@ public interface Disk {
   /** Deletes a file. Durable only after {@link #sync}. */
   void delete(String name) throws IOException;
 
-  /** Makes all earlier creations, renames and deletions durable. Blocks for the device. */
+  /** Makes all earlier creations, renames and deletions durable. Blocks on disk I/O. */
   void sync() throws IOException;
 
   /**

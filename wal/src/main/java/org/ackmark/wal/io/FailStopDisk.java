@@ -3,7 +3,7 @@ package org.ackmark.wal.io;
 import java.io.IOException;
 
 /**
- * A directory with several writers: a log writes its segments, a store its snapshots. Once a sync
+ * A fail-stop wrapper for a directory shared by several writers, such as a log and a key-value store's snapshots. Once a sync
  * of the directory has failed, every later sync fails too, and no file can be created. The kernel
  * reports an error only once, so a later sync that succeeds would not prove that the earlier names
  * are durable. Thread-safe.

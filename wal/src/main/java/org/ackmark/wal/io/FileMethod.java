@@ -2,7 +2,7 @@ package org.ackmark.wal.io;
 
 import java.util.Optional;
 
-/** How bytes become durable: how a log file is opened, written and synced. */
+/** The I/O method used to open, write and sync a log file. */
 public enum FileMethod {
   /** {@code pwrite} through the page cache; a sync is {@code fdatasync}. */
   FDATASYNC(false, false),
@@ -35,11 +35,11 @@ public enum FileMethod {
     return this == FDATASYNC || this == FSYNC;
   }
 
-  /** What it lacks in this process, in a sentence; empty where files can be written so. */
+  /** Returns the reason why this method is unavailable in this process; empty if it is available. */
   public Optional<String> missing() {
     return portable()
         ? Optional.empty()
-        : ForeignFunctions.missing().map(why -> "it takes system calls of Linux, and " + why);
+        : ForeignFunctions.missing().map(why -> "it requires Linux system calls, but " + why);
   }
 
   /** Whether a write is durable when it returns. */

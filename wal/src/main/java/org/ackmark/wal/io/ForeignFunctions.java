@@ -2,14 +2,14 @@ package org.ackmark.wal.io;
 
 import java.util.Optional;
 
-/** Checks whether this process can make the log's own system calls, which exist only on Linux. */
+/** Checks whether this process can make Linux system calls directly, through Java's foreign function API. */
 public final class ForeignFunctions {
   private static final Optional<String> MISSING = find(System.getProperty("os.name"));
 
   private ForeignFunctions() {}
 
   /**
-   * Returns why this process can't make them, as the end of a sentence; empty when it can. Without
+   * Returns the reason why direct system calls are unavailable, as a sentence fragment; empty if they are available. Without
    * them, files are accessed through the JDK's channels, and only {@link FileMethod#portable}
    * methods work.
    */
@@ -17,7 +17,7 @@ public final class ForeignFunctions {
     return MISSING;
   }
 
-  /** Bytes of a page of the kernel: 4 KiB on x86, up to 64 KiB elsewhere. */
+  /** The kernel page size in bytes: 4 KiB on x86, up to 64 KiB elsewhere. */
   public static long pageBytes() {
     return LibC.PAGE_BYTES;
   }
@@ -27,12 +27,12 @@ public final class ForeignFunctions {
       return Optional.of("this system is " + system + ", not Linux");
     }
     try {
-      return LibC.PAGE_BYTES > 0 ? Optional.empty() : Optional.of("the kernel has no pages");
+      return LibC.PAGE_BYTES > 0 ? Optional.empty() : Optional.of("the kernel reports no page size");
     } catch (LinkageError e) { // the class binds all functions when it is initialized
       return Optional.of(
           e.getCause() instanceof IllegalCallerException
               ? "this JVM was not started with " + JvmFlags.nativeAccess()
-              : "this JVM can't make them (" + e.getCause() + ")");
+              : "this JVM can't call native functions (" + e.getCause() + ")");
     }
   }
 }

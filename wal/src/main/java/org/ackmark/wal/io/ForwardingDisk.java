@@ -5,8 +5,7 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * A disk that passes every call to another disk. Subclasses observe a disk or make it fail. As
- * thread-safe as the disk below.
+ * A {@link Disk} that delegates every call to another disk. Subclasses observe operations or inject failures. Thread-safe if the delegate is.
  */
 public class ForwardingDisk implements Disk {
   private final Disk below;
@@ -17,7 +16,7 @@ public class ForwardingDisk implements Disk {
   }
 
   /**
-   * Replaces a file that the disk below opened or created. Returns the file itself unless
+   * Wraps a file that the underlying disk opened or created. Returns the file itself unless
    * overridden.
    *
    * @throws IOException when the caller must not get the file; {@code file} is then closed

@@ -3,7 +3,7 @@ package org.ackmark.wal.io;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 
-/** A file that passes every call to another file. As thread-safe as that file. */
+/** A {@link LogFile} that delegates every call to another file. Thread-safe if the delegate is. */
 public class ForwardingFile implements LogFile {
   private final LogFile below;
 

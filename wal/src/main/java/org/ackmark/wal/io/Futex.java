@@ -9,7 +9,7 @@ import java.lang.invoke.VarHandle;
 import java.lang.ref.Reference;
 
 /**
- * A counter on which platform threads sleep until one system call wakes them all. {@link
+ * A Linux futex on which platform threads sleep until one system call wakes them all. {@link
  * java.util.concurrent.locks.LockSupport} makes a call for each thread, which for many threads
  * takes longer than a sync. Thread-safe.
  *

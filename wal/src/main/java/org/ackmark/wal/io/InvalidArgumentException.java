@@ -3,8 +3,7 @@ package org.ackmark.wal.io;
 import java.io.IOException;
 
 /**
- * The kernel refused an argument ({@code EINVAL}). When a file is opened, this is a flag that the
- * file system does not support.
+ * Thrown when a system call fails with {@code EINVAL}. When opening a file, this means that the file system does not support one of the flags.
  */
 public class InvalidArgumentException extends IOException {
   private static final long serialVersionUID = 1L;

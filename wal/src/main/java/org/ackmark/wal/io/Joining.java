@@ -1,8 +1,7 @@
 package org.ackmark.wal.io;
 
 /**
- * Waits for the end of threads that use a file. The file may be closed only after that, so an
- * interrupt does not end the wait; the waiting thread stays interrupted.
+ * Joins threads uninterruptibly, so that a file is never closed while a thread still uses it. Preserves the caller's interrupt status.
  */
 public final class Joining {
   private Joining() {}

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import net.openhft.chronicle.core.UnsafeMemory;
 
-/** The flags that a JVM needs for the files of a log, as they are written on a command line. */
+/** Determines the JVM command-line flags required for native and memory-mapped log file access. */
 final class JvmFlags {
   private JvmFlags() {}
 

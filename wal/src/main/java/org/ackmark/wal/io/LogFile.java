@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 
 /**
- * One open file of a log. Calls block for the device; an interrupt does not end them or close the
+ * One open file of a log. Calls block on disk I/O; an interrupt does not end them or close the
  * file. Reads, syncs and writes at disjoint offsets may run at the same time.
  */
 public interface LogFile extends Closeable {
@@ -34,8 +34,7 @@ public interface LogFile extends Closeable {
       throws IOException;
 
   /**
-   * Makes every write through this file that returned before this call durable, and the file's
-   * size. Does nothing if the method {@link FileMethod#syncsOnWrite}.
+   * Makes the file size and all writes completed through this handle durable. Does nothing if the method {@link FileMethod#syncsOnWrite}.
    *
    * @throws IOException when the sync failed: what was written since the last sync may be lost, and
    *     a later sync that succeeds proves nothing
@@ -46,7 +45,7 @@ public interface LogFile extends Closeable {
   long sizeBytes() throws IOException;
 
   /**
-   * Cuts the file to {@code sizeBytes}, or extends it without allocating blocks. Durable only after
+   * Truncates the file to {@code sizeBytes}, or extends it without allocating blocks. Durable only after
    * a sync, so never through a file whose method {@link FileMethod#syncsOnWrite}.
    *
    * @throws IOException when it failed, or the file is mapped and so can't change its size

@@ -2,7 +2,7 @@ package org.ackmark.wal.io;
 
 import java.io.IOException;
 
-/** Another process, or another log in this one, uses the directory. */
+/** Thrown when the log directory is locked by another process, or by another log in this process. */
 public class LogLockedException extends IOException {
   private static final long serialVersionUID = 1L;
 

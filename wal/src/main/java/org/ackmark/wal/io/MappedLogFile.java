@@ -11,15 +11,14 @@ import net.openhft.chronicle.bytes.MappedBytes;
 import net.openhft.chronicle.core.UnsafeMemory;
 
 /**
- * A file that is written by storing into a mapping of the whole file. The library chronicle-bytes
- * makes the mapping.
+ * A log file written through a memory mapping of the whole file, using the chronicle-bytes library.
  *
- * <p>If the file system can't accept a store into a page, the processor raises a fault instead of
+ * <p>If the file system can't accept a store into a page, the CPU raises a fault instead of
  * returning an error code. On a full file system this happens for a store into a hole and, if it
  * copies on write, for any store. This class turns the fault into an {@link IOException}.
  *
  * <p>A sync calls {@code msync} itself, over the pages changed since the last one, because the
- * library's own sync only logs errors. Safe for concurrent use.
+ * library's own sync only logs errors. Thread-safe.
  */
 final class MappedLogFile implements LogFile {
   /** Bytes copied at a time; writes are hardly ever larger. */
@@ -71,7 +70,7 @@ final class MappedLogFile implements LogFile {
     }
   }
 
-  /** Without them the library fails with errors that do not name them. */
+  /** Checks the JVM flags first, because the library's errors do not name a missing flag. */
   private static void requireFlags() throws IOException {
     List<String> missing = JvmFlags.missingToMap();
     if (!missing.isEmpty()) {
@@ -96,7 +95,7 @@ final class MappedLogFile implements LogFile {
     }
   }
 
-  /** Nobody may unmap the file meanwhile: the JVM does not survive a store to where nothing is. */
+  /** Synchronised with unmapping, because a write to unmapped memory crashes the JVM. */
   private synchronized void store(long from, long lengthBytes, long fileOffset)
       throws ClosedChannelException {
     requireOpen();
@@ -136,7 +135,7 @@ final class MappedLogFile implements LogFile {
     }
     NoSpaceException full = // space was freed between the store and the repeated write
         new NoSpaceException(
-            "store " + file + ": offset=" + offset + ": No space left for the page at first");
+            "store " + file + ": offset=" + offset + ": No space left on device for the mapped page (a retry succeeded)");
     full.initCause(fault);
     return full;
   }
@@ -197,7 +196,7 @@ final class MappedLogFile implements LogFile {
 
   @Override
   public void resize(long newSizeBytes) throws IOException {
-    throw new IOException("resize " + file + ": a mapped file keeps its size");
+    throw new IOException("resize " + file + ": a mapped file can't be resized");
   }
 
   @Override

@@ -2,7 +2,7 @@ package org.ackmark.wal.io;
 
 import java.io.IOException;
 
-/** The device, or the quota on it, has no space left. */
+/** Thrown when the disk is full or the disk quota is exceeded. */
 public class NoSpaceException extends IOException {
   private static final long serialVersionUID = 1L;
 

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** A directory of the real file system. */
+/** The {@link Disk} implementation for a directory on the real file system. */
 public final class PosixDisk implements Disk {
   /** The name of the lock file, which is empty and is never deleted. */
   public static final String LOCK_NAME = "LOCK";
@@ -32,7 +32,7 @@ public final class PosixDisk implements Disk {
    * Opens a directory. Creates the directory and its parents if they are missing; their names are
    * durable when this constructor returns.
    *
-   * @throws NotDirectoryException when the path is something else
+   * @throws NotDirectoryException when the path exists but is not a directory
    */
   public PosixDisk(Path directory) throws IOException {
     this(directory, PosixDisk::syncDirectory);
@@ -131,7 +131,7 @@ public final class PosixDisk implements Disk {
     return lock;
   }
 
-  // Another program may have created the directory without syncing its name. Then a loss of power
+  // Another program may have created the directory without syncing its name. Then a power loss
   // removes it together with the log. A user who may not read the parent can't sync it, and did
   // not create the directory.
   private void syncNameOfNew(Path real) throws IOException {

@@ -6,7 +6,7 @@ import java.lang.foreign.MemorySegment;
 import java.lang.ref.Reference;
 import java.nio.channels.ClosedChannelException;
 
-/** A file that is accessed with {@code pwrite} and {@code pread}. Safe for concurrent use. */
+/** A file that is accessed with {@code pwrite} and {@code pread}. Thread-safe. */
 final class PosixFile implements LogFile {
   private final String path;
   private final FileMethod method;

@@ -1,13 +1,13 @@
 package org.ackmark.wal.io;
 
-/** Waits that an interrupt does not end, because it would leave a step incomplete. */
+/** Runs a blocking call uninterruptibly, for operations that must not be left incomplete. */
 public final class Uninterrupted {
   private Uninterrupted() {}
 
   /**
-   * A wait that can be begun again.
+   * A blocking call that can be retried after an interrupt.
    *
-   * @param <E> what else it throws
+   * @param <E> the other checked exception that the call throws
    */
   @FunctionalInterface
   public interface Wait<E extends Exception> {
@@ -16,8 +16,7 @@ public final class Uninterrupted {
   }
 
   /**
-   * Blocks until the wait is over, and begins it again after each interrupt. The thread stays
-   * interrupted.
+   * Runs the call to completion, retrying after each interrupt. Preserves the interrupt status.
    */
   public static <E extends Exception> void run(Wait<E> wait) throws E {
     boolean interrupted = false;

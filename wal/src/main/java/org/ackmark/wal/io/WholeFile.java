@@ -4,10 +4,7 @@ import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 
 /**
- * Writes files that are whole whenever they have their name. The bytes are synced before the file
- * gets its name, and the name is durable when {@link #write} or {@link #finish} returns. So a
- * damaged file under its name is corruption and can't be the result of a crash. Blocks for the
- * device.
+ * Writes a file atomically: writes and syncs a temporary file, renames it, and syncs the directory. The file is durable when {@link #write} or {@link #finish} returns. A damaged file under the final name therefore indicates corruption, never a crash. Blocks on disk I/O.
  */
 public final class WholeFile {
   private WholeFile() {}

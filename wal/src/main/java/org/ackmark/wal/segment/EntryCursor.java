@@ -12,7 +12,7 @@ import org.ackmark.wal.io.FileMethod;
 import org.ackmark.wal.io.LogFile;
 
 /**
- * Reads the entries of one segment through a window of memory. {@link #next} moves from entry to
+ * A buffered cursor over the entries of one log segment. {@link #next} moves from entry to
  * entry; {@link #search} checks every aligned offset. After either has returned true, the other
  * methods describe the entry that was found. Not thread-safe.
  */

@@ -7,11 +7,10 @@ import java.nio.ByteBuffer;
 import org.ackmark.wal.io.LogFile;
 
 /**
- * A part of a file in memory, which moves forward as the caller reads on. After a few moves in a
- * row, another thread reads ahead. Not thread-safe.
+ * A sliding read buffer over a file. After several sequential reads, a background thread starts reading ahead. Not thread-safe.
  */
 final class FileWindow implements Closeable {
-  /** Fits into a processor's own cache, so that the bytes are still there when they are checked. */
+  /** Fits into a CPU's own cache, so that the bytes are still there when they are checked. */
   private static final int WINDOW_BYTES = 256 << 10;
 
   /** A reader of a few records, or of the tail, needs no more than its first read brings. */

@@ -9,8 +9,7 @@ import org.ackmark.wal.format.EntryType;
 import org.ackmark.wal.io.Disk;
 
 /**
- * Reads records by LSN. Their segments must not be recycled meanwhile. A replay that begins where
- * the last one ended needs no search. Not thread-safe.
+ * Reads a range of log records by LSN. The segments must not be recycled during the read. A read that continues where the previous read ended needs no search. Not thread-safe.
  */
 public final class LogReader {
   private final Disk disk;
@@ -29,7 +28,7 @@ public final class LogReader {
     this.segments = segments;
   }
 
-  /** Returns the last LSN visited, or {@code fromLsn - 1}; refuses a damaged record. */
+  /** Returns the last LSN visited, or {@code fromLsn - 1}; throws on a corrupt record. */
   public long replay(long fromLsn, long toLsn, RecordVisitor visitor) throws IOException {
     nextLsn = fromLsn;
     List<Segment> present = new ArrayList<>(segments); // older ones may be retired meanwhile

@@ -14,12 +14,9 @@ import org.ackmark.wal.format.SegmentName;
 import org.ackmark.wal.io.Disk;
 
 /**
- * Reads the log in a directory and decides which entries count. It walks from the low-water mark
- * while records follow each other. From the point where that ends, it searches all remaining bytes
- * for two things: how far the log was known to be durable, and a low-water mark above the failure.
+ * Scans a log's segments during recovery to find the valid records. Reads consecutive records from the low-water mark up to the first gap. Then searches all remaining bytes for the highest recorded durable LSN, and for a low-water mark above the gap.
  *
- * <p>An unreadable record at or below the durable LSN is damage; above it, a torn tail. Each
- * instance is used once, by one thread.
+ * <p>An unreadable record at or below the durable LSN is corruption; above that LSN it is a torn tail. Not thread-safe; single use.
  */
 final class LogScan {
   private final Disk disk;
@@ -282,7 +279,7 @@ final class LogScan {
             SegmentName.segment(previous),
             0,
             beginsAboveLowWater() ? lowWaterLsn : expectedLsn,
-            "the segment is missing, though " + segment.name() + " follows on it");
+            "the segment is missing, though " + segment.name() + " refers to it as the previous segment");
       }
     }
   }

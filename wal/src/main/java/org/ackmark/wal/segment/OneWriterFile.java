@@ -7,9 +7,9 @@ import org.ackmark.wal.io.ForwardingFile;
 import org.ackmark.wal.io.LogFile;
 
 /**
- * A file whose writes take turns. Thread-safe.
+ * A log file wrapper that serialises writes. Thread-safe.
  *
- * <p>If direct writes that sync overlap in time, a crash can leave a block of btrfs without its
+ * <p>With concurrent {@code O_DIRECT | O_DSYNC} writes, a crash can leave a btrfs block without its
  * checksum (seen with Linux 7.3). Reading that block fails with EIO, and the log does not open.
  */
 final class OneWriterFile extends ForwardingFile {

@@ -64,7 +64,7 @@ final class ReadAhead implements Closeable {
         long wanted = Math.min(CHUNK_BYTES, toOffset - offset);
         long bytes = file.read(memory.segment(), HEADROOM_BYTES, wanted, offset);
         if (bytes == 0) {
-          throw new IOException("the file was cut to bytes=" + offset + " while it was read");
+          throw new IOException("the file was truncated to bytes=" + offset + " while it was read");
         }
         chunks[(int) (n % CHUNKS)] = new Chunk(memory, offset, bytes);
         offset += bytes;

@@ -20,9 +20,7 @@ import org.ackmark.wal.io.FileMethod;
 import org.ackmark.wal.io.LogFile;
 
 /**
- * Opens the log in a directory: refuses damage, keeps the valid prefix, starts a new epoch. Also
- * cuts a suffix off a log in use. The package's description shows for each step that a crash loses
- * no record that counts. That depends on the order of the steps.
+ * Recovers a log when it is opened: rejects a corrupt log, keeps the valid prefix of records, and starts a new epoch. Also truncates the tail of an open log. The order of the steps is essential; the package documentation explains why a crash at any step loses no valid record.
  */
 public final class Recovery {
   private static final int COPY_BYTES = 1 << 20;
@@ -54,12 +52,12 @@ public final class Recovery {
    * @param segments oldest first; the last one belongs to the new epoch and receives new records
    * @param lowWaterLsn the low-water mark, where the log starts
    * @param lastLsn the last LSN of the log; all of it is durable
-   * @param cut what was cut off
+   * @param cut what was truncated
    */
   public record Recovered(List<Segment> segments, long lowWaterLsn, long lastLsn, Cut cut) {}
 
   /**
-   * A suffix that was cut off.
+   * A suffix that was truncated.
    *
    * @param afterLsn the last LSN that was kept
    * @param bytes in each segment from that record's end, or from the segment's head, to the end of
@@ -74,9 +72,9 @@ public final class Recovery {
   public record Opened(SegmentWriter writer, Recovered recovered) {}
 
   /**
-   * Opens the log of a directory that the caller has locked, or creates one. Blocks for the device.
+   * Opens the log of a directory that the caller has locked, or creates one. Blocks on disk I/O.
    *
-   * @throws CorruptLogException when something durable is damaged or missing; then nothing was
+   * @throws CorruptLogException when durable data is corrupt or missing; then nothing was
    *     changed
    */
   public static Opened open(Disk disk, WalOptions options) throws IOException {
@@ -150,7 +148,7 @@ public final class Recovery {
       SegmentHeader header = readHeader(disk, name);
       if (header.number() != number) {
         throw new CorruptLogException(
-            name, 0, 0, "the header says number=" + header.number() + ": the file was renamed");
+            name, 0, 0, "the segment header contains number=" + header.number() + ": the file was renamed");
       }
       return header;
     } catch (BadHeaderException e) {
@@ -174,7 +172,7 @@ public final class Recovery {
           segment.name(),
           0,
           0,
-          "the segment is of another log, id=%s among segments of id=%s"
+          "the segment belongs to another log: id=%s, expected id=%s"
               .formatted(segment.header().logId(), first.logId()));
     }
   }
@@ -271,7 +269,7 @@ public final class Recovery {
         && segments.get(last).header().epoch() == segments.get(last - 1).header().epoch();
   }
 
-  // The unused end holds only records that were cut off, and the new epoch hides them already.
+  // The unused end holds only records that were truncated, and the new epoch hides them already.
   private void freeUnused(List<Segment> staying, long keptLsn) throws IOException {
     long lastLsn = keptLsn;
     for (Segment segment : staying.reversed()) {
@@ -307,7 +305,7 @@ public final class Recovery {
   }
 
   /**
-   * Cuts the suffix above {@code lsn} off a log whose writer is idle and whose records up to {@code
+   * Truncates the records above {@code lsn} from a log whose writer is idle and whose records up to {@code
    * lsn} are synced. Closes the writer and returns a new one.
    */
   public static Opened cutAfter(
@@ -319,7 +317,7 @@ public final class Recovery {
   }
 
   /**
-   * Drops every record of a log whose writer is idle, to continue at {@code lsn}. This is a cut
+   * Drops every record of a log whose writer is idle, to continue at {@code lsn}. This is a truncation
    * that keeps LSNs without their records, since they are below the low-water mark in the same
    * header. Closes the writer and returns a new one.
    */

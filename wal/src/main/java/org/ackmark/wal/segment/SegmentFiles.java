@@ -22,9 +22,9 @@ import org.ackmark.wal.io.WholeFile;
 /**
  * Creates and removes segment files. A file gets its final name only when its blocks and its header
  * are durable, and that name is durable before {@link #make} returns. So a bad header under a final
- * name is damage and can't be the result of a crash.
+ * name indicates corruption, never a crash.
  *
- * <p>Thread-safe. Calls block for the device.
+ * <p>Thread-safe. Calls block on disk I/O.
  */
 final class SegmentFiles {
   /** Size of a step of {@link #fill}. A commit may have to wait for one. */
@@ -79,7 +79,7 @@ final class SegmentFiles {
   }
 
   /**
-   * Creates the last segment of a log that is being closed. The next opening reuses its file, so it
+   * Creates the last segment of a log that is being closed. The next recovery reuses its file, so it
    * has the usual size. On a full disk it has only the space for a seal about the segments before
    * it.
    */
@@ -297,7 +297,7 @@ final class SegmentFiles {
     spares.add(spare);
   }
 
-  /** Whether the options ask for spares that are made beforehand. */
+  /** Whether the options ask for spares that are created in advance. */
   boolean makesSpares() {
     return minSpares > 0;
   }
@@ -316,7 +316,7 @@ final class SegmentFiles {
     return prefix + number;
   }
 
-  /** Takes a whole file that was made beforehand. */
+  /** Takes a whole file that was created in advance. */
   synchronized void addSpare(String name) {
     spares.add(name);
   }

@@ -15,13 +15,9 @@ import org.ackmark.wal.io.NoSpaceException;
 import org.ackmark.wal.io.Uninterrupted;
 
 /**
- * Prepares the next segment in the background, and retires old segments. Uses one thread.
+ * Preallocates the next log segment, and recycles or deletes old segments, on one background thread.
  *
- * <p>A sync waits until the device has written all that it was given before, also the zeros of the
- * next segment. So they are written in small steps that are synced, at about 50 MB/s, or faster to
- * keep ahead of the log. A log above about 100 MB/s gets no such zeros: they would take the device
- * from its commits. Its segments are zeroed by the device, or else reserved, as is the rest of a
- * segment that is needed sooner than expected.
+ * <p>A commit's sync also waits for earlier writes to the device, including the zero-filling of the next segment. Zeros are therefore written in small synced steps, at about 50 MB/s, or faster if needed to stay ahead of the log. If the log writes more than about 100 MB/s, zero-filling would take bandwidth from commits, so zeroing is offloaded to the device or the blocks are only reserved. The same applies to the rest of a segment that is needed earlier than expected.
  *
  * <p>Missing spares are made in the same steps, but only while the log writes nothing.
  *
@@ -228,7 +224,7 @@ final class SegmentSupply implements Closeable {
     Uninterrupted.run(() -> reached.await());
   }
 
-  /** Gives up the prepared segment, because a cut ends its epoch; null when there is none. */
+  /** Gives up the prepared segment, because a truncation ends its epoch; null when there is none. */
   synchronized Segment cancel() {
     wanted = null;
     Segment prepared = ready;
@@ -248,7 +244,7 @@ final class SegmentSupply implements Closeable {
     if (failure != null) {
       throw failure instanceof IOException e
           ? e
-          : new IOException("a segment can't be made or retired: " + failure, failure);
+          : new IOException("could not create, recycle or delete a log segment: " + failure, failure);
     }
   }
 

@@ -16,8 +16,7 @@ import org.ackmark.wal.io.LogFile;
 import org.ackmark.wal.io.NoSpaceException;
 
 /**
- * The active segment, the position of the next entry in it, and the change to the next segment.
- * Keeps the files with unsynced entries, so that they are synced in order.
+ * Tracks the active log segment and its write position, and switches to the next segment. Keeps files with unsynced entries open so that they can be synced in order.
  *
  * <p>Not thread-safe, except for {@link #segments}: the owner guards it with the log's I/O lock.
  */
@@ -106,7 +105,7 @@ public final class SegmentWriter implements Closeable {
     }
   }
 
-  /** The present segment must be synced before anything in the next one counts as durable. */
+  /** The current segment must be synced before anything in the next one counts as durable. */
   public void roll(long entryBytes) throws IOException {
     long filledInNs = System.nanoTime() - activeSinceNs;
     Segment next = supply.take(entryBytes);
@@ -116,7 +115,7 @@ public final class SegmentWriter implements Closeable {
     supply.lastFilledIn(filledInNs);
   }
 
-  /** Returns what makes all writes durable if synced in this order; then call {@link #synced}. */
+  /** Returns the files to sync, in order, to make all writes durable. Afterwards call {@link #synced}. */
   public List<LogFile> filesToSync() {
     if (unsynced.isEmpty()) {
       return onlyFile;
@@ -192,7 +191,7 @@ public final class SegmentWriter implements Closeable {
     }
   }
 
-  /** The segment prepared in the background belongs to the epoch that a cut ends. */
+  /** The segment prepared in the background belongs to the epoch that a truncation ends. */
   void abandon() throws IOException {
     Segment prepared = supply.cancel();
     if (prepared != null) {

@@ -10,8 +10,7 @@ import org.ackmark.wal.io.NoSpaceException;
 import org.ackmark.wal.io.WholeFile;
 
 /**
- * Makes the spare files that a log with {@link Preallocation#PREPARED} lacks. A file gets a spare's
- * name only when its blocks are durable. Blocks for the device. For one thread.
+ * Creates spare segment files in advance for {@link Preallocation#PREPARED}. A file is renamed to a spare name only after its blocks are durable. Blocks on disk I/O. Not thread-safe.
  */
 final class SpareMaker {
   /** No segment has this number. */
@@ -28,7 +27,7 @@ final class SpareMaker {
     this.files = files;
   }
 
-  /** Whether this is the name of a spare that was made beforehand. */
+  /** Whether this is the name of a spare that was created in advance. */
   static boolean hasMade(String name) {
     return NAME.matcher(name).matches();
   }

@@ -13,9 +13,7 @@ import org.ackmark.wal.format.SegmentHeader;
 import org.ackmark.wal.io.Disk;
 
 /**
- * The last records of a log, if they are few. The first segment of a new epoch begins with copies
- * of them, and the segments that held them can be removed. Otherwise each opening would leave a
- * segment behind for one or two records.
+ * Copies the records of nearly empty trailing segments into the new segment that is created when a log is opened or truncated. The old segments can then be removed. Without this, every restart would leave behind a segment with only one or two records.
  */
 final class Takeover {
   private final Disk disk;
@@ -99,7 +97,7 @@ final class Takeover {
   /**
    * Returns the first bytes of {@code segment}: its header and the copied records. Syncs the
    * directory first, because the file may have been a spare. If it became a spare again after a
-   * crash, the next opening would use it for the same number and epoch. That opening may find fewer
+   * crash, the next recovery would use it for the same number and epoch. That recovery may find fewer
    * records, and the old records that it does not overwrite would count.
    */
   MemorySegment headOf(Segment segment, Arena arena) throws IOException {

@@ -1,6 +1,6 @@
 package org.ackmark.wal.sim;
 
-/** What crashes, and which volatile layers are lost with it. */
+/** The kind of simulated crash (process, kernel or power), which determines the caches that are lost. */
 public enum CrashClass {
   /** The process: everything that it handed to the kernel stays, durable or not. */
   PROCESS,

@@ -6,10 +6,9 @@ import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 
 /**
- * One seeded crash, which decides at random what survives. The chance of survival is also drawn
- * once per crash, so that among a few dozen seeds some keep everything and some keep nothing.
+ * Makes the seeded random choices of which unsynced changes survive one simulated crash. The survival probability is itself random per crash, so a few dozen seeds include crashes that preserve everything and crashes that preserve nothing.
  *
- * @param lastKept for {@link Strictness#PREFIX}: the issue of the last change kept
+ * @param lastKept for {@link Strictness#PREFIX}: the sequence number of the last surviving change
  */
 record CrashDraw(
     CrashClass crashClass,

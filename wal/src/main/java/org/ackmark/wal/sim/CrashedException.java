@@ -2,7 +2,7 @@ package org.ackmark.wal.sim;
 
 import java.io.IOException;
 
-/** The simulated machine has crashed; only {@link SimDisk#crash} shows what is left of its data. */
+/** Thrown by a simulated disk that has crashed. Call {@link SimDisk#crash} to obtain the surviving data. */
 public class CrashedException extends IOException {
   private static final long serialVersionUID = 1L;
 

@@ -5,9 +5,7 @@ import java.util.List;
 import java.util.OptionalDouble;
 
 /**
- * The failures of a {@link SimDisk}. Planned failures count operations from the call that plans
- * them, and are gone after a crash. Properties of the device (its capacity, syncs that lie,
- * unreadable bytes) remain after a crash. Thread-safe.
+ * Fault injection for a {@link SimDisk}. A scheduled failure counts operations from the moment it is scheduled, and is cleared by a crash. Device properties (capacity, ignored flushes, unreadable bytes) persist across crashes. Thread-safe.
  */
 public final class Faults {
   static final long UNLIMITED = Long.MAX_VALUE;
@@ -24,7 +22,7 @@ public final class Faults {
 
     Plan(Operation.Kind kind, long nth, boolean forEver, long reachedBytes) {
       if (nth < 1) {
-        throw new IllegalArgumentException("nth=" + nth + ": counts from 1");
+        throw new IllegalArgumentException("nth=" + nth + ", must be at least 1");
       }
       this.kind = kind;
       this.remaining = nth;
@@ -88,7 +86,7 @@ public final class Faults {
     return this;
   }
 
-  /** Makes each read fail that includes this byte of the file with this name. */
+  /** Fails every read that includes the byte at {@code offset} of the named file. */
   public synchronized Faults failReads(String name, long offset) {
     badBytes.add(new BadByte(name, offset));
     return this;

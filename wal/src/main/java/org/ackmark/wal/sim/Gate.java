@@ -8,7 +8,7 @@ import java.util.random.RandomGenerator;
 import org.ackmark.wal.io.FileMethod;
 import org.ackmark.wal.io.Uninterrupted;
 
-/** Numbers and counts every operation, calls the hook, and makes a planned crash happen. */
+/** Intercepts every simulated disk operation to number and count it, call the {@link OperationHook}, and trigger a scheduled crash. */
 final class Gate {
   private static final long NEVER = Long.MAX_VALUE;
 
@@ -45,7 +45,7 @@ final class Gate {
   synchronized void crashAt(long operation, long seed) {
     if (operation <= operations) {
       throw new IllegalArgumentException(
-          "operation=" + operation + " is past: operations=" + operations);
+          "operation=" + operation + " has already started: operations=" + operations);
     }
     crashAt = operation;
     tear = new SplittableRandom(seed);

@@ -8,8 +8,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 
 /**
- * The present and past values of one sector or one file size: the durable value, the newer versions
- * that are not durable, oldest first, and the value that readers see. Guarded by the volume.
+ * The version history of one sector or file size on the simulated disk: the durable value, the unsynced versions (oldest first), and the value visible to readers. Guarded by the {@link Volume} lock.
  */
 final class History<T> {
   private T durable;
@@ -55,7 +54,7 @@ final class History<T> {
     }
   }
 
-  /** Syncs up to the last version that a cut up to {@code issue} has made, if there is one. */
+  /** Syncs up to the last version that a truncation up to {@code issue} has made, if there is one. */
   void syncCuts(long issue) {
     upTo(issue).stream().filter(Version::cut).mapToLong(Version::issue).max().ifPresent(this::sync);
   }
@@ -103,7 +102,7 @@ final class History<T> {
 
   /**
    * Draws how many versions survive; the newest of them is the value after the crash. A version
-   * from a cut is certain to survive if its issue is at most {@code cutsUpTo}, and is lost
+   * from a truncation is certain to survive if its issue is at most {@code cutsUpTo}, and is lost
    * otherwise.
    */
   int survivors(CrashDraw draw, long cutsUpTo) {

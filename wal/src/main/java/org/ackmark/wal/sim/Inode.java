@@ -7,8 +7,7 @@ import java.util.List;
 import java.util.stream.LongStream;
 
 /**
- * A file without its name: its contents, size and allocated blocks; or a directory, which has none
- * of these. Guarded by the volume.
+ * A simulated inode: a file's contents, size and allocated blocks. For a directory these are empty. Guarded by the {@link Volume} lock.
  */
 final class Inode {
   static final int BLOCK_BYTES = 4096;
@@ -87,7 +86,7 @@ final class Inode {
     return LongStream.concat(size.issues(), sectors.issues());
   }
 
-  /** Which of its contents and size the loss of the power may undo, each in a few words. */
+  /** Briefly describes the content and size changes that a power loss may undo. */
   List<String> unsynced(String name) {
     List<String> items = new ArrayList<>();
     if (sectors.unsettled()) {
@@ -256,7 +255,7 @@ final class Inode {
    * @param endSector the first sector after the range
    * @param endBytes the size that the file must reach; {@link #WHOLE_FILE} when the size itself is
    *     synced
-   * @param cutIssue the issue of a cut that is synced also outside the range; 0 for none
+   * @param cutIssue the issue of a truncation that is synced also outside the range; 0 for none
    */
   record SyncPoint(
       long issue, long firstSector, long endSector, BitSet blocks, long endBytes, long cutIssue) {

@@ -1,6 +1,6 @@
 package org.ackmark.wal.sim;
 
-/** The volatile layer that holds a change which is not durable yet. */
+/** The volatile cache (kernel or device) that holds an unsynced change on the simulated disk. */
 enum Layer {
   /** The kernel's memory: lost when the kernel or the power fails. */
   KERNEL,

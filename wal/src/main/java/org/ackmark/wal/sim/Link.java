@@ -1,7 +1,7 @@
 package org.ackmark.wal.sim;
 
 /**
- * One name of a file or directory, which a rename moves. A file has one more for each hard link.
+ * A directory entry on the simulated disk. A rename moves the entry, and each hard link adds another entry for the same inode.
  */
 final class Link {
   private final Inode inode;
@@ -27,7 +27,7 @@ final class Link {
     place = newPlace;
   }
 
-  /** Returns the path from the top directory, whose own is {@code "."}. */
+  /** Returns the path from the root directory, whose own is {@code "."}. */
   String name() {
     Place now = place;
     return now == null ? "." : now.path();

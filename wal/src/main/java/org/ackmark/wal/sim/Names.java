@@ -17,7 +17,7 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 
-/** The directories: their durable names, their visible names, and the changes between them. */
+/** The directory tree of the simulated disk: the durable entries, the currently visible entries, and the unsynced directory operations. */
 final class Names {
   private final Link top;
   private final TreeMap<Place, Link> durable = new TreeMap<>();

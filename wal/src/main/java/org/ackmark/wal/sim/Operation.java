@@ -3,13 +3,11 @@ package org.ackmark.wal.sim;
 import org.ackmark.wal.io.FileMethod;
 
 /**
- * One call that reaches the simulated kernel. A sync that does nothing because of the file's method
- * does not reach it.
+ * One system call on the simulated disk. A sync that is a no-op for the file's I/O method is not an operation.
  *
  * @param number 1 for the disk's first operation that {@link Kind#changes}, 2 for the second, and
  *     so on; other operations have the number of the latest one that did
- * @param name the file's present name; the old one for a rename; {@code "."} for the disk's own
- *     directory; a path from it for a file or directory in another
+ * @param name the file's current path relative to the disk's root ({@code "."} for the root); the old path for a rename
  * @param method how the file was opened; null for directories, links, renames and deletions
  * @param offset offset in the file; 0 when that has no meaning
  * @param lengthBytes bytes to write or read, the new size, or the range of a sync of part of a

@@ -7,8 +7,7 @@ import java.util.function.Predicate;
 import org.ackmark.wal.io.FileMethod;
 
 /**
- * Counts the calls to the simulated kernel, including failed ones, since the disk was created or
- * found after a crash. Thread-safe.
+ * Counts the system calls on a simulated disk, including failed calls, since its creation or last crash. Thread-safe.
  */
 public final class OperationCounts {
 

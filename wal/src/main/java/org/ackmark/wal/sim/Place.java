@@ -2,7 +2,7 @@ package org.ackmark.wal.sim;
 
 import java.util.function.UnaryOperator;
 
-/** A name in a directory. */
+/** Identifies a directory entry on the simulated disk by parent directory and file name. */
 record Place(Link directory, String name) implements Comparable<Place> {
   String path() {
     return directory.place() == null ? name : directory.name() + "/" + name;

@@ -5,8 +5,7 @@ import java.util.List;
 import java.util.TreeMap;
 
 /**
- * Sectors by number; those of zeros use no memory. Stored arrays are never modified. A copy shares
- * its chunks with the original until one of them changes a chunk.
+ * A sparse map from sector number to sector contents; all-zero sectors use no memory. Stored arrays are never modified. Copies of the map share their chunks (copy-on-write).
  */
 final class SectorMap {
   private static final int SECTORS_PER_CHUNK = 128; // cheap to copy, and few chunks per segment

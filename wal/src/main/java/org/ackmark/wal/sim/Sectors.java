@@ -15,8 +15,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 
 /**
- * The contents of a file by sector: the durable bytes, and the history of sectors with changes that
- * are not durable. Guarded by the volume.
+ * The contents of a simulated file, by sector: the durable bytes, plus the version history of each sector with unsynced changes. Guarded by the {@link Volume} lock.
  */
 final class Sectors {
   private final int sectorBytes;

@@ -9,12 +9,9 @@ import org.ackmark.wal.io.FileMethod;
 import org.ackmark.wal.io.LogFile;
 
 /**
- * A directory in memory that loses data that was not synced when it crashes. The package's
- * description says what may be lost.
+ * A simulated in-memory disk that can lose unsynced data in a crash. The package documentation describes the crash model.
  *
- * <p>It can hold other directories. Wherever a method takes a name, it also takes a path from this
- * directory, such as {@code "a/b"} or {@code "/a/b"}; {@code "."} is this directory itself. A file
- * that was moved to another directory is there durably once that one is synced.
+ * <p>Subdirectories are supported. Every method that takes a name also accepts a path from the root, such as {@code "a/b"} or {@code "/a/b"}; {@code "."} is the root. A move to another directory becomes durable when the target directory is synced.
  *
  * <p>Thread-safe. Operations take effect one after another, and only syncs take time ({@link
  * #syncDelay}). The same calls in the same order with the same seeds give the same bytes. A disk
@@ -68,9 +65,9 @@ public final class SimDisk implements Disk {
   }
 
   /**
-   * What is known of a file or directory.
+   * The attributes of a file or directory.
    *
-   * @param id its own for as long as it exists, whatever its name, also after a crash
+   * @param id a unique ID that is stable across renames and crashes
    * @param sizeBytes 0 for a directory
    */
   public record Entry(long id, boolean isDirectory, long sizeBytes) {}
@@ -99,7 +96,7 @@ public final class SimDisk implements Disk {
     return volume.entry(path);
   }
 
-  /** Creates a directory. Its name is durable after a {@link #sync(String)} of the one it is in. */
+  /** Creates a directory. Its name is durable after a {@link #sync(String)} of the parent directory. */
   public void createDirectory(String path) throws IOException {
     volume.create(enter(Operation.Kind.CREATE, path, null), true);
   }
@@ -119,8 +116,7 @@ public final class SimDisk implements Disk {
   }
 
   /**
-   * Opens a file, or a directory, whose {@link LogFile#sync} does what {@link #sync(String)} does,
-   * whatever has become of its name.
+   * Opens a file or directory. For a directory, {@link LogFile#sync} is equivalent to {@link #sync(String)}, even after the directory is renamed or deleted.
    */
   @Override
   public LogFile open(String name, FileMethod method) throws IOException {
@@ -143,8 +139,7 @@ public final class SimDisk implements Disk {
   }
 
   /**
-   * Makes earlier creations, renames and deletions in one directory durable, but not those in the
-   * directories in it.
+   * Makes earlier creations, renames and deletions in one directory durable, but not in its subdirectories.
    */
   public void sync(String directory) throws IOException {
     volume.syncDirectory(enter(Operation.Kind.SYNC_DIRECTORY, directory, null), null);
@@ -160,11 +155,11 @@ public final class SimDisk implements Disk {
    */
   public void sync(LogFile file, long offset, long lengthBytes) throws IOException {
     if (!(file instanceof SimFile own) || !own.isOn(volume)) {
-      throw new IllegalArgumentException("file=" + file + " is not of disk=" + this);
+      throw new IllegalArgumentException("file=" + file + " was not opened by disk=" + this);
     }
     if (offset < 0 || lengthBytes < 1 || lengthBytes > own.sizeBytes() - offset) {
       throw new IllegalArgumentException(
-          "offset=%s lengthBytes=%s: not a range of file=%s".formatted(offset, lengthBytes, file));
+          "offset=%s lengthBytes=%s: the range is empty or extends outside file=%s".formatted(offset, lengthBytes, file));
     }
     own.sync(offset, lengthBytes);
   }
@@ -223,7 +218,7 @@ public final class SimDisk implements Disk {
     return volume.gate.operations();
   }
 
-  /** Returns the bytes of all blocks that files take, deleted ones that are open included. */
+  /** Returns the allocated space in bytes, including deleted files that are still open. */
   public long usedBytes() {
     return volume.usedBlocks() * Inode.BLOCK_BYTES;
   }
@@ -233,13 +228,13 @@ public final class SimDisk implements Disk {
     return volume.gate.counts;
   }
 
-  /** The failures of this disk, which can be changed. */
+  /** Returns the mutable fault injection settings of this disk. */
   public Faults faults() {
     return volume.gate.faults;
   }
 
   /**
-   * What the loss of the power at this moment may undo, each in a few words, such as {@code "rename
+   * Briefly describes each change that a power loss at this moment may undo, such as {@code "rename
    * of a to b"}. Empty when everything is durable. This is not an operation, and works after a
    * crash.
    */
@@ -270,7 +265,7 @@ public final class SimDisk implements Disk {
     volume.flip(name, offset, bit);
   }
 
-  /** Cuts a stored file, durably and in every version that a crash may leave. */
+  /** Truncates a stored file, durably and in every version that a crash may leave. */
   public void truncate(String name, long sizeBytes) throws IOException {
     volume.chop(name, sizeBytes);
   }

@@ -10,8 +10,7 @@ import org.ackmark.wal.io.InvalidArgumentException;
 import org.ackmark.wal.io.LogFile;
 
 /**
- * An open handle of a simulated file, or of a directory, which can only be synced. Makes the same
- * checks as the kernel. Thread-safe.
+ * An open handle to a simulated file or directory. A directory handle supports only sync. Validates arguments as the kernel does. Thread-safe.
  */
 final class SimFile implements LogFile {
   private final Volume volume;
@@ -126,7 +125,7 @@ final class SimFile implements LogFile {
   private Operation enterResize(long sizeBytes) throws IOException {
     checkIsFile();
     if (method == FileMethod.MAPPED) {
-      throw new IOException("resize " + this + ": a mapped file keeps its size");
+      throw new IOException("resize " + this + ": a mapped file can't be resized");
     }
     if (sizeBytes < 0) {
       throw new InvalidArgumentException("resize " + this + ": sizeBytes=" + sizeBytes);
@@ -164,7 +163,7 @@ final class SimFile implements LogFile {
       throws IOException {
     checkIsFile();
     if (!memory.isNative()) {
-      throw new IllegalArgumentException("memory=" + memory + ": files need native memory");
+      throw new IllegalArgumentException("memory=" + memory + ": file I/O requires native memory");
     }
     if (lengthBytes < 0 || fileOffset < 0) {
       throw new InvalidArgumentException(

@@ -1,6 +1,6 @@
 package org.ackmark.wal.sim;
 
-/** How much order a simulated disk keeps in a crash among changes that were not synced. */
+/** The ordering guarantee that a simulated disk gives for unsynced changes in a crash. */
 public enum Strictness {
   /**
    * None. Each sector, size and directory operation survives independently, as POSIX allows. A

@@ -22,8 +22,7 @@ import org.ackmark.wal.io.LogLockedException;
 import org.ackmark.wal.io.NoSpaceException;
 
 /**
- * One directory, with those in it, and the machine below it; applies the operations that the gate
- * has numbered.
+ * Holds the state of a simulated disk (its directory tree and files), and executes the operations that {@link Gate} has numbered.
  */
 final class Volume {
   final String label;
@@ -187,7 +186,7 @@ final class Volume {
     }
   }
 
-  /** What the loss of the power at this moment may undo. */
+  /** Lists the changes that a power loss at this moment may undo. */
   synchronized List<String> unsynced() {
     Map<Inode, Link> files = new LinkedHashMap<>();
     names.links().forEach(link -> files.putIfAbsent(link.inode(), link));

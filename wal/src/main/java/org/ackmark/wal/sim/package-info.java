@@ -25,7 +25,7 @@
  * </table>
  *
  * <table>
- *   <caption>What a crash finds</caption>
+ *   <caption>State after a crash</caption>
  *   <tr><th>Item not on the media</th><th>PROCESS</th><th>OS</th><th>POWER</th></tr>
  *   <tr><td>sector in kernel</td><td>newest</td><td>any since the media's</td><td>any</td></tr>
  *   <tr><td>sector in device</td><td>newest</td><td>that one or a newer</td><td>any</td></tr>
@@ -35,8 +35,7 @@
  *   <tr><td>synced by a sync that lied</td><td>newest</td><td>kept</td><td>any</td></tr>
  * </table>
  *
- * <p>Names are durable by directory: the sync of one says nothing of those above and below it. A
- * crash that loses the name of a directory loses all that is in it.
+ * <p>Syncing a directory gives no guarantee for its parent or subdirectories. If a crash loses a directory's own entry, all its contents are lost too.
  *
  * <p>When a file is shrunk, its size and its removed bytes survive together or not at all. {@link
  * org.ackmark.wal.sim.Strictness} says how far these outcomes depend on each other. What an OS

@@ -8,8 +8,7 @@ import org.ackmark.wal.AckListener;
 import org.ackmark.wal.RecordVisitor;
 
 /**
- * Keeps the counts for a log that is no {@link CountingLog}; its tokens may have gaps. Thread-safe,
- * with a cell for each thread that would else contend.
+ * Wraps a third-party log that does not implement {@link CountingLog}, to count appends and track the highest appended and acknowledged record tokens. Tokens may have gaps. Thread-safe; uses striped counters to avoid contention.
  */
 final class CountedLog implements CountingLog {
   private final ForeignLog log;

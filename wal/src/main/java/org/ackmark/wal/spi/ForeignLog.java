@@ -6,21 +6,19 @@ import org.ackmark.wal.AckListener;
 import org.ackmark.wal.RecordVisitor;
 
 /**
- * A log that is not part of Ackmark. The interface has only what is needed to measure what the log
- * costs and what it loses. Many threads call it at the same time.
+ * The minimal interface that a third-party log implements so that Ackmark can benchmark and crash-test it. Implementations must be thread-safe.
  */
 public interface ForeignLog extends AutoCloseable {
 
   /**
-   * Gives the log a copy of a record.
+   * Appends a copy of a record to the log.
    *
    * @return a token for {@link #await}; tokens ascend in the log's own order
    */
   long append(ByteBuffer record) throws IOException;
 
   /**
-   * Blocks until the record of {@code token} is acknowledged and survives what {@link
-   * LogProvider#guarantee} says.
+   * Blocks until the record of {@code token} is acknowledged with the durability stated by {@link LogProvider#guarantee}.
    */
   void await(long token) throws IOException, InterruptedException;
 
@@ -39,7 +37,7 @@ public interface ForeignLog extends AutoCloseable {
   /** Visits every record in the log, in the log's order; {@code lsn} counts them from 1. */
   void replay(RecordVisitor visitor) throws IOException;
 
-  /** How often the log has called sync since it was opened; -1 when that is unknown. */
+  /** Returns the number of sync calls since the log was opened; -1 when that is unknown. */
   default long syncs() {
     return -1;
   }

@@ -12,9 +12,7 @@ import org.ackmark.wal.Wal;
 import org.ackmark.wal.WalCounters;
 
 /**
- * Adapts a {@link ForeignLog} to {@link Wal}, for benchmarks; its tokens serve as LSNs. A virtual
- * thread waits for each listener if the log has no callbacks. The log has one level, its own, and
- * can't be cut.
+ * Adapts a third-party log ({@link ForeignLog}) to the {@link Wal} interface for benchmarks. The tokens returned by {@code append} serve as LSNs. If the log has no callbacks, each listener is served by a waiting virtual thread. Supports only the log's own durability level, and no truncation.
  */
 public final class ForeignWal implements Wal {
   private final LogProvider provider;
@@ -70,7 +68,7 @@ public final class ForeignWal implements Wal {
   private void requireOwn(Level level) {
     if (level != level()) {
       throw new IllegalArgumentException(
-          "level=" + level + ": " + provider.name() + " has " + level());
+          "level=" + level + ": " + provider.name() + " supports only level " + level());
     }
   }
 
@@ -119,7 +117,7 @@ public final class ForeignWal implements Wal {
     return last[0];
   }
 
-  /** {@inheritDoc} The mark never moves, because a foreign log keeps all its records. */
+  /** {@inheritDoc} The mark never moves, because a third-party log keeps all its records. */
   @Override
   public void truncateBefore(long lsn) {
     if (lsn > durableLsn() + 1) {
@@ -129,7 +127,7 @@ public final class ForeignWal implements Wal {
 
   @Override
   public void truncateAfter(long lsn) {
-    throw new UnsupportedOperationException("log=" + provider.name() + " can't be cut");
+    throw new UnsupportedOperationException("log=" + provider.name() + " can't be truncated");
   }
 
   @Override
@@ -137,7 +135,7 @@ public final class ForeignWal implements Wal {
     throw new UnsupportedOperationException("log=" + provider.name() + " can't skip records");
   }
 
-  /** Counts only appends, and syncs if the foreign log counts them; the rest is 0. */
+  /** Counts only appends, and syncs if the third-party log counts them; the rest is 0. */
   @Override
   public WalCounters counters() {
     long appends =

@@ -7,9 +7,7 @@ import java.util.Optional;
 import org.ackmark.wal.Guarantee;
 
 /**
- * Opens logs of one kind. Its name is listed in {@code
- * META-INF/services/org.ackmark.wal.spi.LogProvider}, and it has a public constructor without
- * arguments.
+ * The service provider interface for plugging in a third-party log. An implementation must be listed in {@code META-INF/services/org.ackmark.wal.spi.LogProvider} and have a public no-argument constructor.
  */
 public interface LogProvider {
   /**
@@ -19,28 +17,24 @@ public interface LogProvider {
   String name();
 
   /**
-   * What a record survives once {@link ForeignLog#await} has returned for it. The crash lab checks
-   * this claim.
+   * Returns the durability guarantee for a record once {@link ForeignLog#await} has returned. Crash tests verify this claim.
    */
   Guarantee guarantee();
 
   /**
-   * Opens the log in a directory that is empty or was used by this log before. For logs that make
-   * their files beforehand, a benchmark sets the system property {@code ackmark.expectedBytes} to
-   * the bytes of records that it will append at most, and {@code ackmark.likelyBytes} to how many
-   * are worth preparing for. An open load sets only the second.
+   * Opens the log in a directory that is empty or was used by this log before. For logs that preallocate files, benchmarks set two system properties: {@code ackmark.expectedBytes} is the maximum number of record bytes that will be appended, and {@code ackmark.likelyBytes} is the amount worth preallocating. Open-loop load tests set only the second.
    */
   ForeignLog open(Path directory) throws IOException;
 
   /**
-   * The release of the log, such as {@code 2.57.0}. Without one, tables name a hash of its code.
+   * Returns the log's version, such as {@code 2.57.0}. If empty, tables show a hash of its code.
    */
   default Optional<String> version() {
     return Optional.empty();
   }
 
   /**
-   * The same log with other settings, each with a name and a guarantee of its own. They are
+   * Returns alternative configurations of this log, each with a name and a guarantee of its own. They are
    * measured only when {@code --log} names them.
    */
   default List<LogProvider> otherSettings() {
@@ -48,7 +42,7 @@ public interface LogProvider {
   }
 
   /**
-   * The same log with the same guarantee, in settings that may be faster for some number of
+   * Returns configurations with the same guarantee that may be faster for some number of
    * writers. Each has a name of its own, for {@code --log}. A profile with {@code finalists} tries
    * them all, and measures the fastest again.
    */
@@ -56,19 +50,18 @@ public interface LogProvider {
     return List.of();
   }
 
-  /** The settings that differ from the log's defaults, in the words of its manual. */
+  /** The settings that differ from the log's defaults, named as in its manual. */
   default Optional<String> settings() {
     return Optional.empty();
   }
 
-  /** What the adapter does that the log does not do itself, such as grouping commits. */
+  /** Describes the work that the adapter adds to the log, such as grouping commits. */
   default Optional<String> adapterWork() {
     return Optional.empty();
   }
 
   /**
-   * Whether this log only checks the measurement. A control is measured only when {@code --log}
-   * names it, and is nobody's rival.
+   * Returns whether this log is an experimental control that only validates the measurement. A control is measured only when {@code --log} names it, and is not treated as a competing third-party log.
    */
   default boolean isControl() {
     return false;

@@ -1,6 +1,4 @@
 /**
- * Interfaces for measuring other logs beside the built-in variants. {@link java.util.ServiceLoader}
- * finds each {@link org.ackmark.wal.spi.LogProvider} on the class path, to which the command adds
- * what {@code --log-path} names and what the folders {@code plugins} hold.
+ * Interfaces for benchmarking third-party logs alongside the built-in variants. {@link java.util.ServiceLoader} discovers each {@link org.ackmark.wal.spi.LogProvider} on the class path. The {@code ackmark} command extends the class path with {@code --log-path} and the contents of the {@code plugins} directories.
  */
 package org.ackmark.wal.spi;

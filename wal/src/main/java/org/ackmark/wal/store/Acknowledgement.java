@@ -7,9 +7,7 @@ import org.ackmark.wal.Level;
 import org.ackmark.wal.Wal;
 
 /**
- * Waits until a record has reached the level that the store asks for. If that level is below the
- * log's own, this class still requests a commit, without waiting for it, because a commit policy
- * syncs only when a commit is requested.
+ * Waits until a log record reaches the durability level configured for the key-value store. If that level is below the log's own level, a commit is still requested asynchronously, because commit policies sync only on request.
  */
 record Acknowledgement(Wal log, Level level) {
   /** Ignores the result: if the commit fails, the log has failed, and the next write reports it. */
@@ -17,7 +15,7 @@ record Acknowledgement(Wal log, Level level) {
 
   Acknowledgement {
     if (log.level() == Level.RECEIVED && level != Level.RECEIVED) {
-      throw new IllegalArgumentException("level=" + level + ": this log can't reach that level");
+      throw new IllegalArgumentException("level=" + level + ": this log supports only level RECEIVED");
     }
   }
 

@@ -6,8 +6,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.ackmark.wal.Wal;
 
 /**
- * The writes that were appended but are not visible yet, and the state that results from the
- * acknowledged ones.
+ * Queues key-value writes that have been appended to the log, and applies them to the visible state once they are acknowledged.
  *
  * <p>No lock is held while the log appends: the log may wait there for a thread that wants to write
  * too. So a write enters the queue first and gets its LSN afterwards, and the queue is only nearly
@@ -145,7 +144,7 @@ final class ApplyQueue {
 
   private static IllegalStateException notOurs(long lsn) {
     return new IllegalStateException(
-        "lsn=" + lsn + ": another writer has appended to this log or cut it");
+        "lsn=" + lsn + ": another writer has appended to this log or truncated it");
   }
 
   static final class PendingWrite {

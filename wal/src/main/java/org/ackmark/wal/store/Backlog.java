@@ -7,9 +7,7 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.ackmark.wal.Wal;
 
 /**
- * The memory of writes that no thread waits for and whose stage is not complete. The log's buffer
- * does not limit it: a record leaves that buffer long before slow actions on earlier stages have
- * ended. Thread-safe.
+ * Applies backpressure to asynchronous key-value writes by limiting the memory of writes whose futures have not completed. The log buffer does not bound this memory, because a record can leave the buffer long before slow callbacks of earlier writes finish. Thread-safe.
  */
 final class Backlog {
   static final long MAX_BYTES = 8 << 20;
@@ -39,7 +37,7 @@ final class Backlog {
   }
 
   /**
-   * If the backlog is full, blocks until half of the limit is left of the present writes. Later
+   * If the backlog is full, blocks until half of the limit is left of the current writes. Later
    * writes do not count, or the completion thread, which never waits, could keep others out.
    */
   void awaitRoom() throws InterruptedException {

@@ -4,9 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Changes that take effect together or not at all; a batch is one record of the log. The changes
- * are applied in order, so the last one for a key wins. If one of them has a version that is not
- * newer than its key's, the whole batch changes nothing. Immutable.
+ * An atomic batch of key-value changes, stored as one log record. The changes
+ * are applied in order, so the last one for a key wins. If any versioned change is not newer than its key's current version, the whole batch changes nothing. Immutable.
  */
 public final class Batch {
   private final List<Change> changes;
@@ -58,7 +57,7 @@ public final class Batch {
 
   private static long versioned(long version) {
     if (version <= Change.UNVERSIONED) {
-      throw new IllegalArgumentException("version=" + version + " is not at least 1");
+      throw new IllegalArgumentException("version=" + version + ", must be at least 1");
     }
     return version;
   }

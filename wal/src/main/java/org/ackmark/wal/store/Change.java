@@ -3,7 +3,7 @@ package org.ackmark.wal.store;
 import java.util.Objects;
 
 /**
- * One change to one key. A change with a {@link #version} takes effect only if that version is
+ * A put or delete of one key. A change with a {@link #version} takes effect only if that version is
  * higher than the key's. A change without one ({@link #UNVERSIONED}) always takes effect and does
  * not change the key's version.
  */
@@ -52,7 +52,7 @@ public sealed interface Change {
   private static void check(Bytes key, long version) {
     if (key.sizeBytes() == 0 || key.sizeBytes() > KeyValue.MAX_KEY_BYTES) {
       throw new IllegalArgumentException(
-          "keyBytes=" + key.sizeBytes() + " is not within 1 to " + KeyValue.MAX_KEY_BYTES);
+          "keyBytes=" + key.sizeBytes() + ", must be from 1 to " + KeyValue.MAX_KEY_BYTES);
     }
     if (version < UNVERSIONED) {
       throw new IllegalArgumentException("version=" + version + " is negative");

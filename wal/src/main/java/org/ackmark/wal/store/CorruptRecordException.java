@@ -2,7 +2,7 @@ package org.ackmark.wal.store;
 
 import java.io.IOException;
 
-/** A record of the log was not written by a store: it has a wrong type or impossible lengths. */
+/** Thrown when a log record is not a valid key-value store record, because its type or lengths are invalid. */
 public class CorruptRecordException extends IOException {
   private static final long serialVersionUID = 1L;
 

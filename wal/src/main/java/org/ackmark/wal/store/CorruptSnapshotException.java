@@ -3,8 +3,7 @@ package org.ackmark.wal.store;
 import java.io.IOException;
 
 /**
- * A snapshot is damaged or missing, and the log can't replace it. The directory is left as it was
- * found.
+ * Thrown when a key-value store snapshot is corrupt or missing, and its contents can't be rebuilt from the log. The directory is left unchanged.
  */
 public class CorruptSnapshotException extends IOException {
   private static final long serialVersionUID = 1L;
@@ -13,7 +12,7 @@ public class CorruptSnapshotException extends IOException {
   private final long offset;
 
   /**
-   * Creates an exception that names the damaged place.
+   * Creates an exception that identifies the location of the corruption.
    *
    * @param file name of the snapshot file
    * @param offset bytes from the start of the file

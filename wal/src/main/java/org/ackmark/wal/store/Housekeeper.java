@@ -7,9 +7,7 @@ import org.ackmark.wal.io.Joining;
 import org.ackmark.wal.io.Uninterrupted;
 
 /**
- * The thread that takes snapshots after a set number of records or bytes, and cleans the log at an
- * interval. It keeps a failure for {@link LogStore#housekeepingFailure}: no acknowledged write is
- * at risk, only the log grows. It tries again after the same number of records or bytes.
+ * The key-value store's background thread, which takes a snapshot after a configured number of records or bytes and periodically discards obsolete log records. A failure is reported through {@link LogStore#housekeepingFailure}; it lets the log grow but endangers no acknowledged write. A failed snapshot is retried after the same number of records or bytes.
  */
 final class Housekeeper {
   private final ApplyQueue queue;
@@ -92,7 +90,7 @@ final class Housekeeper {
     } catch (IOException | RuntimeException e) {
       failure = e;
     } catch (Error e) { // such as too little memory for a snapshot: the next attempt may succeed
-      failure = new IOException("the snapshot or the cleaning failed: " + e, e);
+      failure = new IOException("the automatic snapshot or log cleanup failed: " + e, e);
     }
   }
 

@@ -6,8 +6,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
- * A store of keys and values, ordered by key. Callers see only this interface, whatever keeps the
- * data.
+ * The interface of an ordered key-value store, independent of how the data is stored.
  *
  * <p>Any number of threads may use it. A blocking write returns when the store has acknowledged it;
  * each store documents what an acknowledged write survives. A write that fails or is interrupted is
@@ -102,7 +101,7 @@ public interface KeyValue extends AutoCloseable {
     return writeAsync(Batch.put(key, value));
   }
 
-  /** Closes the store and releases what it uses. Later calls fail. A second call does nothing. */
+  /** Closes the store and releases its resources. Later calls fail. Idempotent. */
   @Override
   void close() throws IOException;
 }

@@ -1,9 +1,7 @@
 package org.ackmark.wal.store;
 
 /**
- * Samples of (time, LSN) that say when a store had applied how much of its log. Their number is
- * limited: when the table is full, every second sample is dropped. Ages are then less precise, but
- * never overstated. Not thread-safe.
+ * Estimates the age of log records from samples of (time, applied LSN), for time-based log retention. When the fixed-size table is full, every second sample is dropped. Ages then become less precise, but are never overstated. Not thread-safe.
  */
 public final class LogAges {
   /** 16 KiB in total; for one hour of log, the resolution is about 7 s. */

@@ -23,7 +23,7 @@ import org.ackmark.wal.io.Uninterrupted;
  *
  * <p>Records are applied in LSN order. A write becomes visible when its record is acknowledged, at
  * the log's own level or at the level in {@link StoreOptions}, and the call returns after that. A
- * write that has returned survives what {@link #guarantee} says. <b>If the log acknowledges before
+ * write that has returned has the durability stated by {@link #guarantee}. <b>If the log acknowledges before
  * it syncs, a value that was read may be lost when the kernel crashes or the power fails</b>; call
  * {@link #sync} where that matters.
  *
@@ -63,10 +63,10 @@ public final class LogStore implements KeyValue {
 
   /**
    * Opens the store in {@code disk}: loads the newest valid snapshot and replays the log from
-   * there. Blocks while it reads. If a crash interrupts the opening, the next opening gives the
+   * there. Blocks while it reads. If a crash interrupts the opening, the next recovery gives the
    * same result.
    *
-   * @param disk the directory of the store; {@link org.ackmark.wal.io.PosixDisk} is one of the real
+   * @param disk the directory of the store; {@link org.ackmark.wal.io.PosixDisk} implements it on the real
    *     file system
    * @throws org.ackmark.wal.io.LogLockedException when the directory is in use by another log
    * @throws CorruptSnapshotException when a snapshot that the log can't replace is damaged or
@@ -99,7 +99,7 @@ public final class LogStore implements KeyValue {
           disk.toString(),
           0,
           log.appendedLsn() + 1,
-          "the log ends here, and the snapshot of lsn=" + syncedLsn + " proves that it was longer");
+          "the log ends here, but the snapshot at lsn=" + syncedLsn + " shows that records are missing");
     }
     List<CorruptSnapshotException> refused = new ArrayList<>();
     StoreState loaded = files.newest(log.firstLsn(), refused);
@@ -118,7 +118,7 @@ public final class LogStore implements KeyValue {
         (lsn, record) -> {
           Batch batch = StoreRecord.decode(lsn, record);
           if (lsn != state[0].lsn() + 1) {
-            throw new CorruptRecordException(lsn, 0, "follows lsn=" + state[0].lsn());
+            throw new CorruptRecordException(lsn, 0, "the record is out of sequence; previous lsn=" + state[0].lsn());
           }
           state[0] = state[0].next(batch, state[0].treeAfter(batch));
         });
@@ -170,7 +170,7 @@ public final class LogStore implements KeyValue {
     return queue.visible();
   }
 
-  /** {@inheritDoc} A write that has returned survives what {@link #guarantee} says. */
+  /** {@inheritDoc} A write that has returned has the durability stated by {@link #guarantee}. */
   @Override
   public boolean write(Batch batch) throws IOException, InterruptedException {
     if (Thread.currentThread().isInterrupted()) {
@@ -192,9 +192,7 @@ public final class LogStore implements KeyValue {
 
   /**
    * {@inheritDoc} Stages complete on the log's completion thread, in LSN order, after their write
-   * has become visible. The store's buffer is full while the log's is, and while the writes whose
-   * stages are not complete take 8 MiB. An interrupt does not end that wait. Nobody waits in a
-   * stage of any store, or while a stage waits for a lock, which the writer may hold.
+   * has become visible. The call blocks uninterruptibly while the log's buffer is full, or while incomplete writes occupy 8 MiB. To avoid deadlock, the 8 MiB limit does not apply to calls made from a stage of any store, or while a stage is waiting for a lock that the writer may hold.
    */
   @Override
   public CompletionStage<Boolean> writeAsync(Batch batch) {
@@ -262,8 +260,7 @@ public final class LogStore implements KeyValue {
   }
 
   /**
-   * Makes every visible write durable at {@link org.ackmark.wal.Level#SYNCED}. Blocks for the
-   * device.
+   * Makes every visible write durable at {@link org.ackmark.wal.Level#SYNCED}. Blocks on disk I/O.
    *
    * @throws UnsupportedOperationException when the log can never sync
    * @throws IOException when the log has failed or is closed
@@ -279,8 +276,7 @@ public final class LogStore implements KeyValue {
   /**
    * Writes the visible state to a snapshot file and cleans the log as far as the {@link
    * LowWaterMark} allows. Reads and writes continue meanwhile. The log is synced first; the
-   * snapshot is durable before the low-water mark, and the mark before anything is deleted. Blocks
-   * for the device; a second caller waits for the first. If the newest snapshot already holds the
+   * snapshot is durable before the low-water mark, and the mark before anything is deleted. Blocks on disk I/O; a second caller waits for the first. If the newest snapshot already holds the
    * visible state, no new one is written.
    *
    * @return the LSN up to which the durable snapshot holds every record; 0 for an empty store
@@ -294,8 +290,7 @@ public final class LogStore implements KeyValue {
   }
 
   /**
-   * Raises the log's low-water mark as far as the {@link LowWaterMark} allows. Blocks for the
-   * device.
+   * Raises the log's low-water mark as far as the {@link LowWaterMark} allows. Blocks on disk I/O.
    *
    * @throws IOException when the log has failed or is closed
    * @throws InterruptedException when interrupted while waiting for a snapshot in progress
@@ -314,22 +309,22 @@ public final class LogStore implements KeyValue {
     return queue.visible().lsn();
   }
 
-  /** What an acknowledged write survives. */
+  /** Returns the durability guarantee for acknowledged writes. */
   public Guarantee guarantee() {
     return acknowledgement.guarantee();
   }
 
-  /** What the log has done since it was opened. */
+  /** Returns the log's operation counts since it was opened. */
   public WalCounters counters() {
     return log.counters();
   }
 
-  /** What the store found when it was opened. */
+  /** Returns a summary of the recovery performed when the store was opened. */
   public StoreRecovery recovery() {
     return recovery;
   }
 
-  /** Why the latest automatic snapshot or cleaning failed; empty when it succeeded. */
+  /** Returns the failure of the latest automatic snapshot or log cleanup; empty when it succeeded. */
   public Optional<Exception> housekeepingFailure() {
     return housekeeper.flatMap(Housekeeper::failure);
   }

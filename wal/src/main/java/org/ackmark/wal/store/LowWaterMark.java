@@ -3,9 +3,7 @@ package org.ackmark.wal.store;
 import java.time.Duration;
 
 /**
- * Decides how much of the log may be deleted once a snapshot is durable. Whatever it returns, the
- * store never raises the mark above what the durable snapshot holds. Implementations have no state;
- * one thread calls them at a time.
+ * A log retention policy, which decides how much of the log may be deleted once a snapshot is durable. Regardless of the result, the store never deletes records that the durable snapshot does not cover. Implementations are stateless and are not called concurrently.
  */
 @FunctionalInterface
 public interface LowWaterMark {

@@ -10,12 +10,9 @@ import org.ackmark.wal.io.FileMethod;
 import org.ackmark.wal.io.LogFile;
 
 /**
- * Copies the snapshots of a store from one directory to another, part by part. A replica of the
- * store's log needs this when the records below the low-water mark are gone. Any thread may read
- * while the store works. Only one thread at a time may write, and only to a directory in which no
- * store is open.
+ * Copies key-value store snapshots between directories in chunks. A replica needs a snapshot when the log records it lacks have already been deleted. Any thread may read while the store is running. Only one thread at a time may write, and only to a directory with no open store.
  *
- * <p>Until {@link #publish}, a copy has no name that a store would read. {@link #seal} must come
+ * <p>Until {@link #publish}, a copy has a temporary name that stores ignore. {@link #seal} must come
  * first: it checks that the copy is complete and makes it durable.
  */
 public final class SnapshotCopies {
@@ -44,7 +41,7 @@ public final class SnapshotCopies {
   }
 
   /**
-   * Reads a part of a snapshot. Blocks for the device.
+   * Reads a part of a snapshot. Blocks on disk I/O.
    *
    * @return at most {@code maxBytes} bytes from {@code offset}; fewer only at the end
    * @throws java.nio.file.NoSuchFileException when a newer snapshot has replaced this one
@@ -84,7 +81,7 @@ public final class SnapshotCopies {
   }
 
   /**
-   * Makes a copy durable under its temporary name. Blocks for the device.
+   * Makes a copy durable under its temporary name. Blocks on disk I/O.
    *
    * @throws CorruptSnapshotException when the copy is not a complete snapshot
    */
@@ -99,7 +96,7 @@ public final class SnapshotCopies {
 
   /**
    * Gives a sealed copy its final name and deletes older snapshots. The name is durable when this
-   * method returns. Can be repeated.
+   * method returns. Idempotent.
    */
   public void publish(long lsn) throws IOException {
     String unfinished = SnapshotName.temporary(lsn);

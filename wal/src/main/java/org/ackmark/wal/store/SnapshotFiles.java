@@ -10,10 +10,9 @@ import org.ackmark.wal.io.LogFile;
 import org.ackmark.wal.io.WholeFile;
 
 /**
- * The snapshot files in a log's directory. Not thread-safe; the calling thread's store holds the
- * log's lock. Each is a {@link WholeFile}, so no crash damages one.
+ * Reads, writes and deletes the key-value store's snapshot files in the log directory. Files are written atomically ({@link WholeFile}), so a crash can't corrupt them. Not thread-safe; the calling store must hold the directory lock.
  *
- * @param disk fails for good with its first failed sync, also for the log's writes
+ * @param disk the directory, shared with the log; fails permanently after its first failed sync
  */
 record SnapshotFiles(Disk disk) {
   /** The highest LSN in a snapshot's name, up to which the log was synced; 0 when there is none. */
@@ -49,7 +48,7 @@ record SnapshotFiles(Disk disk) {
     return new CorruptSnapshotException(
         SnapshotName.of(firstLsn - 1),
         0,
-        "missing, and the log starts at lsn=" + firstLsn + ", so what is before it is lost");
+        "the snapshot is missing, and the log starts at lsn=" + firstLsn + ", so the earlier records are lost");
   }
 
   private StoreState read(long lsn) throws IOException {

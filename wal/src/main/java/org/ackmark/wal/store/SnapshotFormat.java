@@ -3,7 +3,7 @@ package org.ackmark.wal.store;
 import java.nio.ByteBuffer;
 
 /**
- * The layout of a snapshot file. No other class knows these offsets. Little-endian.
+ * Defines the little-endian layout of a key-value store snapshot file. Field offsets are confined to this class.
  *
  * <pre>
  *          0        8         12       16      24      32
@@ -54,10 +54,10 @@ final class SnapshotFormat {
       throws CorruptSnapshotException {
     check(header.getLong() == MAGIC, file, 0, "not a snapshot: the magic number is missing");
     int version = header.getInt();
-    check(version == VERSION, file, 8, "format version=" + version + ", this code reads 1");
-    check(header.getInt() == 0, file, 12, "bytes that must be zero are not");
+    check(version == VERSION, file, 8, "unsupported format version=" + version + ", expected 1");
+    check(header.getInt() == 0, file, 12, "reserved header bytes are not zero");
     long lsn = header.getLong();
-    check(lsn == expectedLsn, file, 16, "lsn=" + lsn + " is not the one in the file's name");
+    check(lsn == expectedLsn, file, 16, "lsn=" + lsn + " does not match the file name");
     return header.getLong();
   }
 
@@ -93,12 +93,12 @@ final class SnapshotFormat {
             && chunk.remaining() >= keyBytes + Math.max(valueBytes, 0),
         file,
         offset,
-        "an entry has impossible lengths");
+        "an entry has an invalid key or value length");
     check(
         version > 0 || (version == 0 && valueBytes != TOMBSTONE),
         file,
         offset,
-        "an entry has an impossible version");
+        "an entry has an invalid version");
     Bytes key = Bytes.take(chunk, keyBytes);
     return SortedTree.Node.leaf(
         key, valueBytes == TOMBSTONE ? null : Bytes.take(chunk, valueBytes), version);

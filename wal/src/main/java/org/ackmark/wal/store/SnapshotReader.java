@@ -11,7 +11,7 @@ import java.util.zip.CRC32C;
 import org.ackmark.wal.io.LogFile;
 
 /**
- * Reads a snapshot file and uses no bytes before their CRC was checked. Not thread-safe. Allocates
+ * Reads a snapshot file and verifies each chunk's CRC before using its data. Not thread-safe. Allocates
  * no more than the longest chunk and the file's contents.
  */
 final class SnapshotReader implements AutoCloseable {
@@ -45,11 +45,11 @@ final class SnapshotReader implements AutoCloseable {
   }
 
   private void checkEnd(long count) throws CorruptSnapshotException {
-    check(fileOffset == sizeBytes, fileOffset, "bytes follow the end of the snapshot");
+    check(fileOffset == sizeBytes, fileOffset, "unexpected bytes after the end of the snapshot");
     check(
         nodes.size() == count,
         fileOffset,
-        "entries=" + nodes.size() + " where the header says " + count);
+        "entries=" + nodes.size() + ", but the header specifies " + count);
   }
 
   private void check(boolean holds, long offset, String otherwise) throws CorruptSnapshotException {
@@ -65,7 +65,7 @@ final class SnapshotReader implements AutoCloseable {
     check(
         length >= 0 && length <= SnapshotFormat.MAX_CHUNK_BYTES,
         start,
-        "a chunk has an impossible length, bytes=" + length);
+        "a chunk has an invalid length, bytes=" + length);
     ByteBuffer chunk = next(length + SnapshotFormat.CRC_BYTES);
     crc.update(chunk.duplicate().limit(length));
     check(chunk.getInt(length) == (int) crc.getValue(), start, "the checksum does not match");
@@ -80,7 +80,7 @@ final class SnapshotReader implements AutoCloseable {
     check(
         nodes.isEmpty() || nodes.getLast().key.compareTo(node.key) < 0,
         fileOffset,
-        "keys do not ascend");
+        "keys are not in ascending order");
     nodes.add(node);
   }
 

@@ -7,8 +7,7 @@ import org.ackmark.wal.WalClosedException;
 import org.ackmark.wal.io.Uninterrupted;
 
 /**
- * Takes snapshots of a store and cleans its log behind them, one at a time, while reads and writes
- * continue. The order makes it safe: first the log is synced, then the snapshot is durable, then
+ * Takes key-value store snapshots, one at a time, and discards the log records that they cover, while reads and writes continue. Crash safety depends on this order: first the log is synced, then the snapshot is durable, then
  * the low-water mark is durable, and only then are older files deleted.
  */
 final class Snapshots {
@@ -59,7 +58,7 @@ final class Snapshots {
       log.await(lsn, Level.SYNCED);
     } catch (IllegalArgumentException e) { // the record exists, so the log refuses the level
       throw new UnsupportedOperationException(
-          "a log of guarantee=" + log.guarantee() + " can't sync, and a snapshot needs it", e);
+          "a log with guarantee=" + log.guarantee() + " can't be synced, so it does not support snapshots", e);
     }
   }
 

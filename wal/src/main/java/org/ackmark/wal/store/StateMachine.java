@@ -8,9 +8,7 @@ import org.ackmark.wal.io.LogFile;
 import org.ackmark.wal.io.WholeFile;
 
 /**
- * The store's state for a log that another program keeps. It applies that log's records in memory
- * and can save the result in the snapshot format of {@link LogStore}. It writes no log, so its
- * contents are only as safe as the other program's log.
+ * A key-value state machine driven by an external log. Applies the log's records in memory, and can save the state in the snapshot format of {@link LogStore}. Writes no log itself, so its contents are only as durable as the external log.
  *
  * <p>One thread at a time applies, saves and loads. Any number of threads may read meanwhile, and
  * each read sees the state after one record.
@@ -31,7 +29,7 @@ public final class StateMachine {
   public boolean apply(long lsn, Batch batch) {
     StoreState state = visible;
     if (lsn <= state.lsn()) {
-      throw new IllegalArgumentException("lsn=" + lsn + " after " + state.lsn());
+      throw new IllegalArgumentException("lsn=" + lsn + ", must be greater than the last applied LSN " + state.lsn());
     }
     SortedTree treeAfter = state.treeAfter(batch);
     visible = state.next(batch, treeAfter).at(lsn);
@@ -56,7 +54,7 @@ public final class StateMachine {
   /**
    * Saves the state in a file whose name is not in use. The file and its name are durable when this
    * method returns. If a crash interrupts the call, a file with this name is either missing or
-   * complete. Blocks for the device.
+   * complete. Blocks on disk I/O.
    *
    * @param lsn the LSN up to which the other log was applied; at least {@link #lsn}
    * @throws IllegalArgumentException when {@code lsn} is below {@link #lsn}
@@ -64,7 +62,7 @@ public final class StateMachine {
    */
   public void save(long lsn, Disk disk, String name) throws IOException {
     if (lsn < lsn()) {
-      throw new IllegalArgumentException("lsn=" + lsn + " before " + lsn());
+      throw new IllegalArgumentException("lsn=" + lsn + ", must be at least the last applied LSN " + lsn());
     }
     StoreState saved = visible.at(lsn);
     WholeFile.write(disk, name + ".tmp", name, file -> SnapshotWriter.write(saved, file));

@@ -7,16 +7,14 @@ import java.util.function.LongSupplier;
 import org.ackmark.wal.Level;
 
 /**
- * When a store acknowledges writes, and how it takes snapshots and cleans its log. If all three
- * intervals are 0, the store takes snapshots and cleans the log only on request. Otherwise it
- * starts a thread for this.
+ * Key-value store settings for the acknowledgement level, snapshots and log cleanup. If all three intervals are 0, snapshots and cleanup run only on request. Otherwise they run on a background thread.
  *
  * @param lowWaterMark how much of the log may be deleted
  * @param snapshotEveryRecords records between automatic snapshots; 0 for none
  * @param snapshotEveryBytes bytes of records between automatic snapshots; 0 for none
- * @param cleanEvery time between automatic cleanings; zero for none
+ * @param cleanEvery time between automatic log cleanups; zero for none
  * @param level the level at which a write is acknowledged; empty for the log's own
- * @param clockNs a clock in nanoseconds, from any origin, that never goes back
+ * @param clockNs a monotonic clock in nanoseconds, with any origin
  */
 public record StoreOptions(
     LowWaterMark lowWaterMark,

@@ -5,7 +5,7 @@ import java.nio.ByteOrder;
 import java.util.List;
 
 /**
- * The layout of a batch in one record of the log. Little-endian.
+ * Encodes and decodes a batch of key-value changes as one log record. Integers are little-endian.
  *
  * <pre>
  *   PUT              | 1 | key length 4 | value length 4 | key | value |
@@ -76,7 +76,7 @@ public final class StoreRecord {
   /** Throws if the changes are not a valid batch. */
   static int encodedBytes(List<Change> changes) {
     if (changes.isEmpty()) {
-      throw new IllegalArgumentException("changes=0, a batch has at least one");
+      throw new IllegalArgumentException("changes=0, a batch must contain at least one change");
     }
     long bytes = changes.size() > 1 ? BATCH_HEADER_BYTES : 0;
     for (int i = 0; i < changes.size(); i++) {
@@ -107,7 +107,7 @@ public final class StoreRecord {
     requireRemaining(1, lsn, in);
     List<Change> changes = in.get(0) == BATCH ? changes(lsn, in) : List.of(change(lsn, in));
     if (in.hasRemaining()) {
-      throw corrupt(lsn, in, "bytes=" + in.remaining() + " after the end");
+      throw corrupt(lsn, in, "bytes=" + in.remaining() + " remain after the last change");
     }
     return new Batch(changes);
   }
@@ -176,11 +176,11 @@ public final class StoreRecord {
   private static void requireRemaining(int bytes, long lsn, ByteBuffer in)
       throws CorruptRecordException {
     if (in.remaining() < bytes) {
-      throw corrupt(lsn, in, "bytes=" + in.remaining() + " where needed=" + bytes);
+      throw corrupt(lsn, in, "bytes=" + in.remaining() + " remain, but needed=" + bytes);
     }
   }
 
   private static CorruptRecordException corrupt(long lsn, ByteBuffer in, String reason) {
-    return new CorruptRecordException(lsn, in.position(), "not a record of a store: " + reason);
+    return new CorruptRecordException(lsn, in.position(), "invalid key-value store record: " + reason);
   }
 }

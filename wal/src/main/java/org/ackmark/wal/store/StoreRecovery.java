@@ -3,7 +3,7 @@ package org.ackmark.wal.store;
 import java.util.List;
 
 /**
- * What a store found when it was opened.
+ * A summary of the recovery performed when a key-value store was opened.
  *
  * @param snapshotLsn the last record in the snapshot that was loaded; 0 when none was loaded
  * @param replayedRecords number of log records applied after the snapshot

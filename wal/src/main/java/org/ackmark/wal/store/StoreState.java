@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The contents of a store after one record of its log. Immutable. The effect of a batch depends
+ * The immutable contents of a key-value store as of one LSN. The effect of a batch depends
  * only on the previous state and the batch, so a replay gives the same result.
  *
  * @param lsn the last record applied
@@ -24,7 +24,7 @@ record StoreState(long lsn, long logBytes, SortedTree tree) {
 
   List<Entry> scan(Bytes from, Bytes to, int limit) {
     if (limit < 1) {
-      throw new IllegalArgumentException("limit=" + limit + " is not at least 1");
+      throw new IllegalArgumentException("limit=" + limit + ", must be at least 1");
     }
     return tree.scan(from, to, limit);
   }

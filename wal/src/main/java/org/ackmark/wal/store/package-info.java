@@ -1,5 +1,5 @@
 /**
- * The core store: keys and values over any log.
+ * A key-value store built on any write-ahead log.
  *
  * <pre>
  *   write --encode--> log.append --acknowledged--> apply in LSN order --> visible --> return
@@ -8,7 +8,7 @@
  *                        `--- low-water mark &lt;-- after each durable snapshot --'
  * </pre>
  *
- * <p>{@link org.ackmark.wal.store.KeyValue} is what callers see; {@link
+ * <p>{@link org.ackmark.wal.store.KeyValue} is the public interface; {@link
  * org.ackmark.wal.store.LogStore} implements it over a {@link org.ackmark.wal.Wal} and does not
  * depend on its variant. The visible state is one immutable sorted tree behind one reference: a
  * reader sees a prefix of the log, a batch appears all at once, and a snapshot is that tree written

@@ -137,7 +137,7 @@ class SkipCrashIT {
       log.skipTo(50);
       held.countDown();
 
-      assertTrue(notified.get(30, TimeUnit.SECONDS).getMessage().contains("cut"));
+      assertTrue(notified.get(30, TimeUnit.SECONDS).getMessage().contains("truncated"));
     }
   }
 
