@@ -4,14 +4,14 @@ import java.util.Optional;
 import org.ackmark.results.Limit.Cause;
 import org.ackmark.results.Observation;
 
-/** A cause of slow commits that lies outside the log, so that a miss does not refute a setting. */
+/** An external cause of slow commits, such as a process pause. A latency objective missed for such a reason is not attributed to the log configuration. */
 public enum Interference {
-  /** The whole process stood still: the host or a signal stopped it. */
+  /** The host or a signal paused the whole process. */
   PAUSES,
-  /** The JIT compiler worked during the measurement. */
+  /** The JIT compiler was active during the measurement. */
   COMPILER;
 
-  /** Returns what limited a load; empty if that was the log, its resources, or is not known. */
+  /** Returns a load test's external bottleneck; empty if the bottleneck is the log, its resources or unknown. */
   public static Optional<Interference> of(Observation load) {
     Cause cause = load.limit() == null ? Cause.UNKNOWN : load.limit().cause();
     boolean mostlyPaused =

@@ -3,7 +3,7 @@ package org.ackmark.bench.objective;
 import org.ackmark.bench.input.Quantity;
 import org.ackmark.results.crash.LossBound;
 
-/** Parses an amount of lost writes, for options and files alike. Pure. */
+/** Parses a data loss limit, such as {@code 10ms} or {@code 1MiB}, from a command-line option or file. */
 public final class Loss {
   private Loss() {}
 

@@ -19,7 +19,7 @@ import org.ackmark.quorum.Quorum;
 import org.ackmark.wal.Level;
 
 /**
- * The number of replicas of a log, and how many of them fail together. Immutable.
+ * The replication part of a user's requirement: the replica count, write quorum, placement, and which replicas may fail simultaneously. Immutable.
  *
  * @param w how many must acknowledge a record; empty for a majority
  * @param failures how many fail at once
@@ -66,7 +66,7 @@ public record ReplicaTerms(
     String nearest = n + "/" + (n - w + 1) + "/" + w;
     if (!nearest.equals(text.strip())) {
       throw new IllegalArgumentException(
-          "can't be %s: N is from %s to %s, W at most N, and a log is read from R = N - W + 1; did"
+          "can't be %s: N must be from %s to %s, W at most N, and R equal to N - W + 1; did"
                   .formatted(text, MIN_REPLICAS, Quorum.MOST_REPLICAS)
               + " you mean "
               + nearest
@@ -76,7 +76,7 @@ public record ReplicaTerms(
   }
 
   /**
-   * Returns a copy whose replicas stand in zones.
+   * Returns a copy whose replicas are placed in zones.
    *
    * @throws IllegalArgumentException if they do not fit, or a zone must be able to fail and can't;
    *     its message continues a sentence that ends with "has"
@@ -98,7 +98,7 @@ public record ReplicaTerms(
     return w.orElse(n / 2 + 1);
   }
 
-  /** Returns the leader's places, the nearest first, and then the outages; none without zones. */
+  /** Returns the leader placements, nearest first, followed by the zone outages; empty without zones. */
   public List<Layout> layouts() {
     return zones.map(where -> where.layouts(n, writes()).all()).orElse(List.of());
   }
@@ -169,28 +169,24 @@ public record ReplicaTerms(
     List<String> notes = new ArrayList<>();
     if (zones.filter(where -> where.zones().emulated()).isPresent()) {
       notes.add(
-          "The network was emulated, and all %s replicas shared this disk and its processors (--hosts measures real zones)."
+          "The network was emulated, and all %s replicas shared this disk and these CPUs. Use --hosts to measure real zones."
               .formatted(n));
     } else if (placement != Placement.HOSTS) {
       notes.add(
-          "All %s replicas shared this disk: this ranks settings, and forecasts no rate or time of"
+          "All %s replicas shared this disk. The results rank the settings, but do not predict performance on"
                   .formatted(n)
-              + " machines of their own (--hosts measures those).");
+              + " separate machines. Use --hosts to measure separate machines.");
     }
     boolean synced = replication.quorum().level() == Level.SYNCED;
     if (failures == Failures.ZONE && !synced) {
       notes.add(
-          "A zone that comes back without what it had not synced must catch up before the next one"
-              + " fails.");
+          "A zone that restarts without its unsynced records must catch up before another zone fails.");
     } else if (failures == Failures.ZONE && !leavesACopy()) {
       notes.add(
-          "Copies that are not synced do not suffice: a zone that comes back without them can make"
-              + " the next leader lose acknowledged records.");
+          "Replicas must sync before acknowledging. If a zone restarts without its unsynced records, the next leader can lose acknowledged records.");
     } else if (failures == Failures.ONE && !synced) {
       notes.add(
-          "A machine that comes back without what it had not synced must catch up before the next"
-              + " one fails, and before it leads or helps a leader to start: otherwise acknowledged"
-              + " records can be lost. --failures all asks for synced copies.");
+          "Acknowledged records can be lost if a machine restarts without its unsynced records. It must catch up before another machine fails, and before it becomes leader or takes part in a leader's recovery. Use --failures all to require synced replicas.");
     }
     return notes;
   }

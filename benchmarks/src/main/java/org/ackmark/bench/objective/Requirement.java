@@ -21,8 +21,7 @@ import org.ackmark.results.crash.LossBound;
 import org.ackmark.wal.WalOptions;
 
 /**
- * A user's requirement for a log: response times, a rate, and the tolerated loss in a kind of
- * crash. Immutable.
+ * A user's requirement for a write-ahead log: response time limits, throughput, and the acceptable data loss for a given type of crash. Immutable.
  *
  * @param ratePerSecond the rate to sustain; empty for the highest that the bounds allow
  * @param maxLoss the tolerated loss of acknowledged writes in such a crash
@@ -66,7 +65,7 @@ public record Requirement(
       String earlier = clauses.put(name, value);
       if (earlier != null && !earlier.equals(value)) {
         throw new IllegalArgumentException(
-            "has both '%s %s' and '%s %s'; leave one out".formatted(name, earlier, name, value));
+            "has both '%s %s' and '%s %s'; specify only one".formatted(name, earlier, name, value));
       }
       switch (name) {
         case "lose" -> lost = clause(part, value, Loss::parse);
@@ -101,7 +100,7 @@ public record Requirement(
         .collect(Collectors.joining(" and "));
   }
 
-  /** Returns whether a log with these options promises to lose no more than is tolerated. */
+  /** Returns whether a log with these options is guaranteed to lose no more than is tolerated. */
   public boolean isPromisedBy(WalOptions options) {
     return LogSpec.of(options).mayLose(crash.crashClass()).within(maxLoss);
   }

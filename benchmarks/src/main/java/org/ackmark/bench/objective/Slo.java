@@ -139,13 +139,13 @@ public record Slo(List<Term> terms) {
     return new Term(statistic, limitNs(statistic, matcher.group(3)), !matcher.group(2).isEmpty());
   }
 
-  /** Another percentile is no typing mistake, so it gets no suggestion. */
+  /** An unsupported percentile is not a typo, so it gets no suggestion. */
   private static IllegalArgumentException unknown(String name) {
     String help =
         PERCENTILE.matcher(name).matches()
-            ? "only " + String.join(", ", Statistic.labels()) + " are judged"
+            ? "only " + String.join(", ", Statistic.labels()) + " are supported"
             : NearestName.hint(name, Statistic.labels());
-    return new IllegalArgumentException("can't bound '" + name + "'; " + help);
+    return new IllegalArgumentException("has unsupported statistic '" + name + "'; " + help);
   }
 
   private static long limitNs(Statistic statistic, String text) {

@@ -5,9 +5,9 @@ import org.ackmark.bench.replicas.Layouts;
 import org.ackmark.bench.replicas.Zones;
 
 /**
- * The zones in which the replicas of a requirement stand. Immutable.
+ * The availability zones in which the user wants replicas placed. Immutable.
  *
- * @param leader the only zone to try for the leader; empty for each
+ * @param leader the only zone to try for the leader; empty to try every zone
  */
 public record ZoneTerms(Zones zones, Optional<String> leader) {
   Layouts layouts(int n, int w) {

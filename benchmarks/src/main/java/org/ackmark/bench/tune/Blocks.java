@@ -8,8 +8,7 @@ import org.ackmark.results.stats.Interval;
 import org.ackmark.results.stats.SignedRank;
 
 /**
- * Combines repeated loads of one setting. Each load is one value, taken as a logarithm because
- * times spread by factors. Pure.
+ * Computes estimates and confidence intervals from repeated load tests of one log configuration. Each test is one sample. Latencies are log-transformed because their noise is multiplicative.
  */
 final class Blocks {
   /** The two-sided confidence; each bound alone holds with 95 %. */
@@ -42,7 +41,7 @@ final class Blocks {
     return ns.low() >= term.limitNs() ? Outcome.NOT_MET : Outcome.INCONCLUSIVE;
   }
 
-  /** Returns whether the rate is held. One load in many may miss it. */
+  /** Returns whether the rate is sustained. An occasional miss is tolerated. */
   static Outcome held(List<SettingLoad> blocks) {
     Interval missed =
         SignedRank.centerInterval(values(blocks, block -> block.held() ? 0 : 1), CONFIDENCE);

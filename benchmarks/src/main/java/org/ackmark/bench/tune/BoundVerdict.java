@@ -6,7 +6,7 @@ import org.ackmark.bench.objective.Slo;
 import org.ackmark.results.Objective.Outcome;
 
 /**
- * Judges one bound. It must hold in the typical block, with confidence, and over all records. Pure.
+ * Checks one latency limit, such as {@code p99<2ms}, against repeated load tests. The limit must hold both for the typical test, with statistical confidence, and for all records combined.
  *
  * @param blocks the loads that show the typical block
  * @param loads the loads whose records count, which include the blocks

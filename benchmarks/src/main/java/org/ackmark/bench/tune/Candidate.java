@@ -19,9 +19,9 @@ import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.spi.LogProvider;
 
 /**
- * A setting that the search may recommend. Immutable.
+ * A log configuration that {@code ackmark tune} may recommend. Immutable.
  *
- * @param log a foreign log, or a built-in one whose name shows its knobs, such as {@code
+ * @param log a third-party log, or a built-in one whose name shows its knobs, such as {@code
  *     async-interval-5ms-maxlag-10ms}
  * @param inUse whether it is the setting in use today
  */
@@ -47,7 +47,7 @@ record Candidate(LogSpec log, boolean inUse) {
     return log.provider().isPresent();
   }
 
-  /** Returns the options. Must not be called for a foreign log, which has none. */
+  /** Returns the options. Must not be called for a third-party log, which has none. */
   WalOptions options() {
     return log.options().orElseThrow();
   }

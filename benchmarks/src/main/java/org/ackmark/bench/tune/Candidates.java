@@ -18,10 +18,9 @@ import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.spi.LogProvider;
 
 /**
- * The settings from which the search starts, and those that need no trial because their guarantee
- * or the device rules them out. Immutable.
+ * The initial log configurations for a tuning search. Also lists the configurations ruled out in advance by their durability guarantee or by the disk's capabilities. Immutable.
  *
- * @param tried foreign logs and the setting in use, then the variants, the likeliest first
+ * @param tried third-party logs and the setting in use, then the variants, the likeliest first
  * @param ruledOut each with its reason
  * @param looser a setting that a looser requirement would allow; empty if there is none
  * @param space the values that their knobs can take
@@ -106,7 +105,7 @@ record Candidates(
     return tried.stream().min(Comparator.comparingInt(Candidates::rank)).orElseThrow();
   }
 
-  /** Foreign logs come after the variants, those that do not wait for a sync first. */
+  /** Third-party logs come after the variants, those that do not wait for a sync first. */
   private static int rank(Candidate candidate) {
     return candidate.isForeign()
         ? VARIANTS.size() + (candidate.log().level() == Level.SYNCED ? 1 : 0)
@@ -128,7 +127,7 @@ record Candidates(
     return of(requirement, facts, inUse, List.of());
   }
 
-  /** Returns the candidates, including foreign logs, which are tried first. */
+  /** Returns the candidates, including third-party logs, which are tried first. */
   static Candidates of(
       Requirement requirement, Facts facts, Optional<WalOptions> inUse, List<LogProvider> foreign) {
     List<Candidate> tried = new ArrayList<>();
@@ -211,7 +210,7 @@ record Candidates(
       return "may lose " + promised.inWords() + " when " + requirement.happens();
     }
     if (candidate.isForeign()) {
-      return facts.recovery().isPresent() ? "its recovery time is not known" : null;
+      return facts.recovery().isPresent() ? "recovery time is unknown" : null;
     }
     WalOptions options = candidate.options();
     Variant variant = options.variant();
@@ -230,7 +229,7 @@ record Candidates(
     if (variant.policy() == Variant.Policy.PER_COMMIT && rate > MAX_UTILIZATION * perSecond) {
       return String.format(
           Locale.ROOT,
-          "syncs for each commit, and this device does about %s syncs a second",
+          "needs one sync per commit, but this disk sustains only about %s syncs/s",
           Quantities.number(Math.round(perSecond)));
     }
     return null;

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.ackmark.bench.objective.Slo;
 import org.ackmark.results.Objective.Outcome;
 
-/** Finds looser objectives that the loads of a setting meet, by the usual rules. Pure. */
+/** Suggests relaxed latency objectives that a log configuration's existing measurements already meet, using the normal verification rules. */
 final class ConfirmedBounds {
   private static final MathContext TWO_DIGITS_UP = new MathContext(2, RoundingMode.UP);
 

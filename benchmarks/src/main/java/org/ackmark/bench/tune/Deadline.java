@@ -5,8 +5,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Stops work that takes too long by interrupting its thread, as Ctrl-C does. A load then ends its
- * JVM and leaves complete files.
+ * Enforces a timeout by interrupting the working thread. As with Ctrl-C, an interrupted load test stops its JVM and leaves its files complete.
  */
 final class Deadline {
   private final Thread worker = Thread.currentThread();

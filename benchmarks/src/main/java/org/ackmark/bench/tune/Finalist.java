@@ -1,4 +1,4 @@
 package org.ackmark.bench.tune;
 
-/** A setting that reached the verification, and the rate at which it is verified. */
+/** A log configuration selected for the tuner's final verification, and the commit rate at which to test it. */
 record Finalist(Candidate candidate, long ratePerSecond) {}

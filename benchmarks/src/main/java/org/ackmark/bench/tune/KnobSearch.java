@@ -11,13 +11,12 @@ import org.ackmark.results.Quantities;
 import org.ackmark.wal.Level;
 
 /**
- * Searches for the setting with the lowest p99 at one rate. For one thread, once.
+ * Searches for the log configuration with the lowest p99 latency at a fixed commit rate. Not thread-safe; single use.
  *
  * <ol>
- *   <li>Sweeps the knobs of the likeliest variant over orders of magnitude.
+ *   <li>Sweeps the parameters of the most promising log variant over orders of magnitude.
  *   <li>Tries the other variants with the best values so far.
- *   <li>Halves the gaps around the leader, in rounds that also repeat the leader and its close
- *       rivals, until the leader no longer improves or the time is up.
+ *   <li>Bisects the parameter ranges around the best configuration, and retests the top candidates, until results stop improving or time runs out.
  * </ol>
  */
 final class KnobSearch {
@@ -90,7 +89,7 @@ final class KnobSearch {
         space.knobs(first).stream()
             .mapToInt(knob -> space.coarse(first, knob).size() + 2 * FIRST_ROUNDS)
             .sum();
-    return "%s; trying it takes about --time %sm"
+    return "%s; testing it needs about --time %sm"
         .formatted(TimeBudget.NO_TIME, trials.minutesFor(ofKnobs + untried, ratePerSecond));
   }
 
@@ -215,7 +214,7 @@ final class KnobSearch {
     return knob.isNumeric() && rise > CLOSE && table.of(neighbour).size() == 1 ? gap : 0;
   }
 
-  /** Returns the leader and its close rivals, while they have few trials. */
+  /** Returns the top candidates that need more trials. */
   private List<Candidate> repeats() {
     List<Candidate> ranking = table.ranking();
     double limit = table.score(ranking.getFirst()) + CLOSE;

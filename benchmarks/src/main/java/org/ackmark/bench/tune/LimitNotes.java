@@ -7,7 +7,7 @@ import org.ackmark.results.Limit;
 import org.ackmark.results.Limit.Cause;
 import org.ackmark.results.Observation;
 
-/** Names the bottleneck of the best setting, and reports stalls in other loads. Pure. */
+/** Writes notes for a tuning result about the best configuration's bottleneck and about machine stalls during other load tests. */
 final class LimitNotes {
   private LimitNotes() {}
 
@@ -20,7 +20,7 @@ final class LimitNotes {
     long stalled = all.stream().map(Observation::limit).filter(LimitNotes::isStall).count();
     if (stalled > 1 && !isStall(limit.orElse(null))) {
       notes.add(
-          "This machine stalls under load: pauses set the p99 in %s of all %s loads."
+          "This machine stalls under load: pauses determined the p99 in %s of %s load tests."
               .formatted(stalled, all.size()));
     }
     return notes;

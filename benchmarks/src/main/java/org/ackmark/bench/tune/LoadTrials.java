@@ -14,8 +14,7 @@ import org.ackmark.results.latency.LatencyInterval;
 import org.ackmark.results.latency.Timing;
 
 /**
- * Trials on this machine: each is an observation of the run, made between two probes. For one
- * thread.
+ * Runs and records the tuner's load tests on the real machine. Raw disk latency is measured before and after each test. Not thread-safe.
  */
 final class LoadTrials implements SettingTrials {
   private final RateObserver observer;

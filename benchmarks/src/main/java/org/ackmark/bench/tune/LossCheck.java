@@ -22,8 +22,7 @@ import org.ackmark.results.crash.LogInRun;
 import org.ackmark.results.crash.Losses;
 
 /**
- * Compares the guarantees of settings with their losses in crashes. Uses the newest crash run that
- * matches a setting, and simulates crashes if there is none. For one thread.
+ * Checks that log configurations meet their durability guarantees. Uses the latest matching crash test result, or simulates crashes if no result exists. Not thread-safe.
  */
 final class LossCheck {
   /** The time for simulating each setting that no earlier run has crashed. */

@@ -10,9 +10,7 @@ import org.ackmark.wal.Wal;
 import org.ackmark.wal.WalOptions;
 
 /**
- * The speed of recovery on this machine. After a crash a log is replayed from the last snapshot.
- * The application decides how much that is; a setting only fixes the size of the segments in which
- * the log is truncated. Immutable.
+ * Estimates crash recovery time from this machine's log replay throughput. Replay starts at the last snapshot, so its length depends on how often the application takes snapshots. The log configuration only sets the segment size, which is the unit of truncation. Immutable.
  *
  * @param withinNs the longest allowed recovery
  * @param bytesPerSecond the replay rate of this machine
@@ -29,7 +27,7 @@ record Recovery(long withinNs, double bytesPerSecond, int recordBytes, boolean c
     this(withinNs, bytesPerSecond, recordBytes, true);
   }
 
-  /** Writes a log to an empty folder, drops it from the page cache, and replays it. Blocks. */
+  /** Writes a log to an empty directory, drops it from the page cache, and replays it. Blocks. */
   static Recovery measured(Path folder, long withinNs, int payloadBytes)
       throws IOException, InterruptedException {
     int recordBytes = payloadBytes + BESIDE_RECORD_BYTES;
@@ -59,7 +57,7 @@ record Recovery(long withinNs, double bytesPerSecond, int recordBytes, boolean c
     long ns = Math.round(options.segmentBytes() * 1e9 / bytesPerSecond);
     return ns <= withinNs
         ? null
-        : "a segment of %s alone takes about %s to replay"
+        : "a single %s segment takes about %s to replay"
             .formatted(Quantities.size(options.segmentBytes()), Quantities.time(ns));
   }
 
@@ -70,7 +68,7 @@ record Recovery(long withinNs, double bytesPerSecond, int recordBytes, boolean c
             .formatted(Quantities.size((long) bytes), Quantities.exactTime(withinNs))
         + (cold
             ? " (measured with a cold page cache)"
-            : ", if the device reads as fast (the log could not be dropped from memory)")
+            : ", if the disk is as fast as cached reads (the log could not be evicted from the page cache)")
         + ". At %s/s that much is written in %s: take a snapshot at least that often."
             .formatted(Quantities.number(ratePerSecond), Quantities.time(seconds * 1e9));
   }

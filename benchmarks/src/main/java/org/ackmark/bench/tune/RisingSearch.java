@@ -11,9 +11,7 @@ import org.ackmark.results.Quantities;
 import org.ackmark.wal.Variant;
 
 /**
- * Chooses the finalists if no rate is given. All settings start far below the device's capacity,
- * and their rates rise while they meet the bounds. After each round the slower half drops out,
- * until two are left. For one thread, once.
+ * Selects the two best log configurations when {@code --rate} is omitted. Each configuration starts at a low commit rate, which rises as long as the latency objective is met. Each round eliminates the slower half. Not thread-safe; single use.
  */
 final class RisingSearch {
   /** The largest number of rates that are tried of each finalist. */
@@ -192,7 +190,7 @@ final class RisingSearch {
   /**
    * The probability distribution of the highest rate that a setting holds. A short trial can be
    * wrong, so each only updates the distribution, and the next is made at its median (probabilistic
-   * bisection: Horstein 1963, Waeber et al. 2013). For one thread.
+   * bisection: Horstein 1963, Waeber et al. 2013). Not thread-safe.
    */
   private static final class RateOdds {
     private static final double STEP = 1.02;

@@ -1,7 +1,7 @@
 package org.ackmark.bench.tune;
 
 /**
- * A setting that the search does not recommend.
+ * A log configuration that the tuner rejected, and the reason.
  *
  * @param reason the reason, worded to follow a colon
  * @param p99Ns its 99th percentile of response time; null if it was not tried

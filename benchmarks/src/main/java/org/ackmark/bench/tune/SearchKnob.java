@@ -7,9 +7,7 @@ import org.ackmark.wal.Variant.Policy;
 import org.ackmark.wal.WalOptions;
 
 /**
- * A setting of the log that the search varies. A step is the distance between two neighbouring
- * values in {@link SearchSpace}; for times, five steps make a factor of about 3. The lag comes
- * before the interval, because it limits the interval.
+ * A log parameter that the tuner varies, such as the group commit delay. Distances are counted in steps between adjacent values in {@link SearchSpace}. For durations, five steps are a factor of about 3. {@code LAG} is tuned first because it limits {@code INTERVAL}.
  */
 enum SearchKnob {
   DELAY("maxDelay", 5, 1),

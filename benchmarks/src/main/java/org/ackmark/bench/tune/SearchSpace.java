@@ -17,7 +17,7 @@ import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.io.FileMethod;
 
 /**
- * The values of each knob that can matter for a requirement on a device. Immutable.
+ * Defines the values that the tuner may try for each log parameter, given the user's requirement and the disk's characteristics. Immutable.
  *
  * @param starts the settings from which the search starts
  */
@@ -39,7 +39,7 @@ record SearchSpace(Requirement requirement, Candidates.Facts facts, List<Candida
 
   private static final long MAX_LAG_NS = 1_000_000_000;
 
-  /** With fewer commits in the time of a sync, five wait before less than 1 in 5,000 groups. */
+  /** Below this many commits per sync, fewer than 1 in 5,000 groups start with five waiting commits. */
   private static final double MIN_COMMITS_PER_SYNC = 0.5;
 
   /** Returns the knobs that have more than one value for this setting. */
@@ -150,7 +150,7 @@ record SearchSpace(Requirement requirement, Candidates.Facts facts, List<Candida
     int siblings = WalOptions.of(Variant.GROUP).groupSiblings();
     if (knob == SearchKnob.DELAY && facts.writers() < siblings) {
       return Optional.of(
-          "a group waits only while %s commits do, and there are at most %s"
+          "the delay needs at least %s concurrent commits, but the writer limit is %s"
               .formatted(siblings, facts.writers()));
     }
     if ((knob == SearchKnob.DELAY || knob == SearchKnob.IN_FLIGHT) && isSparse()) {
@@ -158,7 +158,7 @@ record SearchSpace(Requirement requirement, Candidates.Facts facts, List<Candida
           "commits rarely overlap at this rate, with syncs of " + Quantities.time(facts.syncNs()));
     }
     return knob == SearchKnob.PREALLOCATION && facts.overwritesInPlace()
-        ? Optional.of("recycled segments need no metadata on this file system")
+        ? Optional.of("recycled segments need no metadata writes on this file system")
         : Optional.empty();
   }
 

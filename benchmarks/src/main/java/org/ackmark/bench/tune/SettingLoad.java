@@ -11,7 +11,7 @@ import org.ackmark.results.Status;
 import org.ackmark.results.latency.LatencyHistogram;
 
 /**
- * One load on one setting, in a process of its own. Immutable.
+ * The result of one load test of a log configuration, run in a separate process. Immutable.
  *
  * @param number its place among the observations of the run, counted from 0; -1 if it was stopped
  * @param response times from when a record was due to its acknowledgement; none if the load failed
@@ -82,7 +82,7 @@ record SettingLoad(
   }
 
   /**
-   * Returns the load as looser bounds judge it: they may allow a stall at the end of its window.
+   * Returns the load re-evaluated against looser bounds, which may allow a stall at the end of its window.
    */
   SettingLoad under(Slo looser) {
     return !failed()

@@ -5,8 +5,7 @@ import java.util.stream.Stream;
 import org.ackmark.bench.objective.Interference;
 
 /**
- * Holds a stall beyond a bound on the maximum against every setting that it might as well have hit.
- * Otherwise the other finalist, or the next rate, would be recommended for its luck. Pure.
+ * Counts a stall that exceeded the maximum-latency limit against every log configuration it could equally have affected. Otherwise the tuner would recommend a configuration or rate that avoided the stall by chance.
  */
 final class SharedStalls {
   private SharedStalls() {}

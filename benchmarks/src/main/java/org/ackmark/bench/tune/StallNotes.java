@@ -9,7 +9,7 @@ import org.ackmark.bench.objective.Interference;
 import org.ackmark.bench.objective.Slo;
 import org.ackmark.results.Quantities;
 
-/** Words the loads in which a verified setting missed its objective. Pure. */
+/** Writes notes for a tuning result about the load tests in which a log configuration missed its objective. */
 record StallNotes(VerifiedSetting setting) {
   /** Returns a sentence for each kind of miss that the figures of the answer do not show. */
   List<String> notes() {
@@ -17,18 +17,18 @@ record StallNotes(VerifiedSetting setting) {
     List<SettingLoad> counted = misses(setting.blocks());
     if (!counted.isEmpty() && counted.size() < setting.blocks().size()) {
       notes.add(
-          "Taken alone, %s of %s blocks missed the objective: %s."
+          "The objective was missed in %s of %s individual load tests: %s."
               .formatted(counted.size(), setting.blocks().size(), worst(counted)));
     }
     List<SettingLoad> leftOut = misses(setting.leftOut());
     if (!leftOut.isEmpty()) {
       notes.add(
-          "It missed the objective in %s: %s."
-              .formatted(Quantities.count(leftOut.size(), "disturbed block"), worst(leftOut)));
+          "The setting missed the objective in %s: %s."
+              .formatted(Quantities.count(leftOut.size(), "disturbed load test"), worst(leftOut)));
     }
     if (!setting.sharedStalls().isEmpty()) {
       notes.add(
-          "A stall hit another setting or rate, and might as well have hit this one: %s."
+          "A stall during a test of another setting or rate could equally have affected this setting: %s."
               .formatted(worst(setting.sharedStalls())));
     }
     return notes;
@@ -38,7 +38,7 @@ record StallNotes(VerifiedSetting setting) {
   Optional<String> openAnswer() {
     return interference()
         .or(() ->
-            Optional.of("More blocks can't undo a stall: try again when the machine is quiet.")
+            Optional.of("More load tests cannot cancel out a stall. Try again when the machine is idle.")
                 .filter(_ -> setting.isBroken()))
         .map(why -> why + " " + confirmed());
   }
@@ -54,22 +54,22 @@ record StallNotes(VerifiedSetting setting) {
     }
     return Optional.of(
         paused >= compiling
-            ? "Pauses of this machine decide, not the setting: they made %s of %s loads miss."
+            ? "Machine pauses, not the setting, caused %s of %s load tests to miss the objective."
                     .formatted(paused, all.size())
-                + " Try dedicated processors."
-            : "The JIT compiler may decide: %s of %s loads missed while it worked."
+                + " Try dedicated CPUs."
+            : "JIT compilation may be the cause: %s of %s load tests missed the objective while the compiler was active."
                     .formatted(compiling, all.size())
-                + " Try again, or on more processors.");
+                + " Try again, or use more CPUs.");
   }
 
   private String confirmed() {
     List<Slo> confirmed = ConfirmedBounds.of(setting);
     String rate = Quantities.number(setting.finalist().ratePerSecond());
     return confirmed.isEmpty()
-        ? "Too few undisturbed blocks held %s/s to confirm another objective.".formatted(rate)
+        ? "Too few undisturbed load tests sustained %s/s to confirm a relaxed objective.".formatted(rate)
         : confirmed.stream()
             .map(slo -> "--slo '" + slo + "'")
-            .collect(Collectors.joining(" and ", "The blocks confirm ", " at " + rate + "/s."));
+            .collect(Collectors.joining(" and ", "The measurements do meet ", " at " + rate + "/s."));
   }
 
   private List<SettingLoad> misses(List<SettingLoad> loads) {

@@ -9,7 +9,7 @@ import org.ackmark.results.Quantities;
 import org.ackmark.wal.Level;
 
 /**
- * The shortest response times that a device allows to commits that wait for a sync. Immutable.
+ * A lower bound on durable commit latency, derived from the disk's raw write-and-sync latency. Immutable.
  *
  * @param syncNs time of the smallest write and its sync
  * @param serial whether a sync waits for the one in progress
@@ -63,14 +63,14 @@ record SyncFloor(double syncNs, boolean serial) {
             ? "At this rate a commit waits for the sync in progress and then for its own"
             : "Each commit waits for a sync";
     return List.of(
-        "This disk rules out %s, so no load was run. %s: the %s is at least %s."
+        "This disk is too slow for %s, so no load test was run. %s: the %s is at least %s."
             .formatted(term, waits, term.statistic().label(), Quantities.time(leastNs)),
-        "What could meet it: a limit well above %s, %s, or a disk that syncs in less than %s."
+        "Try a latency limit well above %s, %s, or a disk that syncs in less than %s."
             .formatted(
                 Quantities.time(leastNs),
                 asked.replicas().isPresent()
-                    ? "copies that are not synced (--failures one)"
-                    : "some loss (such as --lose 100ms)",
+                    ? "unsynced replicas (--failures one)"
+                    : "a setting that allows data loss (such as --lose 100ms)",
                 Quantities.time(term.limitNs() * syncNs / leastNs)));
   }
 }

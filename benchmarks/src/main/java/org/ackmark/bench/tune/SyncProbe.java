@@ -12,7 +12,7 @@ import org.ackmark.results.latency.LatencyHistogram;
 import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.io.FileMethod;
 
-/** Measures how fast a disk syncs at best, and whether its syncs overlap. For one thread. */
+/** Measures a disk's best-case sync latency, and whether concurrent syncs overlap or are serialised. Not thread-safe. */
 record SyncProbe(Disk disk) implements FloorCheck.Device {
   private static final long FILE_BYTES = 1 << 20;
   private static final long SLICE_NS = 100_000_000;
@@ -75,7 +75,7 @@ record SyncProbe(Disk disk) implements FloorCheck.Device {
         }
       }
     } catch (ExecutionException e) {
-      throw new IOException("the probe failed: " + e.getCause().getMessage(), e);
+      throw new IOException("could not measure sync latency: " + e.getCause().getMessage(), e);
     }
     return lead == SAMPLES;
   }

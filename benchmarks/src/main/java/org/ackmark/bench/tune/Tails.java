@@ -4,7 +4,7 @@ import java.util.List;
 import org.ackmark.bench.objective.Slo;
 import org.ackmark.results.latency.LatencyHistogram;
 
-/** Takes a statistic over all records of several loads, so that none can be outvoted. Pure. */
+/** Computes a latency percentile or maximum over the combined records of several load tests, so that a stall in one test is not hidden. */
 final class Tails {
   private Tails() {}
 

@@ -10,14 +10,13 @@ import org.ackmark.bench.tune.SettingTrials.Stage;
 import org.ackmark.results.latency.Quantile;
 
 /**
- * The planned lengths of loads for a requirement and a budget. {@link TimedTrials} keeps the budget
- * by the clock. Immutable.
+ * Plans load test durations so that tuning fits in the {@code --time} limit. {@link TimedTrials} enforces the limit at run time. Immutable.
  *
  * @param budgetNs time for the whole command
  */
 record TimeBudget(Requirement requirement, long budgetNs) {
   /** The reason why a setting was not tried. */
-  static final String NO_TIME = "no time for it in the budget";
+  static final String NO_TIME = "not tested within the time limit";
 
   /** Fewer blocks give no 90 % interval. */
   static final int MIN_BLOCKS = 5;

@@ -12,8 +12,7 @@ import org.ackmark.bench.measure.WarmWorkers;
 import org.ackmark.results.Quartiles;
 
 /**
- * Keeps trials within a budget. Measures how long a load takes on this machine, and predicts
- * whether another one fits. Work that still overruns the budget is stopped. For one thread.
+ * Enforces the tuner's time limit. Uses the duration of recent load tests to predict whether another test fits, and interrupts work that overruns. Not thread-safe.
  */
 final class TimedTrials implements SettingTrials {
   /** Loads of the verification also create new files. */

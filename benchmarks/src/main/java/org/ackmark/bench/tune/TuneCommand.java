@@ -44,21 +44,22 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
+/** The {@code ackmark tune} command, which finds a log configuration that meets a latency, throughput and durability objective. */
 @Command(
     name = TuneCommand.NAME,
     description = {
-      "Find the setting of the log that meets an objective on this disk.",
+      "Find log settings that meet a performance objective on this disk.",
       "",
-      "Considers only settings that lose no more than you allow. Short trials search",
-      "the variants and their knobs: delay, groups in flight, interval, lag and",
+      "Considers only settings within your data loss limit. Short trials search",
+      "log variants and their parameters: delay, groups in flight, interval, lag and",
       "preallocation. The best two are measured again in new processes on new files."
     },
     exitCodeList = {
       "0:a setting meets the objective",
       "1:no setting meets the objective",
       "3:inconclusive; the best setting is in unverified.yaml",
-      "4:the doctor refused to measure",
-      "5:the loads or the command failed",
+      "4:the environment checks failed (see ackmark doctor)",
+      "5:the load tests or the command failed",
       "6:a log lost more than its guarantee allows",
       "130:interrupted; continue with --resume"
     },
@@ -81,12 +82,12 @@ public final class TuneCommand extends RecordingCommand {
   @Option(
       names = "--slo",
       paramLabel = "BOUNDS",
-      description = "Keep p50, p90, p95, p99, p99.9 or max below these times, such as 'p99<2ms'.")
+      description = "Response time limits for p50, p90, p95, p99, p99.9 or max, such as 'p99<2ms'.")
   private Slo slo;
 
   @Option(
       names = "--rate",
-      description = "Hold this rate, such as 20k/s (default: the highest within --slo).")
+      description = "Commit rate to sustain, such as 20k/s (default: the highest rate that meets --slo).")
   @Within(min = "1/s", max = "100M/s")
   private Long rate;
 
@@ -95,8 +96,7 @@ public final class TuneCommand extends RecordingCommand {
       paramLabel = "AMOUNT",
       defaultValue = "nothing",
       description =
-          "Most acknowledged writes that a crash may destroy: nothing, a time such as 10ms, or a"
-              + " size such as 1MiB (default: ${DEFAULT-VALUE}).")
+          "Maximum loss of acknowledged writes in a crash: nothing, a time such as 10ms, or a size such as 1MiB (default: ${DEFAULT-VALUE}).")
   private LossBound lose;
 
   @Option(
@@ -104,16 +104,14 @@ public final class TuneCommand extends RecordingCommand {
       paramLabel = "CRASH",
       defaultValue = "power",
       description =
-          "The worst crash to protect against: process, kernel or power (default:"
-              + " ${DEFAULT-VALUE}).")
+          "The worst crash to protect against: process, kernel or power (default: ${DEFAULT-VALUE}).")
   private CrashKind survive;
 
   @Option(
       names = "--time",
       defaultValue = "5m",
       description =
-          "Longest time for the whole command; it ends sooner if the answer is clear (default:"
-              + " ${DEFAULT-VALUE}).")
+          "Time limit for the whole command, which ends early if the result is clear (default: ${DEFAULT-VALUE}).")
   @Within(min = "1s", max = "24h")
   @Formerly("--budget")
   private long budget;
@@ -128,8 +126,7 @@ public final class TuneCommand extends RecordingCommand {
   @Option(
       names = "--writers",
       description =
-          "Most unacknowledged records at a time; further ones start late (default: 4096, or 64 if"
-              + " threads wait).")
+          "Maximum records in flight; further records are delayed (default: 4096 with callbacks, 64 with threads).")
   private Integer writers;
 
   @Option(
@@ -137,23 +134,20 @@ public final class TuneCommand extends RecordingCommand {
       paramLabel = "KIND",
       defaultValue = "callbacks",
       description =
-          "What waits for acknowledgements: callbacks, or one virtual or platform thread for each"
-              + " writer (default: ${DEFAULT-VALUE}).")
+          "How writers wait for acknowledgements: callbacks, or one virtual or platform thread for each writer (default: ${DEFAULT-VALUE}).")
   private ThreadKind threads;
 
   @Option(
       names = "--current",
       paramLabel = "SETTING",
       description =
-          "Also try your current setting, such as 'variant=async lagNs=50000000', with the names"
-              + " used in tuned.yaml.")
+          "Also try your current setting, such as 'variant=async lagNs=50000000', with the names used in tuned.yaml.")
   private String current;
 
   @Option(
       names = "--recover-within",
       description =
-          "Longest recovery of the log after a crash, such as 30s. Leaves out settings that need"
-              + " longer, and says how often to take a snapshot.")
+          "Maximum crash recovery time, such as 30s. Excludes slower settings, and reports how often to take a snapshot.")
   @Within(min = "1ms", max = "24h")
   private Long recoverWithin;
 
@@ -161,8 +155,7 @@ public final class TuneCommand extends RecordingCommand {
       names = QUORUM,
       paramLabel = "N|N/R/W",
       description =
-          "Keep the log on N replicas, or N/R/W such as 3/2/2 (default: a majority writes). Also"
-              + " finds out how safely each replica must store a record before it acknowledges it.")
+          "Replica count N, or N/R/W with read and write quorums, such as 3/2/2 (default: W is a majority). Also determines whether replicas must receive, write or sync a record before acknowledging it.")
   @Formerly("--replicas")
   private String replicas;
 
@@ -170,17 +163,13 @@ public final class TuneCommand extends RecordingCommand {
       names = "--failures",
       paramLabel = "WHICH",
       description =
-          "Replicas that fail at the same time: one, zone or all (default: all). With one,"
-              + " copies that are not synced can be sufficient. With zone, the objective must be"
-              + " met while the worst zone is down, and that zone may come back without what it"
-              + " had not synced.")
+          "Replicas that fail at the same time: one, zone or all (default: all). With 'one', replicas may not need to sync. With 'zone', the objective must be met during the worst single-zone outage, and the failed zone may lose its unsynced records.")
   private Failures failures;
 
   @Option(
       names = "--hosts",
       description =
-          "Measure with replicas on the hosts in this YAML file, each running ackmark quorum node"
-              + " (default: all replicas on this disk, which only ranks the settings).")
+          "Measure with replicas on the hosts in this YAML file, each running ackmark quorum node (default: all replicas on this disk, which only ranks the settings).")
   private Path hostsFile;
 
   @Mixin private ZoneOptions zones = new ZoneOptions();
@@ -235,7 +224,7 @@ public final class TuneCommand extends RecordingCommand {
     List<String> named = logs.named(List.of());
     if (replicated && !named.isEmpty()) {
       throw new UsageException(
-          "--log can't be replicated; leave out " + (replicas == null ? "the zones" : QUORUM));
+          "--log does not support replication; remove " + (replicas == null ? "the zones" : QUORUM));
     }
     List<String> tried = named.isEmpty() && !replicated ? logs.added() : named;
     return tried.stream().flatMap(name -> Logs.foreign(name).stream()).toList();
@@ -252,7 +241,7 @@ public final class TuneCommand extends RecordingCommand {
       String alone = failures != null ? "--failures" : hosts.isPresent() ? "--hosts" : null;
       if (alone != null) {
         throw new UsageException(
-            "%s is for a log on several machines: add %s %s".formatted(alone, QUORUM, machines));
+            "%s requires a replicated log; add %s %s".formatted(alone, QUORUM, machines));
       }
       return Optional.empty();
     }
@@ -262,7 +251,7 @@ public final class TuneCommand extends RecordingCommand {
         OptionValues.read(QUORUM, asked, text -> ReplicaTerms.parse(text, together, placement));
     if (hosts.isPresent() && terms.n() > machines) {
       throw new UsageException(
-          "%s is %s, but --hosts names %s, which with this one are %s; did you mean %s %s?"
+          "%s is %s, but --hosts lists only %s (%s including this machine); did you mean %s %s?"
               .formatted(QUORUM, terms.n(), machines - 1, machines, QUORUM, machines));
     }
     try {
@@ -305,7 +294,7 @@ public final class TuneCommand extends RecordingCommand {
     try {
       return WalOptions.of(settings);
     } catch (IllegalArgumentException e) {
-      throw new IllegalArgumentException("is wrong: " + e.getMessage(), e);
+      throw new IllegalArgumentException("is invalid: " + e.getMessage(), e);
     }
   }
 

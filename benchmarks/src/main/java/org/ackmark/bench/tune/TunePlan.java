@@ -20,7 +20,7 @@ import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.spi.LogProvider;
 
 /**
- * The plan of a search for a setting, made before the device is probed. Immutable.
+ * The inputs and time budget of an {@code ackmark tune} run, fixed before the disk is measured. Immutable.
  *
  * @param writers largest number of records in flight
  * @param inUse the setting in use today; empty if it was not named
@@ -47,12 +47,11 @@ record TunePlan(
   void requirePossible() {
     if (requirement.slo().isEmpty() && requirement.ratePerSecond().isEmpty()) {
       throw new UsageException(
-          "there is nothing to be met: name a bound such as --slo 'p99<2ms', a rate such as --rate"
-              + " 20k/s, or both");
+          "no objective given; specify a latency limit such as --slo 'p99<2ms', a rate such as --rate 20k/s, or both");
     }
     if (!budget().fits()) {
       throw new UsageException(
-          "--time %s is too short: the search and %s blocks of two settings take about %s here"
+          "--time %s is too short: the search and %s verification rounds for the best two settings take about %s here"
               .formatted(
                   Quantity.ofNs(budgetNs),
                   TimeBudget.MIN_BLOCKS,
@@ -65,7 +64,7 @@ record TunePlan(
     return Candidates.of(requirement, new Candidates.Facts(0, null, writers), inUse, foreign);
   }
 
-  /** Returns the candidates once the routes to real hosts are known, which say the worst zone. */
+  /** Returns the candidates once the routes to real hosts are known, which determine the worst zone. */
   Candidates candidates(Candidates.Facts facts, MeasuredRoutes routes) {
     return Candidates.of(requirement.with(routes), facts, inUse, foreign);
   }
@@ -128,7 +127,7 @@ record TunePlan(
   List<String> summary() {
     List<String> lines = new ArrayList<>(Wrapping.lines("tune: " + requirement, COLUMNS, INDENT));
     lines.add(
-        "searches %s and their knobs, verifies the best%s; at most %s"
+        "searches %s and their parameters, verifies the best%s; at most %s"
             .formatted(
                 Quantities.count(candidates().tried().size(), "log"),
                 budget().reservedFinalists() == 1 ? "" : " two",
@@ -143,7 +142,7 @@ record TunePlan(
       lines.add("  " + each.title() + (each.inUse() ? ", in use" : ""));
     }
     if (!knobs().isEmpty()) {
-      lines.add("  knobs: " + String.join(", ", knobs()));
+      lines.add("  parameters: " + String.join(", ", knobs()));
     }
     for (RuledOut out : candidates().ruledOut()) {
       lines.add("  not " + out.candidate().title() + ": " + out.reason());

@@ -23,7 +23,7 @@ import org.ackmark.results.tune.TunedSetting.Place;
 import org.ackmark.results.tune.TunedSetting.Time;
 import org.ackmark.wal.WalOptions;
 
-/** Turns the result of a search into the records that are stored and shown. Pure. */
+/** Converts the tuner's internal result into the {@link TuneResult} that is saved and displayed. */
 final class TuneRecords {
   private static final long MINUTE_NS = 60_000_000_000L;
   private static final long MAX_BLOCKS = 1_000;
@@ -120,7 +120,7 @@ final class TuneRecords {
         .unverifiedRate()
         .ifPresent(rate ->
             notes.add(
-                "At %s/s it is no longer certain to meet the objective."
+                "At %s/s the setting could not be confirmed to meet the objective."
                     .formatted(Quantities.number(rate))));
     tuning
         .recovery()
@@ -266,7 +266,7 @@ final class TuneRecords {
   private String openAnswer(VerifiedSetting best) {
     int made = best.disturbed() + best.blocks().size();
     if (made < TimeBudget.MIN_BLOCKS && !best.isBroken()) {
-      return "The budget allowed only %s of %s blocks: try again when nothing else uses"
+      return "The time limit allowed only %s of %s verification rounds. Try again when nothing else uses"
               .formatted(made, TimeBudget.MIN_BLOCKS)
           + " this machine, or with a larger --time.";
     }
@@ -275,19 +275,19 @@ final class TuneRecords {
       return stalled.get();
     }
     if (best.blocks().size() < TimeBudget.MIN_BLOCKS) {
-      return "The machine was disturbed in %s of %s blocks: try again when nothing else uses it."
+      return "The machine was disturbed in %s of %s verification rounds. Try again when it is idle."
           .formatted(best.disturbed(), made);
     }
     Optional<Slo.Term> open =
         best.tightest().filter(term -> Blocks.outcome(best.blocks(), term) == Outcome.INCONCLUSIVE);
     long blocks = open.map(term -> neededBlocks(best, term)).orElse(2L * best.blocks().size());
     if (blocks > MAX_BLOCKS) {
-      return "The result is too close to the limit to decide: change the limit a little.";
+      return "The result is too close to the latency limit for a verdict. Adjust --slo slightly.";
     }
     long minutes = Math.ceilDiv(budget.budgetNs() / 2 + budget.verificationNs(blocks), MINUTE_NS);
     return String.format(
         Locale.ROOT,
-        "About %d blocks would decide it: --time %dm.",
+        "A verdict needs about %d verification rounds. Use --time %dm.",
         blocks,
         Math.max(budget.budgetNs() / MINUTE_NS + 1, minutes));
   }

@@ -33,7 +33,7 @@ import org.ackmark.results.tune.TuneResult;
 import org.ackmark.results.tune.TuneWords;
 import org.ackmark.wal.io.PosixDisk;
 
-/** Searches for a setting on this machine, and records each load. For one thread, once. */
+/** Runs {@code ackmark tune} on this machine and records each load test. Not thread-safe; single use. */
 final class TuneSession implements Experiment {
   private static final int METHOD_VERSION = 3;
   private static final String PROFILE = "tune";
@@ -99,7 +99,7 @@ final class TuneSession implements Experiment {
           plan.candidates(facts(recording), MeasuredRoutes.read(recording.results()));
       if (candidates.tried().isEmpty()) { // only the recovery time can rule out all of them
         throw new UsageException(
-            "no setting recovers that quickly here: %s; ask for a longer --recover-within"
+            "no setting meets the recovery time limit: %s; increase --recover-within"
                 .formatted(candidates.ruledOut().getLast().reason()));
       }
       TimeBudget budget = plan.budget();
@@ -118,7 +118,7 @@ final class TuneSession implements Experiment {
       recording.throwIfStopped(); // Ctrl-C may have come together with the end of the budget
       Optional<String> failure = tuning.best().failure();
       if (failure.isPresent()) {
-        return new ExperimentEnd(RunStatus.FAILED, "no load ran: " + failure.get(), List.of());
+        return new ExperimentEnd(RunStatus.FAILED, "all load tests failed: " + failure.get(), List.of());
       }
       List<String> zones =
           new ZoneLoads(candidates.space().requirement(), trials).notes(tuning.best().finalist());
@@ -164,9 +164,9 @@ final class TuneSession implements Experiment {
     Optional<Finding> ignored = Finding.ofIgnoredSyncs(findings).filter(finding -> matters);
     if (ignored.isPresent()) {
       throw new UsageException(
-          "every setting loses acknowledged writes when the power fails here: %s (%s); %s, or ask"
+          "every setting loses acknowledged writes when the power fails here: %s (%s); %s, or relax"
                   .formatted(ignored.get().title(), ignored.get().evidence(), ignored.get().fix())
-              + " for less with --survive kernel");
+              + " the requirement with --survive kernel");
     }
   }
 
@@ -176,7 +176,7 @@ final class TuneSession implements Experiment {
     if (withinNs.isEmpty()) {
       return Optional.empty();
     }
-    recording.console().overwrite("writing a log, and replaying it");
+    recording.console().overwrite("measuring log replay speed");
     Path folder = recording.folder("replayed");
     try {
       return Optional.of(Recovery.measured(folder, withinNs.getAsLong(), plan.recordBytes()));

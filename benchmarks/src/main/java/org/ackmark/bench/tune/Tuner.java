@@ -10,8 +10,7 @@ import org.ackmark.bench.objective.Requirement;
 import org.ackmark.bench.tune.SettingTrials.Stage;
 
 /**
- * Finds the setting for a requirement: searches with short trials, then verifies the two best.
- * Accesses logs, disk and clock only through its trials. For one thread, once.
+ * Finds a log configuration that meets the user's requirement. Searches with short trials, then verifies the best two configurations. All log, disk and clock access goes through {@link TimedTrials}. Not thread-safe; single use.
  */
 final class Tuner {
   /** Among settings that differ by less than this factor, the one nearest the defaults wins. */
@@ -105,7 +104,7 @@ final class Tuner {
     finalists.stream()
         .skip(1)
         .forEach(
-            each -> ruledOut.addFirst(RuledOut.untried(each.candidate(), "no time to verify it")));
+            each -> ruledOut.addFirst(RuledOut.untried(each.candidate(), "not verified within the time limit")));
     return List.of(finalists.getFirst());
   }
 

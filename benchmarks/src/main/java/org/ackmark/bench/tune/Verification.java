@@ -14,9 +14,7 @@ import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.stats.SignedRank;
 
 /**
- * Loads the finalists again, block by block: on new files, in mirrored order. Only this decides,
- * because the best of many short trials may have been lucky. Once the finalists are ranked, the
- * favourite goes on alone until its outcome is clear or the time is up. For one thread, once.
+ * Retests the tuner's best log configurations in rounds, on new files and in alternating order. Only these tests determine the verdict, because a short trial can be won by chance. Once the ranking is known, only the best configuration is tested, until its result is conclusive or time runs out. Not thread-safe; single use.
  */
 final class Verification {
   private static final int MAX_BLOCKS = 60;

@@ -16,8 +16,7 @@ import org.ackmark.results.Quantities;
 import org.ackmark.results.Zoning;
 
 /**
- * Completes an answer for replicas in zones. The search and the verification use the one layout
- * that decides; this loads the best setting once in each of the others. For one thread.
+ * Load-tests the recommended log configuration with other leader locations and zone outages. Tuning itself uses only the zone layout in which the objective must be met, so each other layout is tested once here. Not thread-safe.
  */
 record ZoneLoads(Requirement requirement, SettingTrials trials) {
 
@@ -34,12 +33,12 @@ record ZoneLoads(Requirement requirement, SettingTrials trials) {
     List<String> notes = new ArrayList<>();
     notes.add(
         home.emulated() && terms.zones().orElseThrow().leader().isEmpty()
-            ? "Put the leader into %s: no place is nearer to W replicas.".formatted(home.places())
-            : "The leader stood in %s.%s"
+            ? "Place the leader in %s: no other zone is closer to a write quorum.".formatted(home.places())
+            : "The leader ran in %s.%s"
                 .formatted(home.leader(), home.emulated() ? "" : " " + Zoning.ONE_PLACE));
     if (verified.zoning().orElseThrow().down() != null) {
       notes.add(
-          "The setting was tested while the worst zone was lost: %s."
+          "The setting was tested during the worst single-zone outage: %s."
               .formatted(verified.zoning().orElseThrow().words()));
     }
     for (Layout layout : terms.otherLayouts()) {
@@ -58,13 +57,13 @@ record ZoneLoads(Requirement requirement, SettingTrials trials) {
     if (load.failed()) {
       return load.wasStopped()
           ? "not measured (" + load.problem() + ")"
-          : "the load failed (" + load.problem() + "), which misses the objective";
+          : "the load test failed (" + load.problem() + "), which misses the objective";
     }
     boolean beyond =
         requirement.slo().stream().flatMap(slo -> slo.terms().stream()).anyMatch(load::misses);
     Set<Slo.Statistic> quoted = EnumSet.of(Slo.Statistic.P50, Slo.Statistic.P99);
     requirement.slo().ifPresent(slo -> quoted.addAll(slo.statistics()));
-    return "%s in one short load%s"
+    return "%s in one short load test%s"
         .formatted(
             quoted.stream()
                 .map(each -> each.label() + " " + Quantities.time(load.ns(each)))

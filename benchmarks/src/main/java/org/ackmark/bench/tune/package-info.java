@@ -1,12 +1,12 @@
 /**
- * The command {@code ackmark tune}, which finds a setting that meets an objective.
+ * The command {@code ackmark tune}, which finds a log configuration that meets a latency, throughput and durability objective.
  *
  * <pre>
  *   Requirement (Slo, rate, LossBound, CrashKind, ReplicaTerms) ── Candidates: worth a trial, or ruled out
  *     ├── SearchSpace: the values of each SearchKnob that can matter here
  *     └── Recovery: recovery times
  *   FloorCheck ── SyncFloor, by SyncProbe: ends at once if the device is too slow
- *   Tuner ── TimedTrials: keeps the TimeBudget
+ *   Tuner ── TimedTrials: enforces the TimeBudget
  *     ├── KnobSearch, with its TrialTable; after RisingSearch if no rate is given
  *     ├── LossJudge: finds settings that break their guarantee
  *     ├── Verification ── VerifiedSetting ── BoundVerdict, by Blocks and Tails; SharedStalls
@@ -15,8 +15,6 @@
  *   TuneSession: all of that on this machine, with LoadTrials and LossCheck, as a recorded run
  * </pre>
  *
- * <p>The winner of many short trials may have been lucky, so only the verification decides: new
- * processes, new files, mirrored order (TUNA, EuroSys 2025, reports how often tuners pick lucky
- * runs). The tuner accesses no log, disk or clock itself, and is tested with simulated ones.
+ * <p>A configuration can win short trials by chance (see TUNA, EuroSys 2025). The verdict therefore comes only from a separate verification, with new processes, new files and alternating order. The tuner does not access logs, disks or clocks directly, so tests can simulate them.
  */
 package org.ackmark.bench.tune;

@@ -39,7 +39,7 @@ class SloTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "p98<2ms     | can't bound 'p98'; only p50, p90, p95, p99, p99.9, max are judged",
+        "p98<2ms     | has unsupported statistic 'p98'; only p50, p90, p95, p99, p99.9, max are supported",
         "mxa<2ms     | did you mean 'max'?",
         "mean<2ms    | valid are p50, p90, p95, p99, p99.9, max",
         "p99         | must be bounds such as p99<2ms",
@@ -49,7 +49,7 @@ class SloTest {
         "p99<0ms     | must not be 0",
         "p99<-1ms    | must not be negative",
         "p99<2ms,    | must be bounds such as",
-        "<2ms        | can't bound ''",
+        "<2ms        | has unsupported statistic ''",
       })
   void shouldSayWhatIsWrong(String text, String sentence) {
     IllegalArgumentException e =

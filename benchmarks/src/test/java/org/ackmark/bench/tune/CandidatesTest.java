@@ -141,7 +141,7 @@ class CandidatesTest {
     Candidates left = of("1k/s", facts, Optional.of(small));
     assertEquals(List.of("group (segmentBytes 8MiB)"), tried(left));
     assertEquals(
-        "a segment of 64 MiB alone takes about 640 ms to replay", reason(left, "group-direct"));
+        "a single 64 MiB segment takes about 640 ms to replay", reason(left, "group-direct"));
     Recovery fast = new Recovery(1_000_000_000, 100 << 20, 1072);
     assertEquals(null, fast.objection(WalOptions.of(Variant.GROUP)));
     assertTrue(fast.note(10_000).contains("100 MiB of log in 1 s"), fast.note(10_000));
@@ -152,7 +152,7 @@ class CandidatesTest {
   void shouldSkipDelaysIfTooFewCommitsWait() {
     Candidates few = of("p99<2ms,9k/s", new Candidates.Facts(SYNC_NS, null, 4), Optional.empty());
     assertEquals(
-        Optional.of("a group waits only while 5 commits do, and there are at most 4"),
+        Optional.of("the delay needs at least 5 concurrent commits, but the writer limit is 4"),
         few.space().objection(SearchKnob.DELAY));
     assertFalse(few.space().knobs(few.likeliest()).contains(SearchKnob.DELAY));
   }
@@ -161,7 +161,7 @@ class CandidatesTest {
   void shouldSkipPerCommitSyncAboveTheDevicesSyncRate() {
     assertTrue(tried(of("3900/s")).contains("sync"));
     assertEquals(
-        "syncs for each commit, and this device does about 5,000 syncs a second",
+        "needs one sync per commit, but this disk sustains only about 5,000 syncs/s",
         reason(of("4100/s"), "sync"));
   }
 

@@ -44,7 +44,7 @@ class LimitNotesTest {
   @Test
   void shouldSayThatTheMachineStallsAlthoughTheBestSettingAvoidsIt() {
     assertEquals(
-        List.of("This machine stalls under load: pauses set the p99 in 2 of all 3 loads."),
+        List.of("This machine stalls under load: pauses determined the p99 in 2 of 3 load tests."),
         notes(Cause.NONE, Cause.PAUSED_MACHINE, Cause.CPU_QUOTA));
   }
 }

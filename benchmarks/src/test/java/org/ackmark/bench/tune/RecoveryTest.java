@@ -37,7 +37,7 @@ class RecoveryTest {
     Path folder = Files.createTempDirectory(memory, "recovery-test-");
     try {
       String note = Recovery.measured(folder, WITHIN_NS, 4096).note(1000);
-      assertTrue(note.contains("could not be dropped from memory"), note);
+      assertTrue(note.contains("could not be evicted from the page cache"), note);
     } finally {
       Folders.delete(folder);
     }

@@ -98,12 +98,12 @@ class TailVerdictTest {
     assertAnswer(Outcome.NOT_MET, "the log hung", tune("800/s", inFirstBlock(failed)));
     assertAnswer(Outcome.NOT_MET, "the log hung", tune(MAX, inFirstBlock(failed)));
     SettingLoad behind = new SettingLoad(0, 800, QUICK.response(), "missed its rate", false);
-    assertAnswer(Outcome.MET, "Taken alone, 1 of", tune(MAX, inFirstBlock(behind)));
+    assertAnswer(Outcome.MET, "The objective was missed in 1 of", tune(MAX, inFirstBlock(behind)));
   }
 
   @Test
   void shouldNotLetAStallExcuseItselfAsADisturbance() {
-    String named = "1 disturbed block: the slowest commit took 900 ms";
+    String named = "1 disturbed load test: the slowest commit took 900 ms";
     assertAnswer(Outcome.INCONCLUSIVE, named, tune(MAX, inFirstBlock(STALLED.disturbed(true))));
     assertAnswer(Outcome.INCONCLUSIVE, named, tune(P99, inFirstBlock(PAUSED.disturbed(true))));
     assertAnswer(Outcome.MET, named, tune(P99, inFirstBlock(STALLED.disturbed(true))));
@@ -132,7 +132,7 @@ class TailVerdictTest {
   @Test
   void shouldNotSayNoWherePausesDecide() {
     TuneResult result = tune(P99, _ -> stalled(3, Interference.PAUSES));
-    assertAnswer(Outcome.INCONCLUSIVE, "Pauses of this machine decide", result);
+    assertAnswer(Outcome.INCONCLUSIVE, "Machine pauses, not the setting", result);
     assertAnswer(Outcome.INCONCLUSIVE, "--slo 'p99<1200ms' and --slo 'p95<10ms' at 800/s", result);
     assertEquals(Outcome.NOT_MET, tune(P99, _ -> stalled(3, null)).outcome());
   }
@@ -141,7 +141,7 @@ class TailVerdictTest {
   void shouldNotBlamePausesForASlowMedian() {
     TuneResult result = tune("p99<1ms,800/s", _ -> PAUSED);
     assertEquals(Outcome.NOT_MET, result.outcome());
-    assertFalse(text(result).contains("Pauses"), text(result));
+    assertFalse(text(result).contains("Machine pauses"), text(result));
   }
 
   @Test
@@ -149,8 +149,8 @@ class TailVerdictTest {
     SettingLoad slow = stalled(60, Interference.COMPILER);
     SettingLoad missed =
         new SettingLoad(0, 800, slow.response(), "missed", false, Interference.COMPILER, null);
-    assertAnswer(Outcome.INCONCLUSIVE, "JIT compiler may decide", tune(P99, _ -> slow));
-    assertAnswer(Outcome.INCONCLUSIVE, "JIT compiler may decide", tune("800/s", _ -> missed));
+    assertAnswer(Outcome.INCONCLUSIVE, "JIT compilation may be the cause", tune(P99, _ -> slow));
+    assertAnswer(Outcome.INCONCLUSIVE, "JIT compilation may be the cause", tune("800/s", _ -> missed));
     assertAnswer(Outcome.MET, "5 blocks", tune(P99, _ -> stalled(0, Interference.COMPILER)));
   }
 

@@ -29,31 +29,24 @@ class TuneCommandTest {
       delimiter = '|',
       value = {
         "--slo p99<2                   | did you mean 'p99<2ms'?",
-        "--slo p97<2ms                 | --slo can't bound 'p97'; only p50, p90, p95, p99, p99.9,"
-            + " max are judged",
-        "--rate -5k/s                  | --rate must not be negative, but is -5k/s; did you mean"
-            + " '5k/s'?",
-        "--lose nothing                | there is nothing to be met: name a bound such as --slo"
-            + " 'p99<2ms'",
+        "--slo p97<2ms                 | --slo has unsupported statistic 'p97'; only p50, p90, p95, p99, p99.9, max are supported",
+        "--rate -5k/s                  | --rate must not be negative, but is -5k/s; did you mean '5k/s'?",
+        "--lose nothing                | no objective given; specify a latency limit such as --slo 'p99<2ms'",
         "--rate 1k/s --lose 5          | --lose must be 'nothing', a time such as 10ms or a size",
-        "--rate 1k/s --survive flood   | --survive can't be 'flood'; valid are process, kernel,"
-            + " power",
-        "--rate 1k/s --time 5s       | --time 5s is too short: the search and 5 blocks",
+        "--rate 1k/s --survive flood   | --survive can't be 'flood'; valid are process, kernel, power",
+        "--rate 1k/s --time 5s       | --time 5s is too short: the search and 5 verification rounds",
         "--rate 1k/s --threads many    | --threads can't be 'many'; valid are platform, virtual",
         "--rate 1k/s --writers 0       | --writers must be from 1 to 1048576, but is 0",
-        "--rate 1k/s --current group   | --current has 'group', which is not of the form"
-            + " variant=async",
-        "--rate 1k/s --current lagNs=1 | --current is wrong: variant is missing",
-        "--rate 1k/s --failures one    | --failures is for a log on several machines: add"
-            + " --quorum 3",
+        "--rate 1k/s --current group   | --current has 'group', which is not of the form variant=async",
+        "--rate 1k/s --current lagNs=1 | --current is invalid: variant is missing",
+        "--rate 1k/s --failures one    | --failures requires a replicated log; add --quorum 3",
         "--rate 1k/s --quorum 3/2/4  | did you mean 3/1/3?",
-        "--rate 1k/s --quorum 99     | --quorum must be from 2 to 7, but is 99; did you mean"
-            + " 7?",
+        "--rate 1k/s --quorum 99     | --quorum must be from 2 to 7, but is 99; did you mean 7?",
         "--rate 1k/s --quorum some   | --quorum must be a number such as 3, or N/R/W",
         "--rate 1k/s --recover-within 5 | --recover-within needs a unit",
         "--rate 1k/s --log mine        | there is no log 'mine'",
         "--rate 1k/s --log-path a.jar  | --log-path a.jar: there is no such jar or folder",
-        "--rate 1k/s --log plain-file --quorum 3 | --log can't be replicated",
+        "--rate 1k/s --log plain-file --quorum 3 | --log does not support replication",
       })
   void shouldNameTheErrorAndItsFix(String words, String sentence) {
     Invocation invocation = Invocation.of(("tune " + words.strip()).split("\\s+"));

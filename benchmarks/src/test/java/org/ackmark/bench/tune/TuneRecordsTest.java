@@ -72,8 +72,7 @@ class TuneRecordsTest {
         text.startsWith(
             "Take mmap-group: p99 1.00 ms at 20,000/s (1.00 ms to 1.00 ms in "
                 + result.best().blocks()
-                + " blocks), even at the upper end 50 % below the limit of p99<2ms; when the power"
-                + " fails it loses nothing (promised)."),
+                + " blocks), with the upper confidence bound 50 % below the limit of p99<2ms; when the power fails it loses nothing (promised)."),
         text);
     assertTrue(
         text.contains("If 20 ms and 4 MiB may be lost: async, p99 about 40.0 µs (one short trial)"),
@@ -190,8 +189,7 @@ class TuneRecordsTest {
     String text = text(result);
     assertTrue(
         text.startsWith(
-            "No setting meets p99<100us at 20,000/s and loses at most 1 ms when the power fails"
-                + " here; group comes nearest: p99 1.00 ms"),
+            "No setting meets p99<100us at 20,000/s and loses at most 1 ms when the power fails here; group comes nearest: p99 1.00 ms"),
         text);
   }
 
@@ -204,11 +202,11 @@ class TuneRecordsTest {
         result
             .settle()
             .matches(
-                "About \\d+ blocks would decide it: --time \\d+m\\.|The result is too close.*"));
+                "A verdict needs about \\d+ verification rounds\\. Use --time \\d+m\\.|The result is too close.*"));
     assertTrue(
         text(result)
             .startsWith(
-                "Inconclusive: the loads did not show that a setting meets p99<2ms at 20,000/s"));
+                "Inconclusive: the load tests did not show that a setting meets p99<2ms at 20,000/s"));
   }
 
   @Test
@@ -216,7 +214,7 @@ class TuneRecordsTest {
     SimulatedTrials trials =
         new SimulatedTrials(4, 0).log(Variant.GROUP, 3_000_000).disturbed(_ -> true);
     TuneResult result = tune("p99<2ms,20k/s", trials);
-    assertTrue(result.settle().endsWith("try again when nothing else uses it."), result.settle());
+    assertTrue(result.settle().endsWith("Try again when it is idle."), result.settle());
     assertFalse(text(result).contains("null"), text(result));
   }
 
@@ -253,7 +251,7 @@ class TuneRecordsTest {
     String times = "p50 500 µs (500 µs to 500 µs) and p99 1.00 ms (1.00 ms to 1.00 ms)";
     assertTrue(text(result).startsWith("Take group: " + times + " at 20,000/s in "), text(result));
     assertEquals(
-        "group does what was asked, with a p50 of 500 µs and a p99 of 1.00 ms",
+        "group meets the requirement, with a p50 of 500 µs and a p99 of 1.00 ms",
         new TuneWords(result).headline());
   }
 }

@@ -74,7 +74,7 @@ class TuneSessionIT {
       TuneResult result = search.result().orElseThrow();
       assertEquals(Outcome.INCONCLUSIVE, result.outcome(), "one block proves nothing");
       assertEquals(1, result.best().blocks(), result::toString);
-      assertTrue(result.settle().startsWith("The budget allowed only 1 of 5"), result.settle());
+      assertTrue(result.settle().startsWith("The time limit allowed only 1 of 5"), result.settle());
       assertTrue(result.best().lossKnown().contains("lost nothing in"), result.best()::lossKnown);
       assertTrue(TunedFile.in(out).isEmpty(), "nothing was recommended");
       assertTrue(TunedFile.unverifiedIn(out).isPresent());

@@ -69,7 +69,7 @@ class ZoneSearchTest {
   void shouldNotAdviseATimeThatIsTooShortAgain() {
     Candidates seven = candidates(Failures.ONE, CrashKind.POWER);
     String reason = tune(seven, 3).ruledOut().getLast().reason();
-    assertTrue(reason.matches("no time for it .* about --time [0-9]m"), reason);
+    assertTrue(reason.matches("not tested within the time limit; .* about --time [0-9]m"), reason);
     long minutes = Long.parseLong(reason.replaceAll("[^0-9]", ""));
     assertEquals(7, tune(seven, minutes).trials().tried().size());
   }

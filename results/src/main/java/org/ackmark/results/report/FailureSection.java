@@ -41,7 +41,7 @@ final class FailureSection {
     if (state.replay().contains("<out>")) {
       again.add(Html.text("span", "quiet", " (<out> is the results directory)"));
     }
-    section.add(facts.add(Element.of("div").add(Html.text("dt", "Again")).add(again)));
+    section.add(facts.add(Element.of("div").add(Html.text("dt", "Reproduce")).add(again)));
     Diagnosis why = state.diagnosis();
     if (why != null && why.timeline() != null && !why.timeline().events().isEmpty()) {
       draw(section, id, why.timeline());

@@ -99,7 +99,7 @@ final class RunNotes {
     long warnings = warnings().size();
     if (warnings > 0) {
       sentences.add(
-          "The machine check (ackmark doctor) reported %s.".formatted(Quantities.count(warnings, "warning")));
+          "The environment checks (ackmark doctor) reported %s.".formatted(Quantities.count(warnings, "warning")));
     }
     return sentences;
   }

@@ -34,7 +34,7 @@ final class TrustSection {
             .map(TrustSection::machine)
             .orElseGet(() -> Html.text("p", "quiet", "No machine information is available.")),
         warnings.empty()
-            ? Html.text("p", "quiet", "The machine check (ackmark doctor) reported no warnings.")
+            ? Html.text("p", "quiet", "The environment checks (ackmark doctor) reported no warnings.")
             : Element.of("div", "doctor").add(Html.text("h3", "Warnings from ackmark doctor")).add(warnings));
   }
 

@@ -4,7 +4,7 @@ import java.util.List;
 import org.ackmark.results.Checks;
 
 /**
- * The response times that short trials found for the values of one knob. Immutable.
+ * The response times measured during tuning for each value of one log parameter. Immutable.
  *
  * @param knob its name in a profile, such as {@code maxDelay}, or {@code variant}
  * @param setting the setting that the points share, such as {@code group}

@@ -23,7 +23,7 @@ import org.ackmark.results.tune.TunedSetting.Place;
  * @param mostLostBytes the maximum number of lost bytes; absent if unbounded
  * @param crash the kind of crash, as a clause that can follow "when"
  * @param settle how to settle an inconclusive outcome; absent for other outcomes
- * @param notes further remarks, one sentence each; absent in files of earlier versions
+ * @param notes additional notes, one sentence each; absent in files of earlier versions
  * @param settings all settings that were considered, best first
  * @param curves response times against each knob; absent in files of earlier versions
  * @param skippedKnobs the knobs that are irrelevant here, each with the reason; absent in files of

@@ -10,7 +10,7 @@ import org.ackmark.results.text.TableStyle;
 import org.ackmark.results.text.Wrapping;
 import org.ackmark.results.tune.TunedSetting.Place;
 
-/** Renders a tuning result for a terminal: the answer first, then why the others lost. Pure. */
+/** Renders a tuning result for a terminal: the recommendation, followed by the reasons for rejecting the other settings. */
 public final class TuneText {
   private static final int INDENT = 4;
   private static final String GAP = "  ";
@@ -36,7 +36,7 @@ public final class TuneText {
         named.merge(words.reason(other), name(other), (before, more) -> before + ", " + more));
     if (!named.isEmpty()) {
       lines.add("");
-      lines.add("Why no other:");
+      lines.add("Settings not chosen:");
       int longest = named.values().stream().mapToInt(String::length).max().orElse(0);
       int column = Math.min(longest, style.width() / 3);
       named.forEach((reason, names) -> lines.addAll(other(names, reason, column, style)));

@@ -9,7 +9,7 @@ import org.ackmark.results.Quantities;
 import org.ackmark.results.crash.LossBound;
 import org.ackmark.results.tune.TunedSetting.Time;
 
-/** Words a tuning result in sentences that terminal and report share. Immutable. */
+/** Formats a tuning result as sentences for both the terminal and the HTML report. Immutable. */
 public final class TuneWords {
 
   private final TuneResult result;
@@ -36,7 +36,7 @@ public final class TuneWords {
           "No setting meets %s here; %s comes nearest: %s."
               .formatted(asked(), best.setting(), reason(best));
       case INCONCLUSIVE ->
-          "Inconclusive: the loads did not show that a setting meets %s. The best, unverified, is %s: %s."
+          "Inconclusive: the load tests did not show that a setting meets %s. The best unverified setting is %s: %s."
               .formatted(asked(), best.setting(), measurements(best));
     };
   }
@@ -49,13 +49,13 @@ public final class TuneWords {
             .collect(Collectors.joining(" and "));
     String with = times.isEmpty() ? "" : ", with " + times;
     return switch (result.outcome()) {
-      case MET -> best.setting() + " does what was asked" + with;
-      case NOT_MET -> "Nothing does what was asked; " + best.setting() + " comes nearest" + with;
+      case MET -> best.setting() + " meets the requirement" + with;
+      case NOT_MET -> "No setting meets the requirement; " + best.setting() + " comes nearest" + with;
       case INCONCLUSIVE -> "Inconclusive; " + best.setting() + " comes nearest" + with;
     };
   }
 
-  /** Returns further remarks, one sentence each. */
+  /** Returns additional notes, one sentence each. */
   public List<String> remarks() {
     List<String> remarks = new ArrayList<>(result.notes());
     if (result.settle() != null) {
@@ -132,7 +132,7 @@ public final class TuneWords {
         ? ""
         : String.format(
             Locale.ROOT,
-            ", even at the upper end %.0f %% below the limit of %s",
+            ", with the upper confidence bound %.0f %% below the limit of %s",
             setting.marginPercent(),
             result.bounds());
   }

@@ -9,7 +9,7 @@ import org.ackmark.results.Labelled;
 import org.ackmark.results.crash.LossBound;
 
 /**
- * A setting that a tuning run considered. Immutable.
+ * A log configuration that {@code ackmark tune} considered, with its measurements and ranking. Immutable.
  *
  * @param setting its display name, such as {@code async (maxLag 10ms)}
  * @param inUse whether it is the one in use today
@@ -24,8 +24,8 @@ import org.ackmark.results.crash.LossBound;
  * @param disturbedBlocks the number of loads excluded because the machine was disturbed
  * @param marginPercent its distance below the tightest bound; negative if above it; absent without
  *     a bound
- * @param mayLoseNs the promised maximum time span of lost writes; absent if unbounded
- * @param mayLoseBytes the promised maximum number of lost bytes; absent if unbounded
+ * @param mayLoseNs the guaranteed maximum time span of lost writes; absent if unbounded
+ * @param mayLoseBytes the guaranteed maximum number of lost bytes; absent if unbounded
  * @param lossKnown the evidence for those bounds: promised, simulated, or measured on a file system
  * @param promiseBroken whether it lost more than promised in a crash; {@code reason} has the
  *     details
@@ -112,7 +112,7 @@ public record TunedSetting(
     return mayLose().isNothing();
   }
 
-  /** Returns the largest loss that the setting promises. */
+  /** Returns the largest loss that the setting's guarantee allows. */
   public LossBound mayLose() {
     return LossBound.of(mayLoseNs, mayLoseBytes);
   }

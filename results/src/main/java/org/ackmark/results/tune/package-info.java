@@ -1,2 +1,2 @@
-/** The result of a tuning run: its records, the file {@code tune.json}, and its text. */
+/** Data types, storage ({@code tune.json}) and text formatting for the results of {@code ackmark tune}. */
 package org.ackmark.results.tune;
