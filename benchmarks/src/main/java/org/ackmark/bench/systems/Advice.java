@@ -12,10 +12,9 @@ import org.ackmark.bench.systems.MeasuredVariant.Load;
 import org.ackmark.results.Objective.Outcome;
 
 /**
- * Judges which settings of a system meet a requirement, from the cost of the corresponding variants
- * on this machine. Immutable.
+ * Determines which durability settings of a storage system meet the user's requirement. Performance is estimated from local measurements of the equivalent Ackmark log variants. Immutable.
  *
- * @param bounds the required bounds of time; absent if there are none
+ * @param bounds the required latency limits; absent if there are none
  * @param judged the settings that lose no more than allowed, the best first
  * @param left number of settings that lose more, or are not advisable
  */
@@ -79,7 +78,7 @@ record Advice(StorageSystem system, String bounds, List<Judged> judged, int left
         .orElse(fastEnough);
   }
 
-  /** Returns a load in words, with the times by which it was judged. */
+  /** Describes a load, including the latencies that were checked. */
   String words(Load load) {
     return bounds == null ? load.words() : load.words(Slo.parse(bounds));
   }

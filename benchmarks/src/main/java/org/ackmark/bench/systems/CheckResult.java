@@ -7,7 +7,7 @@ import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.ProbePoint;
 
 /**
- * The commit rate that a disk sustains for a system, and whether that is enough. Immutable.
+ * The result of {@code ackmark check}: the commit rate a disk sustains with a storage system's write pattern, and whether the disk meets the requirement. Immutable.
  *
  * @param note which product is meant, if it has a namesake; absent if not
  * @param directory description of the devices below the directory
@@ -20,11 +20,11 @@ import org.ackmark.results.ProbePoint;
  * @param commitsPerSecond number of commits per second that the disk sustains
  * @param driftPercent difference between the fastest and the slowest round
  * @param needs the requirement; absent if there is none
- * @param bounds the bounds of time in the requirement; absent if there are none
+ * @param bounds the latency limits in the requirement; absent if there are none
  * @param source source of the requirement; absent if the user gave it
  * @param outcome whether the requirement is met; absent if there is none
  * @param reason why the outcome is inconclusive; absent if it is not
- * @param notJudged what the makers require besides; absent if nothing
+ * @param notJudged further vendor requirements that were not checked; absent if none
  * @param instead other settings that still sync, and meet the requirement or let no commit wait for
  *     the disk; only if this one does not meet it
  * @param syncs the doctor's findings about syncs

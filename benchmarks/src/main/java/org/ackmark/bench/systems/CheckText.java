@@ -10,6 +10,7 @@ import org.ackmark.results.Quantities;
 import org.ackmark.results.text.Paragraphs;
 import org.ackmark.results.text.TableStyle;
 
+/** Formats the result of {@code ackmark check} for the terminal. */
 final class CheckText {
   private static final String WRITE_THROUGH = "write through";
 
@@ -47,8 +48,7 @@ final class CheckText {
     if (WRITE_THROUGH.equals(result.writeCache())) {
       field(
           "",
-          "the device reports that it has no volatile cache: syncs cost less, but are still"
-              + " needed");
+          "the device reports that it has no volatile cache: syncs cost less, but are still needed");
     }
     out.line("");
     out.paragraph(answer());
@@ -59,7 +59,7 @@ final class CheckText {
           result.outcome() == Outcome.MET
               ? new Limit(limit.cause(), limit.evidence(), null)
               : limit;
-      out.paragraph("Limit, in a short trial afterwards: " + shown.details());
+      out.paragraph("Bottleneck (from a short follow-up test): " + shown.details());
     }
     out.line("");
     out.paragraph(burst() + " Only a real power failure reveals a device that loses synced data.");
@@ -83,14 +83,12 @@ final class CheckText {
 
   private String burst() {
     if (result.plateaus() == null) {
-      return "A cloud disk may become slower when its burst credits are used up; --time 30min shows"
-          + " more.";
+      return "A cloud disk may become slower when its burst credits are used up; use --time 30min for a longer test.";
     }
     return result.droppedAtNs() == null
-        ? "No lasting drop of the rate in %s; burst credits may last longer."
+        ? "No sustained throughput drop in %s; burst credits may last longer."
             .formatted(Quantities.duration(result.plateaus().getLast().toNs()))
-        : "Such a drop comes from spent burst credits, a full cache in the device, or another user"
-            + " of the disk.";
+        : "Possible causes of the throughput drop are exhausted burst credits, a full device cache, or another workload on the disk.";
   }
 
   private void field(String name, String text) {
@@ -102,7 +100,7 @@ final class CheckText {
       return "skipped: " + point.skipped();
     }
     Long p99Ns = point.latency().p99Ns();
-    return "%s commits/s; a write and its sync p50 %s%s, max %s"
+    return "%s commits/s; write+sync p50 %s%s, max %s"
         .formatted(
             Quantities.rate(point.opsPerSecond() * commits),
             Quantities.time(point.latency().p50Ns()),
@@ -120,7 +118,7 @@ final class CheckText {
     if (result.droppedAtNs() == null) {
       return "";
     }
-    return " The rate dropped after %s, from %s to %s commits/s; the lower rate counts."
+    return " Throughput dropped after %s, from %s to %s commits/s; the verdict uses the lower rate."
         .formatted(
             Quantities.duration(result.droppedAtNs()),
             Quantities.rate(result.plateaus().getFirst().commitsPerSecond()),
@@ -132,11 +130,11 @@ final class CheckText {
     String asked =
         result.source() == null
             ? result.needs()
-            : result.needs().replaceFirst("(, \\d+/s)?$", ", as its makers require$1");
+            : result.needs().replaceFirst("(, \\d+/s)?$", ", as the vendor requires$1");
     String carries =
         result.commitsPerSecond() == null
             ? "nothing was measured"
-            : "it carries "
+            : "measured "
                 + Quantities.rate(result.commitsPerSecond())
                 + " commits/s"
                 + syncTimes();
@@ -145,16 +143,16 @@ final class CheckText {
     }
     return switch (result.outcome()) {
       case MET ->
-          "YES, %sthis disk carries %s (%s): %s."
+          "YES, %sthis disk is fast enough for %s (%s): %s."
               .formatted(
-                  result.notJudged() == null ? "" : "as far as judged, ",
+                  result.notJudged() == null ? "" : "on the criteria checked, ",
                   result.system(),
                   asked,
                   carries);
       case NOT_MET ->
           "NO, this disk is too slow for " + result.system() + " (" + asked + "): " + carries + ".";
       case INCONCLUSIVE ->
-          "INCONCLUSIVE whether this disk carries %s (%s): %s."
+          "INCONCLUSIVE whether this disk is fast enough for %s (%s): %s."
               .formatted(result.system(), asked, result.reason());
     };
   }
@@ -169,7 +167,7 @@ final class CheckText {
     for (Slo.Statistic each : named) {
       Long ns = each.of(result.alone().latency());
       if (ns != null) {
-        String of = text.isEmpty() ? " of a sync " : " ";
+        String of = text.isEmpty() ? " sync latency " : " ";
         text.append(", ").append(each.label()).append(of).append(Quantities.time(ns));
       }
     }
@@ -182,8 +180,8 @@ final class CheckText {
     }
     out.paragraph(
         result.instead().isEmpty()
-            ? "None of its other settings that still sync would meet this here."
-            : "It carries these settings, which still sync; check what they may lose:");
+            ? "No other setting that syncs would meet the requirement on this disk."
+            : "The disk is fast enough for these settings, which still sync. Check their possible data loss:");
     result.instead().forEach(each -> out.beside("  - ", offer(each)));
   }
 
@@ -191,6 +189,6 @@ final class CheckText {
     return setting.title()
         + ": survives "
         + setting.worth()
-        + (setting.waits() ? "" : ". No commit waits for a sync, so no bound was judged.");
+        + (setting.waits() ? "" : ". No commit waits for a sync, so latency limits were not checked.");
   }
 }

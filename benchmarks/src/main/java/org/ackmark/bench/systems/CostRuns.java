@@ -19,11 +19,10 @@ import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.systems.SettingCost;
 
 /**
- * Measures the commit cost of settings with one client. It runs a driver for that; the cost of a
- * log comes from a stored {@code ackmark run}.
+ * Measures a storage system's commit throughput and latency with one client. External programs are run through their driver script. Results for logs are read from a saved {@code ackmark run}.
  *
  * @param work the directory whose disk is measured
- * @param folder folder for the files, which is created and deleted
+ * @param folder directory for the files, which is created and deleted
  * @param fileSystem the file system of that disk
  * @param timeNs time for each driver
  */
@@ -75,8 +74,7 @@ record CostRuns(WorkDirectory work, Path folder, String fileSystem, long timeNs)
             .findFirst()
             .orElseThrow(() ->
                 new UsageException(
-                    "no run of this version has measured it with one writer and records of 1 KiB;"
-                        + " do so with "
+                    "this Ackmark version has no result for the log with one writer and 1 KiB records; run "
                         + command));
     String workload = "a record of 1 KiB, " + caller(one.summary().point().threadKind());
     return cost(setting, version, command, 1, one.perSecond(), one.summary().latency(), workload);

@@ -21,7 +21,7 @@ import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.ProbePoint;
 import org.ackmark.results.Quantities;
 
-/** Writes to a disk as a system does, and judges whether the disk is fast enough. Immutable. */
+/** Imitates a storage system's write pattern on a disk, and checks whether the disk is fast enough. Immutable. */
 final class DiskCheck {
   /** The doctor's checks of barriers, and of flushes that reach the device. */
   private static final Set<String> ABOUT_SYNCS = Set.of("D10", "D14");
@@ -46,7 +46,7 @@ final class DiskCheck {
   }
 
   /**
-   * Writes to the disk and judges it. Blocks for {@code totalNs} and up to 3 s more; a short check
+   * Writes to the disk and evaluates the result. Blocks for {@code totalNs} and up to 3 s more; a short check
    * of a fast disk ends earlier.
    *
    * @param diagnosis diagnosis of the same directory
@@ -68,7 +68,7 @@ final class DiskCheck {
     return result.withLimit(new LimitTrial(directory).run(LimitTrial.plan(pattern, totalNs)));
   }
 
-  /** Judges by the last plateau. Leaves out the intervals next to a drop, which may mix two. */
+  /** Evaluates the last throughput plateau. Leaves out the intervals next to a drop, which may mix two. */
   CheckResult judged(ProbeSeries series, MeasuredDirectory directory, List<Finding> findings) {
     MeasuredWrites carried = MeasuredWrites.of(pattern, series.result(), directory);
     if (carried.alone().skipped() != null) {
@@ -150,7 +150,7 @@ final class DiskCheck {
   /** Returns why the speed of a disk may prove nothing; empty if its syncs can be trusted. */
   static Optional<String> doubt(boolean tooFast, List<Finding> syncs) {
     return tooFast
-        ? Optional.of("a sync was faster than any device")
+        ? Optional.of("syncs were implausibly fast for a real device")
         : syncs.stream()
             .filter(finding -> finding.severity() != Severity.OK)
             .map(finding -> finding.title() + " (" + finding.evidence() + ")")
@@ -160,17 +160,17 @@ final class DiskCheck {
   private String reason(MeasuredWrites carried, List<Finding> syncs) {
     ProbePoint alone = carried.alone();
     if (alone.skipped() != null) {
-      return "this kind of write is not possible here: " + alone.skipped();
+      return "this write method is not supported here: " + alone.skipped();
     }
     if (carried.leavesUnjudged(setting, need)) {
-      return "the bound was not judged, because "
+      return "the latency limit was not checked, because "
           + (setting.waits()
               ? "a commit also waits for the system's timer"
-              : "no commit waits for a sync; a write and its sync, at p50 %s, are not shown to meet it"
+              : "no commit waits for a sync; write+sync latency (p50 %s) was not shown to meet the limit"
                   .formatted(Quantities.time(alone.latency().p50Ns())));
     }
     return doubt(carried.tooFast(), syncs)
-        .map(why -> why + ", so its speed proves nothing")
+        .map(why -> why + ", so the measured speed is not meaningful")
         .orElseGet(() ->
             need.slo().stream()
                     .flatMap(slo -> slo.statistics().stream())
@@ -179,7 +179,7 @@ final class DiskCheck {
                     .formatted(alone.latency().percentilesSkipped())
                 : String.format(
                     Locale.ROOT,
-                    "its rounds differ by %.0f %%, and the requirement lies between them",
+                    "measurement rounds differ by %.0f %%, and the requirement is within that range",
                     carried.driftPercent()));
   }
 

@@ -19,18 +19,19 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
+/** The {@code ackmark check} command, which tests whether a disk is fast enough for a storage system or a recorded workload. */
 @Command(
     name = "check",
     description = {
-      "Check whether this disk can carry a system, such as PostgreSQL, at a given setting.",
-      "If it can't, the answer names a setting that it can carry. Takes 30 s.",
-      "With --workload, it checks what a watched program does instead."
+      "Check whether this disk is fast enough for a system, such as PostgreSQL, at a given setting.",
+      "If the disk is too slow, suggests other settings. Takes 30 s.",
+      "With --workload, checks a workload recorded by ackmark watch instead."
     },
     exitCodeList = {
       "0:yes, or no requirement was given",
       "1:no",
       "3:inconclusive",
-      "4:the doctor refused to measure"
+      "4:the environment checks failed (see ackmark doctor)"
     },
     footer = {
       "",
@@ -39,8 +40,7 @@ import picocli.CommandLine.Option;
       "         ackmark check redis appendfsync=always --quiet",
       "         ackmark check etcd --time 1h",
       "",
-      "Without SETTING, the system's default is checked. Without --slo, the disk must also meet"
-          + " what the makers of the system require."
+      "Without SETTING, the system's default is checked. Without --slo, the disk must also meet the vendor's published requirements."
     })
 final class DiskCheckCommand extends ResultCommand {
   @Mixin private SystemOptions asked;
@@ -49,29 +49,26 @@ final class DiskCheckCommand extends ResultCommand {
   @Option(
       names = "--workload",
       description =
-          "Write as this workload.yaml says, which ackmark watch writes, and say how many times"
-              + " the disk carries it. Takes the place of SYSTEM and --rate.")
+          "Imitate this workload.yaml from ackmark watch, and report disk capacity as a multiple of the workload. Replaces SYSTEM and --rate.")
   private Path workload;
 
   @Option(
       names = "--rate",
-      description = "Commits per second that the disk must carry, such as 2k/s.")
+      description = "Commits per second that the disk must sustain, such as 2k/s.")
   @Within(min = "1/s", max = "100M/s")
   private Long rate;
 
   @Option(
       names = "--slo",
       paramLabel = "BOUNDS",
-      description = "Longest time that a write and its sync may take, such as 'p99<10ms'.")
+      description = "Latency limits for a write plus its sync, such as 'p99<10ms'.")
   private Slo slo;
 
   @Option(
       names = "--time",
       defaultValue = "25s",
       description =
-          "How long to write (default: ${DEFAULT-VALUE}). Up to 30s, a fast disk is done earlier."
-              + " A longer check writes all the time, without a limit on bytes. If the rate drops,"
-              + " it says when, and judges by the lower rate.")
+          "How long to write (default: ${DEFAULT-VALUE}). A check of up to 30s ends early on a fast disk. A longer check writes continuously with no byte limit, reports when throughput drops, and bases the verdict on the lower rate.")
   @Within(min = "1s", max = "24h")
   private long time;
 
@@ -101,7 +98,7 @@ final class DiskCheckCommand extends ResultCommand {
   private WorkloadCheck workloadCheck() {
     if (asked.given() || rate != null) {
       throw new UsageException(
-          "--workload says what is written and how often: leave out "
+          "--workload already defines the write pattern and rate; remove "
               + (asked.given() ? "the system" : "--rate, or change the rates in the file"));
     }
     return new WorkloadCheck(WatchedWorkload.read(workload), Optional.ofNullable(slo));

@@ -7,10 +7,10 @@ import java.util.stream.Stream;
 import org.ackmark.bench.objective.Slo;
 
 /**
- * The requirements for a disk. Immutable.
+ * The latency and throughput that a disk must achieve to pass {@code ackmark check}. Immutable.
  *
  * @param slo bounds for the time of a write and its sync
- * @param published what the makers of the system require, unless the user gave bounds
+ * @param published the vendor's requirements, unless the user gave bounds
  */
 record DiskRequirement(
     Optional<Slo> slo, OptionalLong ratePerSecond, Optional<StorageSystem.Requirement> published) {
@@ -33,7 +33,7 @@ record DiskRequirement(
     return published.map(StorageSystem.Requirement::syncsPerSecond);
   }
 
-  /** Returns what the makers require beyond what a check can judge. */
+  /** Returns the vendor requirements that a disk check cannot test. */
   Optional<String> further() {
     return published.map(StorageSystem.Requirement::further);
   }

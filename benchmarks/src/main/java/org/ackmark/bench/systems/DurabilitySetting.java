@@ -15,7 +15,7 @@ import org.ackmark.wal.Level;
 import org.ackmark.wal.Variant;
 
 /**
- * One configuration of a system, with its guarantees and costs. Immutable.
+ * One durability configuration of a storage system, such as PostgreSQL's {@code fsync = off}, with its sync behaviour and possible data loss. Immutable.
  *
  * @param set names and values that take effect together
  * @param also other values, as {@code name=value}, with which the same holds
@@ -132,9 +132,9 @@ record DurabilitySetting(
       case GROUP, PIPELINED_GROUP -> each + " for all waiting commits";
       case INTERVAL ->
           sync == SyncCall.NONE
-              ? "never; it is written at an interval"
+              ? "never; the log is written periodically"
               : sync.label() + " at an interval" + (waits ? ", and the commit waits for it" : "");
-      case NEVER, NONE -> sync == SyncCall.NONE ? "never" : "no commit waits for one";
+      case NEVER, NONE -> sync == SyncCall.NONE ? "never" : "commits do not wait for a sync";
     };
   }
 
@@ -163,7 +163,7 @@ record DurabilitySetting(
   String replication() {
     return copies == null
         ? ""
-        : "%s of %s acknowledge, each when the write is %s there"
+        : "%s of %s replicas must have %s the record"
             .formatted(copies.w(), copies.n(), copies.level().name().toLowerCase(Locale.ROOT));
   }
 

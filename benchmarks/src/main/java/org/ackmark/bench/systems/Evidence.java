@@ -2,13 +2,13 @@ package org.ackmark.bench.systems;
 
 import org.ackmark.results.Labelled;
 
-/** How reliable a fact is. */
+/** The type of evidence for a statement about a storage system: documented, inferred from source code, tested or unverified. */
 enum Evidence implements Labelled {
   /** The source states it. */
   READ(""),
-  DERIVED("concluded from the code, not tried out"),
+  DERIVED("inferred from source code, not tested"),
   /** It was observed with strace or {@code kill -9}. */
-  TRIED("tried out"),
+  TRIED("tested"),
   UNVERIFIED("UNVERIFIED, from memory");
 
   private final String words;

@@ -13,11 +13,11 @@ import org.ackmark.results.text.Columns;
 import org.ackmark.results.text.Paragraphs;
 import org.ackmark.results.text.TableStyle;
 
-/** Renders systems, their settings and advice about them for a terminal. */
+/** Formats the terminal output of {@code ackmark explain}: storage systems, their durability settings and recommendations. */
 final class ExplainText {
   private static final String INDENT = "    ";
   private static final String KERNEL =
-      "The kernel writes back what is not synced, on Linux usually after 30 s; nothing bounds it.";
+      "Linux usually writes unsynced data to disk after 30 s, but there is no guaranteed limit.";
 
   private static final int MAX_NAMED = 4; // more do not fit in a line
   private static final int COLUMN = 10;
@@ -39,7 +39,7 @@ final class ExplainText {
     text.out.line("");
     text.out.paragraph(KERNEL);
     text.out.paragraph(
-        "ackmark explain SYSTEM shows the settings of one; --for 'lose nothing' those to take.");
+        "ackmark explain SYSTEM lists a system's settings. Add --for 'lose nothing' for a recommendation.");
     return text.out.shown();
   }
 
@@ -68,15 +68,14 @@ final class ExplainText {
     if (whole) {
       text.measuredOtherwise(system, measured);
     }
-    text.remarks("Larger groups", shown.grouping());
-    text.remarks("Mind", shown.traps());
+    text.remarks("Batching more commits", shown.grouping());
+    text.remarks("Caveats", shown.traps());
     text.out.line("");
     text.notes(shown.settings(), here);
     text.out.paragraph("Version: %s. Source: %s.".formatted(system.version(), system.source()));
     if (whole) {
       text.out.paragraph(
-          "With a SETTING it also shows where to write it, and the source of each; --for"
-              + " 'p99<2ms,lose nothing' shows which to take.");
+          "Specify a SETTING to see its sources and where to configure it. Use --for 'p99<2ms,lose nothing' for a recommendation.");
     }
     return text.out.shown();
   }
@@ -155,15 +154,15 @@ final class ExplainText {
     TreeSet<String> runs = new TreeSet<>();
     here.values().forEach(each -> runs.add(each.run()));
     if (!runs.isEmpty()) {
-      out.paragraph("Here: as measured on this disk by " + String.join(", ", runs) + ".");
+      out.paragraph("Figures marked 'Here' were measured on this disk in " + String.join(", ", runs) + ".");
     }
     TreeSet<String> missing = new TreeSet<>();
     settings.forEach(setting -> missing.add(setting.variant()));
     missing.removeAll(here.keySet());
     if (!missing.isEmpty()) {
       out.paragraph(
-          "What %s here is not measured yet. This does it:"
-              .formatted(here.isEmpty() ? "these cost" : "the others cost"));
+          "The cost of %s has not been measured on this machine. Run:"
+              .formatted(here.isEmpty() ? "these settings" : "the other settings"));
       out.line("  ackmark run -p variants=" + String.join(",", missing));
     }
   }
@@ -183,7 +182,7 @@ final class ExplainText {
             .sentence("take", ExplainText::taken));
     text.unmeasured(all);
     text.out.line("");
-    text.out.paragraph("With a SYSTEM it also shows the other settings, and the lines to write.");
+    text.out.paragraph("Specify a SYSTEM to see its other settings and the configuration lines.");
     return text.out.shown();
   }
 
@@ -212,11 +211,11 @@ final class ExplainText {
       }
     }
     text.out.paragraph(
-        "%s of %s may lose more."
+        "%s of %s may lose more data than allowed."
             .formatted(Quantities.count(advice.left(), "other setting"), advice.system().name()));
     if (advice.judged().stream()
         .anyMatch(each -> each.load() != null && each.setting().isCopied())) {
-      text.out.paragraph("If other replicas must answer, add the time of the network.");
+      text.out.paragraph("If other replicas must acknowledge a write, add the network latency.");
     }
     text.unmeasured(List.of(advice));
     advice.taken().ifPresent(setting -> text.lines(advice.system(), setting));
@@ -236,7 +235,7 @@ final class ExplainText {
     all.stream().flatMap(Advice::unmeasured).forEach(each -> missing.add(each.variant()));
     if (!missing.isEmpty()) {
       out.line("");
-      out.paragraph("To know more, measure on this machine:");
+      out.paragraph("To measure the remaining settings on this machine, run:");
       out.line(
           "  ackmark run -p variants="
               + (missing.size() > MAX_NAMED ? "all" : String.join(",", missing)));
@@ -246,10 +245,10 @@ final class ExplainText {
   private void lines(StorageSystem system, DurabilitySetting setting) {
     out.line("");
     if (setting.lines().isEmpty()) {
-      out.paragraph("To write: nothing. " + (setting.note() == null ? "" : setting.note()));
+      out.paragraph("No configuration lines to add. " + (setting.note() == null ? "" : setting.note()));
       return;
     }
-    out.paragraph("Write in " + system.configuredIn() + ":");
+    out.paragraph("Set in " + system.configuredIn() + ":");
     setting.lines().forEach(line -> out.line("    " + line));
   }
 }

@@ -6,7 +6,7 @@ import org.ackmark.bench.measure.RateDrops;
 import org.ackmark.results.Objective.Outcome;
 
 /**
- * How many times a disk carries a workload: at 1 it has no room left. Immutable.
+ * A disk's maximum throughput as a multiple of a workload's rate. A value of 1 means no spare capacity. Immutable.
  *
  * @param median of the rounds; after a lasting drop, all values are those of the rounds after it
  * @param slowest the slowest round, leaving out a tenth of the rounds
@@ -48,7 +48,7 @@ record Headroom(
   }
 
   /**
-   * Returns whether the disk carries the workload.
+   * Returns whether the disk sustains the workload.
    *
    * @param tolerance the share by which every round must miss it for a no
    */

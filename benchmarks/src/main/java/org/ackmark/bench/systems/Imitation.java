@@ -6,7 +6,7 @@ import org.ackmark.results.Quantities;
 import org.ackmark.results.watch.SyncMethod;
 import org.ackmark.wal.io.FileMethod;
 
-/** How the probe writes to imitate an entry of a workload. Immutable. */
+/** Converts one file group of a workload recorded by {@code ackmark watch} into a synthetic stream of writes and syncs. Immutable. */
 record Imitation(WatchedFiles files) {
   /** Rarer syncs would hardly occur in a round, so only their bytes are imitated. */
   private static final double MIN_SYNCS_PER_SECOND = 0.5;
@@ -91,7 +91,7 @@ record Imitation(WatchedFiles files) {
         };
     int threads = files.concurrentSyncs();
     boolean skewed = meanBytes() > 2 * files.bytesPerSync(); // the median alone would mislead
-    return "%s a sync%s, %s%s%s"
+    return "%s per sync%s, %s%s%s"
         .formatted(
             Quantities.size(files.bytesPerSync()),
             skewed ? " (mean " + Quantities.size(Math.round(meanBytes())) + ")" : "",

@@ -14,9 +14,7 @@ import org.ackmark.results.Limit;
 import org.ackmark.results.ProbePoint;
 
 /**
- * Repeats single commits while the machine is monitored, to find the bottleneck. It follows the
- * check, so the monitoring does not change the check's results, and it sees the last plateau. For
- * one thread, once.
+ * Finds the bottleneck after a disk check, by running sequential commits while monitoring the machine. Running afterwards keeps monitoring overhead out of the check, and observes the disk at its final throughput level. Not thread-safe; single use.
  */
 final class LimitTrial implements Probe.Progress {
   private static final long MAX_NS = 3_000_000_000L;
@@ -39,7 +37,7 @@ final class LimitTrial implements Probe.Progress {
         .lasting(Math.min(MAX_NS, checkNs / 3));
   }
 
-  /** Returns the limit; null if this kind of write is not possible here. */
+  /** Returns the bottleneck; null if this kind of write is not possible here. */
   Limit run(ProbePlan plan) throws IOException {
     ProbePoint point;
     try {

@@ -24,14 +24,14 @@ import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.spi.LogProvider;
 
 /**
- * A system with one setting, and how to crash it. Immutable.
+ * One entry in {@code settings.yaml}: a storage system, a durability setting, and the driver script or log used to crash-test it. Immutable.
  *
  * @param setting such as {@code journal_mode = WAL, synchronous = FULL}
  * @param kind the meaning of {@code command}
- * @param command command of a driver, or the name of a variant or of a foreign log
+ * @param command command of a driver, or the name of a variant or of a third-party log
  * @param user the user who runs the driver; empty for the current one
  * @param versionCommand prints the version of the system, if that has a driver
- * @param stated its setup according to the list; a foreign log may override it
+ * @param stated its setup according to the list; a third-party log may override it
  * @param workload the content of a commit of the driver, and how it reaches the system; null if the
  *     list does not say
  * @param operations length of a driver's run

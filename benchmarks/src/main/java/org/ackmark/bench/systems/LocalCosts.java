@@ -25,14 +25,13 @@ import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.files.StoredRun;
 
 /**
- * Finds the costs and losses of variants on this machine. For each variant, takes the newest
- * undisturbed run on the same processor, file system and disks.
+ * Looks up saved performance and data loss results for log variants on this machine. For each variant, uses the latest undisturbed run with the same CPU, file system and disks.
  */
 record LocalCosts(Path runs, Environment here) {
   /** Facts that may change by an update without affecting the disk. */
   private static final List<String> CHANGING = List.of("jdk.", "kernel.", "networkInterfaces");
 
-  /** Creates a search in the folder {@code runs} for runs on the disk below {@code directory}. */
+  /** Creates a search in the directory {@code runs} for runs on the disk below {@code directory}. */
   LocalCosts(Path runs, Path directory) {
     this(
         runs,
@@ -66,7 +65,7 @@ record LocalCosts(Path runs, Environment here) {
     return run.run().arms() == null && run.run().claimsFigures();
   }
 
-  /** Returns the run folders. They are sorted by name, because names begin with the time. */
+  /** Returns the run directories. They are sorted by name, because names begin with the time. */
   private List<Path> newestFirst() {
     return RunDirectory.entries(
             runs, entry -> Files.exists(entry.resolve(RunDirectory.OBSERVATIONS)))

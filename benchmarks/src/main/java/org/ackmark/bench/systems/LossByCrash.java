@@ -14,9 +14,7 @@ import org.ackmark.results.crash.LossBound;
 import org.ackmark.results.report.Words;
 
 /**
- * The documented loss of acknowledged writes in each kind of crash, as a file of systems words it:
- * {@code none}, a time such as {@code 600ms}, a size, {@code writeback}, {@code all}, or a few
- * words. Immutable.
+ * A storage system's documented data loss after a process crash, OS crash and power loss. Values use the {@code systems.yaml} notation: {@code none}, a duration such as {@code 600ms}, a size, {@code writeback}, {@code all}, or free text. Immutable.
  */
 record LossByCrash(String process, String os, String power) {
   static final String NONE = "none";
@@ -34,8 +32,7 @@ record LossByCrash(String process, String os, String power) {
   private static final Pattern LETTERS = Pattern.compile("\\p{L}+");
   private static final Pattern UNIT =
       Pattern.compile(
-          "[kmgt]?i?b|[kmg]|[nu\u03bcm]?s|[hd]|(?:(?:nano|micro|milli|[num])?sec(?:ond)?"
-              + "|min(?:ute)?|hour|hr|day|(?:kilo|mega|giga)?byte)s?");
+          "[kmgt]?i?b|[kmg]|[nu\u03bcm]?s|[hd]|(?:(?:nano|micro|milli|[num])?sec(?:ond)?|min(?:ute)?|hour|hr|day|(?:kilo|mega|giga)?byte)s?");
 
   /** Reads an amount in any letter case, and returns it in the form that this class compares. */
   static String amount(String text) {
@@ -109,7 +106,7 @@ record LossByCrash(String process, String os, String power) {
     String survived = Words.survived(guarantee());
     List<String> crashes = new ArrayList<>();
     if (process.equals(os) && os.equals(power)) {
-      return process.equals(NONE) ? survived : survived + ": any crash may take " + words(process);
+      return process.equals(NONE) ? survived : survived + ": any crash may lose " + words(process);
     }
     add(crashes, "a killed process", process);
     add(crashes, os.equals(power) ? "an OS crash or a power loss" : "an OS crash", os);
@@ -121,14 +118,14 @@ record LossByCrash(String process, String os, String power) {
 
   private static void add(List<String> crashes, String crash, String amount) {
     if (!amount.equals(NONE)) {
-      crashes.add(crash + " may take " + words(amount));
+      crashes.add(crash + " may lose " + words(amount));
     }
   }
 
   static String words(String amount) {
     return switch (amount) {
       case NONE -> LossBound.NOTHING.inWords();
-      case WRITEBACK -> "what the kernel has not written back";
+      case WRITEBACK -> "data not yet written back by the kernel";
       case ALL -> "everything";
       default -> isQuantity(amount) ? bound(amount).inWords() : amount;
     };

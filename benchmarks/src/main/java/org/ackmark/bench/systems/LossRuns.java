@@ -28,12 +28,11 @@ import org.ackmark.results.systems.RunLoss;
 import org.ackmark.results.systems.SettingLoss;
 
 /**
- * Crashes one setting after another in one way on one file system, and stores what was lost after
- * each recorded run. For one thread, once.
+ * Crash-tests storage system settings in turn, for one crash type and file system. Saves the measured data loss after each run. Not thread-safe; single use.
  */
 final class LossRuns implements PowerLab.Schedule {
   static final String OTHER_SETUP =
-      "it was measured with other settings, or another driver or adapter; use another --out";
+      "the existing results used different settings, or a different driver or adapter; use another --out";
 
   private static final StateBudget NO_BUDGET =
       StateBudget.ofStates(1); // each run has its own number of states
@@ -57,10 +56,10 @@ final class LossRuns implements PowerLab.Schedule {
   /**
    * Creates runs for the settings whose losses on a file system are not complete.
    *
-   * @param crashClass a loss of power, or a fault of the disk
+   * @param crashClass a power loss or a disk fault
    * @param urgency settings that are less urgent are left out
-   * @param folder folder of the results
-   * @param work folder for the devices, which is created and deleted
+   * @param folder the results directory
+   * @param work directory for the devices, which is created and deleted
    * @param kernel name and release of the kernel
    * @param endNs {@link System#nanoTime} after which no other run begins
    */
@@ -106,7 +105,7 @@ final class LossRuns implements PowerLab.Schedule {
     }
     if (!loss.version().equals(version) || !loss.kernel().equals(kernel)) {
       throw new UsageException(
-          "version %s was measured on %s, and here are %s and %s; use another --out"
+          "the existing results are for version %s on %s, but this machine has version %s on %s; use another --out"
               .formatted(loss.version(), loss.kernel(), version, kernel));
     }
     losses.put(setting, loss);
@@ -146,7 +145,7 @@ final class LossRuns implements PowerLab.Schedule {
   /**
    * Runs the settings until all are complete or the time is over. Blocks until then.
    *
-   * @param failed folder for states with an undocumented loss; need not exist
+   * @param failed directory for states with an undocumented loss; need not exist
    */
   void run(Path failed, long seed) throws IOException, InterruptedException {
     FileSystemLike spec =

@@ -6,7 +6,7 @@ import org.ackmark.results.Latency;
 import org.ackmark.results.Quantities;
 
 /**
- * The cost and the loss of a variant on this machine. Immutable.
+ * The measured throughput, latency and crash data loss of a log variant on this machine. Immutable.
  *
  * @param loads the loads, the smallest first
  * @param lost the loss in crashes, in words; absent if not tested

@@ -9,7 +9,7 @@ import org.ackmark.results.ProbePoint;
 import org.ackmark.wal.Variant;
 
 /**
- * The performance of a disk when it is written like a certain system writes. Immutable.
+ * A disk's measured throughput and latency under a storage system's write pattern. Immutable.
  *
  * @param alone commits with their own syncs, one after another
  * @param grouped {@code groupSize} commits with one sync
@@ -42,7 +42,7 @@ record MeasuredWrites(
 
   /**
    * Returns whether the requirement is met. It is inconclusive if only some rounds meet it, or if
-   * its bounds {@linkplain #leavesUnjudged can't be judged}.
+   * its bounds {@linkplain #leavesUnjudged cannot be checked}.
    */
   Outcome outcome(DurabilitySetting setting, DiskRequirement need) {
     Outcome soon = leavesUnjudged(setting, need) ? Outcome.INCONCLUSIVE : soon(setting, need);

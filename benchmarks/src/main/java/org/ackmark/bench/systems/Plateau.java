@@ -3,10 +3,10 @@ package org.ackmark.bench.systems;
 import org.ackmark.results.ProbePoint;
 
 /**
- * A part of a long check in which the rate did not drop. Times count from the first write.
+ * A period without a throughput drop during a long disk check. Times are relative to the first write.
  * Immutable.
  *
- * @param commitsPerSecond number of commits per second that the disk carried
+ * @param commitsPerSecond number of commits per second that the disk sustained
  * @param alone commits with their own syncs, one after another
  * @param grouped several commits with one sync; absent if the setting does not share syncs
  */

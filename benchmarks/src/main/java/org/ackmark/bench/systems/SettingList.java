@@ -33,11 +33,10 @@ import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
 
 /**
- * Reads the file of the settings to measure. The allowed loss of a setting comes from the systems
- * of {@code ackmark explain}, unless the file states it.
+ * Parses the YAML list of settings that {@code ackmark systems} measures. If an entry does not specify its allowed data loss, the value comes from {@code systems.yaml}.
  */
 final class SettingList {
-  private static final String NOUN = "file of settings";
+  private static final String NOUN = "settings file";
   private static final String OWN_PAGE = "wal/README.md";
 
   private static final List<String> KEYS =
@@ -136,7 +135,7 @@ final class SettingList {
     if (kinds.size() != 1) {
       throw new UsageException(
           fields.place(),
-          "a setting needs either 'exec', the command of a driver, or 'variant' or 'log'");
+          "a setting needs exactly one of 'exec' (a driver command), 'variant' or 'log'");
     }
     return kinds.getFirst();
   }
@@ -166,14 +165,14 @@ final class SettingList {
             .orElseThrow(() ->
                 new UsageException(
                     fields.placeOf("system"),
-                    "unknown system '%s'; %s, or state 'loses' and 'source'"
+                    "unknown system '%s'; %s, or specify 'loses' and 'source'"
                         .formatted(name, systems.hint(name).replace("?", ""))));
     DurabilitySetting explained =
         explained(system, set)
             .orElseThrow(() ->
                 new UsageException(
                     fields.placeOf("set"),
-                    "'ackmark explain %s' has no such setting; state 'loses' and 'source'"
+                    "'ackmark explain %s' has no such setting; specify 'loses' and 'source'"
                         .formatted(name)));
     return documented(
         explained.loses().power(),

@@ -7,7 +7,7 @@ import org.ackmark.bench.input.NearestName;
 import org.ackmark.bench.input.UsageException;
 
 /**
- * A setting as a user names it: {@code fsync}, {@code fsync=off}, or several of these with commas.
+ * A storage system setting as given on the command line: {@code fsync}, {@code fsync=off}, or a comma-separated list.
  * Immutable.
  */
 record SettingName(List<Part> parts) {
@@ -76,7 +76,7 @@ record SettingName(List<Part> parts) {
     StorageSystem selected = system.about(this);
     if (parts.size() > 1 && selected.settings().isEmpty()) {
       throw new UsageException(
-          "these values of %s are not described together; ackmark explain shows those that are"
+          "unknown combination of %s settings; ackmark explain lists the known combinations"
               .formatted(system.name()));
     }
     return selected;
@@ -92,12 +92,12 @@ record SettingName(List<Part> parts) {
     Part first = parts.getFirst();
     if (named.isEmpty()) {
       throw new UsageException(
-          "'%s' of %s can't be checked; ackmark explain shows the settings that can"
+          "'%s' of %s can't be checked; ackmark explain lists the supported settings"
               .formatted(first.name(), system.name()));
     }
     if (named.size() > 1 && first.value() == null) {
       throw new UsageException(
-          "'%s' does not name a single setting of %s; add a value: %s"
+          "'%s' matches several settings of %s; add a value: %s"
               .formatted(
                   first.name(),
                   system.name(),
@@ -118,7 +118,7 @@ record SettingName(List<Part> parts) {
     if (!values.isEmpty() && system.settings().stream().noneMatch(part::matches)) {
       String value = part.value() == null ? "" : part.value();
       throw new UsageException(
-          "'%s' of %s has no known value '%s'; known are %s%s"
+          "'%s' of %s has no known value '%s'; known values are %s%s"
               .formatted(
                   part.name(),
                   system.name(),

@@ -17,12 +17,12 @@ import org.ackmark.bench.systems.DurabilitySetting.SyncCall;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Variant;
 
+/** Parses and validates one durability setting in a YAML description of a storage system. */
 final class SettingReader {
 
   static final List<String> KEYS =
       List.of(
-          ("set also default policy sync syncs timer loses damages copies variant nearest note"
-                  + " source evidence lines")
+          ("set also default policy sync syncs timer loses damages copies variant nearest note source evidence lines")
               .split(" "));
 
   private static final int MAX_SYNCS = 100;
@@ -49,7 +49,7 @@ final class SettingReader {
     if (equal == fields.node("nearest").isPresent()) {
       throw new UsageException(
           fields.place(),
-          "a setting needs either 'variant', for an equal variant of Ackmark, or 'nearest'");
+          "a setting needs either 'variant' (the equivalent Ackmark log variant) or 'nearest' (the most similar variant)");
     }
     DurabilitySetting setting = setting(fields, set, equal, line);
     if (setting.policy() == Variant.Policy.NEVER
@@ -57,13 +57,12 @@ final class SettingReader {
         && setting.loses().power().equals(LossByCrash.NONE)) {
       throw new UsageException(
           fields.placeOf("loses"),
-          "a setting that never syncs can't have 'power: none'; write what a power loss may take,"
-              + " such as 'writeback'");
+          "a setting that never syncs can't have 'power: none'; specify the possible data loss, such as 'writeback'");
     }
     if (equal && !isEqual(setting, Variant.labelled(setting.variant()).orElseThrow())) {
       throw new UsageException(
           fields.placeOf("variant"),
-          "'%s' syncs at other times or gives another guarantee than this; write 'nearest: %s'"
+          "'%s' differs from this setting in sync policy or guarantee; use 'nearest: %s'"
               .formatted(setting.variant(), setting.variant()));
     }
     return setting;
@@ -110,7 +109,7 @@ final class SettingReader {
           String crash = key.equalsIgnoreCase("kernel") ? "os" : key.toLowerCase(Locale.ROOT);
           if (byCrash.put(crash, entry) != null) {
             throw new UsageException(
-                entry.keyPlace(), "'" + key + "' names a crash that was already given");
+                entry.keyPlace(), "'" + key + "' duplicates an earlier crash type");
           }
         });
     Fields fields =

@@ -7,7 +7,7 @@ import org.ackmark.bench.input.NearestName;
 import org.ackmark.results.Labelled;
 
 /**
- * A storage system, with the settings that decide which data a crash can destroy. Immutable.
+ * Describes a storage system, such as PostgreSQL or Kafka, and its durability settings. Immutable.
  *
  * @param note which product is meant, if it has a namesake; absent if not
  * @param version the version that the statements are about
@@ -52,7 +52,7 @@ record StorageSystem(
    * @param slo limits for the time of a write with its sync
    * @param source where it is stated
    * @param syncsPerSecond minimum rate of writes with a sync, one after another; absent if none
-   * @param further what else is required, which a check does not judge; absent if nothing
+   * @param further what else is required, which a check does not test; absent if nothing
    */
   record Requirement(String slo, String source, Integer syncsPerSecond, String further) {}
 

@@ -6,7 +6,7 @@ import org.ackmark.bench.input.UsageException;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The parameters that name a system and one of its settings. */
+/** The command-line arguments that select a storage system and one of its durability settings. */
 final class SystemOptions {
   @Parameters(
       index = "0",
@@ -19,14 +19,13 @@ final class SystemOptions {
       index = "1",
       arity = "0..1",
       paramLabel = "SETTING",
-      description = "The setting: a name such as fsync, or with its value: fsync=off.")
+      description = "A setting name with an optional value, such as fsync or fsync=off.")
   private String setting;
 
   @Option(
       names = "--file",
       description =
-          "Also use the systems in this YAML file; benchmarks/docs/system-files.md describes its"
-              + " format.")
+          "Also use the systems in this YAML file; benchmarks/docs/system-files.md describes its format.")
   private Path file;
 
   /** Returns whether a system, or a file of systems, was named. */

@@ -24,9 +24,9 @@ import org.ackmark.bench.systems.StorageSystem.Remark;
 import org.ackmark.bench.systems.StorageSystem.Requirement;
 import org.ackmark.bench.systems.StorageSystem.Writes;
 
-/** The storage systems that Ackmark can explain. Immutable. */
+/** The catalogue of storage systems for {@code ackmark explain} and {@code ackmark check}, loaded from YAML. Immutable. */
 record Systems(List<StorageSystem> all) {
-  private static final String NOUN = "file of systems";
+  private static final String NOUN = "systems file";
 
   static final List<String> SYSTEM_KEYS =
       List.of(
@@ -83,7 +83,7 @@ record Systems(List<StorageSystem> all) {
     List<String> names = all.stream().flatMap(StorageSystem::names).toList();
     return NearestName.of(name, names)
         .map(nearest -> "did you mean '" + nearest + "'?")
-        .orElse("ackmark explain lists them");
+        .orElse("ackmark explain lists the known systems");
   }
 
   private static String lower(String name) {
@@ -112,14 +112,13 @@ record Systems(List<StorageSystem> all) {
       settings.add(SettingReader.read(item.mapping("a setting"), line));
       if (settings.stream().filter(DurabilitySetting::usual).count() > 1) {
         throw new UsageException(
-            item.place(), "a second default; write 'default: true' to one setting only");
+            item.place(), "more than one default; only one setting may have 'default: true'");
       }
     }
     if (settings.stream().noneMatch(DurabilitySetting::usual)) {
       throw new UsageException(
           fields.placeOf("settings"),
-          "no setting is the default; write 'default: true' to the one that applies when nobody"
-              + " sets anything");
+          "no setting is the default; add 'default: true' to the system's default setting");
     }
     return new StorageSystem(
         fields.required("name", Rule.text()),

@@ -35,20 +35,19 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
+/** The {@code ackmark systems} command, which measures and shows the performance and crash data loss of real storage systems. */
 @Command(
     name = "systems",
     description = {
-      "Show what PostgreSQL, SQLite, Redis and others cost and lose with their durability"
-          + " settings.",
-      "Each loss was measured by cutting the power or by a fault of the disk, and stands beside"
-          + " what the documentation says."
+      "Show measured performance and data loss for the durability settings of PostgreSQL, SQLite, Redis and others.",
+      "Data loss is measured in power-loss and disk-fault tests, and shown next to the documented limit."
     },
     exitCodeList = {
-      "0:shown",
-      "2:a wrong option or file; if a result can't be read, the others are shown",
-      "3:a control did not come out as intended; nothing was stored",
-      "4:the doctor refused to measure costs here",
-      "130:interrupted; what was measured is kept"
+      "0:success",
+      "2:invalid option or file; readable results are still shown",
+      "3:a control test gave an unexpected result; nothing was stored",
+      "4:with --cost, the environment checks failed (see ackmark doctor)",
+      "130:interrupted; completed measurements are saved"
     },
     footer = {
       "",
@@ -58,7 +57,7 @@ import picocli.CommandLine.Parameters;
       "         ackmark systems --measure 10m --fs ext4 --settings mine.yaml --out mine",
       "         ackmark systems sqlite --measure 10m --class full,eio,stall",
       "",
-      "A measurement continues where the last one stopped, and can be stopped at any time."
+      "You can interrupt a measurement at any time. Run the command again to resume."
     })
 public final class SystemsCommand extends ResultCommand {
   private static final String FOLDER = "systems";
@@ -78,17 +77,16 @@ public final class SystemsCommand extends ResultCommand {
       names = "--measure",
       paramLabel = "TIME",
       description =
-          "First measure losses that are missing, for about this long. It needs root, and each"
-              + " setting takes some minutes on each file system.")
+          "First run missing crash tests for about this long. Requires root, and takes a few minutes per setting and file system.")
   @Within(min = "1s", max = "8760h")
   private Long measureNs;
 
   @Option(
       names = "--cost",
-      description = "First measure costs that are missing, on the disk of --dir; 3 s each.")
+      description = "First run missing performance tests in --dir (3 s per setting).")
   private boolean cost;
 
-  @Option(names = "--allow-busy", description = "With --cost, only warn if others use the disk.")
+  @Option(names = "--allow-busy", description = "With --cost, only warn if other processes use the disk.")
   private boolean allowBusy;
 
   @Option(
@@ -103,13 +101,13 @@ public final class SystemsCommand extends ResultCommand {
       split = ",",
       paramLabel = "CLASS",
       description =
-          "With --measure, what to try: power, or the faults full, eio and stall (default: power).")
+          "With --measure, the failures to test: power, or the disk faults full, eio and stall (default: power).")
   private List<CrashClass> classes = new ArrayList<>();
 
   @Option(
       names = "--settings",
       paramLabel = "FILE",
-      description = "Measure the settings in this YAML file instead of those that are known.")
+      description = "Measure the settings in this YAML file instead of the built-in list.")
   @Formerly("--file")
   private Path file;
 
@@ -117,8 +115,7 @@ public final class SystemsCommand extends ResultCommand {
       names = "--out",
       paramLabel = "DIR",
       description =
-          "Folder of the measurements (default: results/runs/systems in the checkout). Without"
-              + " --out, those that come with the source are shown, too.")
+          "Results directory (default: results/runs/systems in the checkout). Without --out, the results bundled with Ackmark are also shown.")
   private Path out;
 
   @Override
@@ -144,7 +141,7 @@ public final class SystemsCommand extends ResultCommand {
             : SystemsTable.render(settings, terminal.style()));
     if (!json && !MeasuredSystems.in(List.of(folder())).settings(order).containsAll(settings)) {
       terminal.note(
-          "results that were not measured here are from results/recorded, of another machine");
+          "some results were measured on another machine and come from results/recorded");
     }
     return code == ExitCode.OK && !measured.unreadable().isEmpty() ? ExitCode.USAGE : code;
   }
@@ -160,7 +157,7 @@ public final class SystemsCommand extends ResultCommand {
     }
   }
 
-  /** Writes the table of all measurements into their folder. */
+  /** Writes the table of all measurements into the results directory. */
   private void writePage() {
     List<String> order = settings().stream().map(ListedSetting::title).toList();
     String page = SystemsTable.markdown(MeasuredSystems.in(List.of(folder())).settings(order));
@@ -203,7 +200,7 @@ public final class SystemsCommand extends ResultCommand {
     return out == null ? Checkout.runs().resolve(FOLDER) : out;
   }
 
-  /** Returns the folders of this machine's measurements and of those that come with the source. */
+  /** Returns the directories that contain local and bundled measurements. */
   public static List<Path> folders() {
     List<Path> recorded = RunDirectory.entries(Checkout.recorded(), Files::isDirectory).reversed();
     return Stream.concat(Stream.of(Checkout.runs().resolve(FOLDER)), recorded.stream()).toList();
@@ -232,7 +229,7 @@ public final class SystemsCommand extends ResultCommand {
           throw e;
         }
         terminal.overwrite("");
-        terminal.err().println("Interrupted; the next measurement continues after the last run.");
+        terminal.err().println("Interrupted; run the command again to resume.");
         return ExitCode.INTERRUPTED;
       } finally {
         terminal.overwrite("");

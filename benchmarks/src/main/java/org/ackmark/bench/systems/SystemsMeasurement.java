@@ -26,8 +26,7 @@ import org.ackmark.results.json.Redactor;
 import org.ackmark.results.systems.MeasuredSystems;
 
 /**
- * Measures the costs and losses that a folder of results lacks. Each result is stored as soon as it
- * is complete. For one thread.
+ * Runs the storage system benchmarks and crash tests that are missing from a results directory. Saves each result as soon as it is complete. Not thread-safe.
  */
 final class SystemsMeasurement {
   private static final String ENVIRONMENT = "environment.json";
@@ -44,10 +43,10 @@ final class SystemsMeasurement {
   private record Cell(ListedSetting setting, CrashClass crashClass, FileSystemType type) {}
 
   /**
-   * Creates a measurement, and stores the machine's description if the folder is new.
+   * Creates a measurement, and stores the machine's description if the directory is new.
    *
    * @param settings the settings; those that are not installed are skipped, with a message
-   * @param folder folder of the results
+   * @param folder the results directory
    */
   SystemsMeasurement(
       WorkDirectory work, Path folder, List<ListedSetting> settings, RunConsole console)
@@ -67,8 +66,7 @@ final class SystemsMeasurement {
         skip(
             setting,
             setting.kind() == ListedSetting.Kind.LOG
-                ? "its log is not loaded; ./ackmark run peers builds those of other projects, and"
-                    + " --log-path names your own"
+                ? "the log adapter is not loaded; build the third-party adapters with ./ackmark run peers, or load your own with --log-path"
                 : "it is not installed");
       } else {
         versions.put(setting, version.get());
@@ -99,11 +97,11 @@ final class SystemsMeasurement {
       if (hasCostOfAnotherSetup(setting)) {
         skip(setting, LossRuns.OTHER_SETUP);
       } else if (!Files.exists(file)) {
-        console.overwrite("cost of " + setting.title());
+        console.overwrite("benchmarking " + setting.title());
         try {
           MeasuredSystems.write(folder, runs.measure(setting, versions.get(setting)));
         } catch (UsageException e) {
-          say("the cost of %s is skipped: %s".formatted(setting.title(), e.getMessage()));
+          say("the benchmark of %s is skipped: %s".formatted(setting.title(), e.getMessage()));
         }
       }
     }
@@ -165,13 +163,13 @@ final class SystemsMeasurement {
             .forEach((setting, why) -> {
               givenUp.add(new Cell(setting, crashClass, type));
               say(
-                  "%s, %s on %s, is given up: %s"
+                  "stopped testing %s (%s on %s): %s"
                       .formatted(setting.title(), crashClass.happened(), type.text(), why));
             });
         runs.failedControl()
             .ifPresent(control ->
                 say(
-                    "%s: control \"%s\" failed, so nothing is measured: %s"
+                    "%s: control test \"%s\" failed, so nothing is measured: %s"
                         .formatted(type.text(), control.name(), control.seen())));
         return runs.failedControl().isEmpty();
       } catch (UsageException e) {

@@ -2,7 +2,7 @@ package org.ackmark.bench.systems;
 
 import org.ackmark.results.systems.SettingLoss;
 
-/** The priority of another run of a setting, the highest first. */
+/** The scheduling priority for further crash tests of a storage system setting, from highest to lowest. */
 enum Urgency {
   HARDLY_TRIED,
   /** It has lost nothing so far, which takes many runs to be conclusive. */

@@ -26,11 +26,10 @@ import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.Quantities;
 
 /**
- * Writes to a disk as a watched program did, and judges whether the disk carries that. It writes at
- * the watched rates to time the syncs, and flat out to find the headroom. Immutable.
+ * Checks whether a disk can sustain a workload recorded by {@code ackmark watch}. Writes at the recorded rates to measure sync latency, and at full speed to measure headroom. Immutable.
  */
 final class WorkloadCheck {
-  /** A program that ran flat out has no room on its own disk, and an imitation is not exact. */
+  /** A program that ran at full speed has no headroom on its own disk, and an imitation is not exact. */
   private static final double TOLERANCE = 0.3;
 
   /** The share of its steps that a paced entry may miss, as after a stall near the end. */
@@ -65,7 +64,7 @@ final class WorkloadCheck {
     this.streams = imitations.stream().map(Imitation::stream).toList();
     if (slo.isPresent() && !imitations.getFirst().synced()) {
       throw new UsageException(
-          "--slo bounds the syncs of the first entry, but '%s' is synced too rarely or never"
+          "--slo applies to syncs of the first workload entry, but '%s' is synced too rarely or never"
               .formatted(workload.log().name()));
     }
   }
@@ -75,7 +74,7 @@ final class WorkloadCheck {
   }
 
   /**
-   * Writes to the disk and judges it. Blocks for {@code totalNs} and a few seconds more; a short
+   * Writes to the disk and evaluates the result. Blocks for {@code totalNs} and a few seconds more; a short
    * check of a fast disk ends earlier.
    *
    * @param diagnosis diagnosis of the same directory
@@ -92,7 +91,7 @@ final class WorkloadCheck {
           workload.program(),
           directory.describe(),
           Outcome.INCONCLUSIVE,
-          "this kind of write is not possible here: " + e.getMessage(),
+          "this write method is not supported here: " + e.getMessage(),
           null,
           slo.map(Slo::toString).orElse(null),
           List.of(),
@@ -105,8 +104,7 @@ final class WorkloadCheck {
   }
 
   /**
-   * A short check times the syncs first, before it has tired the disk. A long one times them last,
-   * because it asks what a tired disk does.
+   * A short check measures sync latency first, before heavy writing slows the disk. A long check measures it last, to capture the effect of sustained load.
    */
   private Measured measure(MeasuredDirectory directory, long totalNs, Progress progress)
       throws IOException, UnavailableException {
@@ -178,7 +176,7 @@ final class WorkloadCheck {
     Optional<String> doubt =
         DiskCheck.doubt(measured.tooFast(), syncs)
             .filter(_ -> speed != Outcome.NOT_MET)
-            .map(why -> why + ", so its speed proves nothing")
+            .map(why -> why + ", so the measured speed is not meaningful")
             .or(() -> speed == Outcome.MET ? againstYes(measured) : Optional.empty());
     return new WorkloadResult(
         workload.program(),
@@ -206,17 +204,17 @@ final class WorkloadCheck {
       // The phase may end just before a step of each thread, which is much if steps are rare.
       if (reached < 1 - MAX_LAG - stream.threads() / dueSteps) {
         return Optional.of(
-            "when paced, %s reached only %s of its rate"
+            "in the fixed-rate test, %s reached only %s of its target rate"
                 .formatted(workload.files().get(i).name(), Quantities.percent(100 * reached)));
       }
     }
     if (measured.headroom().slowest() * (100 - workload.leftOutPercent()) < 100) {
-      return Optional.of("it may have no room for what is left out");
+      return Optional.of("the disk may lack headroom for the I/O that the workload file omits");
     }
     return workload.unseen().isEmpty()
         ? Optional.empty()
         : Optional.of(
-            "the watch missed a part of it (to judge the rest, delete 'unseen' in the file)");
+            "the trace missed some of the program's I/O (to check the rest, delete 'unseen' in the workload file)");
   }
 
   /** Returns null if the headroom says all. */
@@ -225,17 +223,16 @@ final class WorkloadCheck {
       return null;
     }
     if (soon == Outcome.NOT_MET) {
-      return "a write and its sync miss " + slo.orElseThrow();
+      return "write+sync latency does not meet " + slo.orElseThrow();
     }
     if (often == Outcome.INCONCLUSIVE) {
       return headroom.fastest() < 1 || headroom.median() < 1 + TOLERANCE
-          ? "it has about no room, which is too little unless the program ran flat out when it was"
-              + " watched"
-          : "some rounds were too slow";
+          ? "the disk has almost no headroom, which is acceptable only if the program was traced at full load"
+          : "some measurement rounds were too slow";
     }
     return slo.orElseThrow().statistics().stream().anyMatch(each -> each.of(commits) == null)
         ? "too few syncs (%s); use a longer --time".formatted(commits.percentilesSkipped())
-        : "its rounds differ by %s, and %s lies between them"
+        : "measurement rounds differ by %s, and %s is within that range"
             .formatted(Quantities.percent(headroom.driftPercent()), slo.orElseThrow());
   }
 

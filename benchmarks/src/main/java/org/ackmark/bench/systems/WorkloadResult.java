@@ -6,7 +6,7 @@ import org.ackmark.results.Latency;
 import org.ackmark.results.Objective.Outcome;
 
 /**
- * Whether a disk carries the workload of a program. Immutable.
+ * The result of {@code ackmark check --workload}, which tests whether a disk can sustain a program's recorded workload. Immutable.
  *
  * @param directory description of the devices below the directory
  * @param reason why the outcome is inconclusive, or which bound is missed; absent otherwise
@@ -57,7 +57,7 @@ record WorkloadResult(
    * The workload with the same bytes in fewer syncs of the first entry. Immutable.
    *
    * @param factor how many of its syncs became one
-   * @param headroom how many times the disk carries that, in one round
+   * @param headroom the disk's capacity as a multiple of this workload, in one round
    */
   record Grouped(int factor, long bytesPerSync, double headroom, Latency writeAndSync) {}
 

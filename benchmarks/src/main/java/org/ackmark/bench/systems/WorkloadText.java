@@ -12,7 +12,7 @@ import org.ackmark.results.text.Paragraphs;
 import org.ackmark.results.text.Phrases;
 import org.ackmark.results.text.TableStyle;
 
-/** The text of a {@link WorkloadResult}, with the answer first. Pure. */
+/** Formats the result of {@code ackmark check --workload} for the terminal, starting with the verdict. */
 record WorkloadText(WorkloadResult result, TableStyle style) {
   private static final double LITTLE_ROOM = 1.5;
 
@@ -59,7 +59,7 @@ record WorkloadText(WorkloadResult result, TableStyle style) {
 
   private static String syncs(double perSecond, Long p50Ns, Long p99Ns, Long maxNs) {
     String times = Phrases.joined(", ", time("p50", p50Ns), time("p99", p99Ns), time("max", maxNs));
-    return Quantities.rate(perSecond) + " syncs/s" + (times.isEmpty() ? "" : "; a sync " + times);
+    return Quantities.rate(perSecond) + " syncs/s" + (times.isEmpty() ? "" : "; sync " + times);
   }
 
   private static String time(String statistic, Long ns) {
@@ -71,9 +71,9 @@ record WorkloadText(WorkloadResult result, TableStyle style) {
     String why = result.reason() == null ? "" : ": " + result.reason();
     String verdict =
         switch (result.outcome()) {
-          case MET -> "YES, this disk carries " + program + reservation() + ".";
+          case MET -> "YES, this disk is fast enough for " + program + reservation() + ".";
           case NOT_MET -> "NO, this disk is too slow for " + program + why + ".";
-          case INCONCLUSIVE -> "INCONCLUSIVE whether this disk carries " + program + why + ".";
+          case INCONCLUSIVE -> "INCONCLUSIVE whether this disk is fast enough for " + program + why + ".";
         };
     return result.headroom() == null
         ? verdict
@@ -85,7 +85,7 @@ record WorkloadText(WorkloadResult result, TableStyle style) {
     if (missesPeak(log) && log.watchedPeakSyncsPerSecond() >= BURST * log.watchedSyncsPerSecond()) {
       return ", but only at its mean rate";
     }
-    return forProgram(result.headroom().median()) < LITTLE_ROOM ? ", with little room" : "";
+    return forProgram(result.headroom().median()) < LITTLE_ROOM ? ", with little headroom" : "";
   }
 
   /** Returns a headroom of the workload as one of the whole program. */
@@ -99,7 +99,7 @@ record WorkloadText(WorkloadResult result, TableStyle style) {
     }
     return result.leftOutPercent() == 0
         ? null
-        : "Left out: " + result.leftOutPercent() + " % of its load.";
+        : "Left out: " + result.leftOutPercent() + " % of the program's disk load.";
   }
 
   private String unseen() {
@@ -110,7 +110,7 @@ record WorkloadText(WorkloadResult result, TableStyle style) {
 
   private String headroom() {
     Headroom headroom = result.headroom();
-    return "Flat out it does %s times the workload (%s to %s by round)."
+    return "At full speed the disk sustains %s times the workload (%s to %s across rounds)."
         .formatted(times(headroom.median()), times(headroom.slowest()), times(headroom.fastest()));
   }
 
@@ -127,9 +127,9 @@ record WorkloadText(WorkloadResult result, TableStyle style) {
     }
     String second = "busiest second, with %s syncs".formatted(Quantities.number(Math.round(peak)));
     if (log.sync() == null) {
-      return peak > 2 ? "Its " + second + ", was not imitated." : null;
+      return peak > 2 ? "The program's " + second + ", was not imitated." : null;
     }
-    return missesPeak(log) ? "That is too little for its " + second + "." : null;
+    return missesPeak(log) ? "The disk is too slow for the program's " + second + "." : null;
   }
 
   /** A peak that is no more than the mean adds nothing to the headroom. */
@@ -149,26 +149,24 @@ record WorkloadText(WorkloadResult result, TableStyle style) {
             .map(each -> time(each.label(), each.of(commits)))
             .filter(Objects::nonNull)
             .collect(Collectors.joining(", "));
-    return times.isEmpty() ? null : "A write and its sync: " + times + ".";
+    return times.isEmpty() ? null : "Write+sync latency: " + times + ".";
   }
 
   private String drop() {
     Headroom headroom = result.headroom();
     return headroom.droppedAtNs() == null
         ? null
-        : "The rate dropped after %s, from %s times; the lower rate counts."
+        : "Throughput dropped after %s, from %s times the workload; the verdict uses the lower rate."
             .formatted(Quantities.duration(headroom.droppedAtNs()), times(headroom.beforeDrop()));
   }
 
   private static String groupCommit(Grouped grouped) {
     Long p50Ns = grouped.writeAndSync().p50Ns();
-    return ("A program with group commit answers a slower disk with fewer, larger syncs and longer"
-            + " commits, if it has enough clients. With %s syncs in one, of %s%s, this disk does %s"
-            + " times the workload.")
+    return ("With group commit and enough clients, a program adapts to a slower disk by using fewer, larger syncs, at higher commit latency. With %s syncs merged into one (%s%s), this disk sustains %s times the workload.")
         .formatted(
             grouped.factor(),
             Quantities.size(grouped.bytesPerSync()),
-            p50Ns == null ? "" : " and at p50 " + Quantities.time(p50Ns),
+            p50Ns == null ? "" : ", p50 " + Quantities.time(p50Ns),
             times(grouped.headroom()));
   }
 }

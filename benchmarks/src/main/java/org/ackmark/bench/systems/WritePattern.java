@@ -10,7 +10,7 @@ import org.ackmark.results.Quantities;
 import org.ackmark.wal.Variant;
 
 /**
- * How the probe writes to imitate a system. Immutable.
+ * The write size, sync method and batch size that a disk check uses to imitate a storage system. Immutable.
  *
  * @param method the system calls, and the state of the written blocks
  * @param groupSize number of commits that can share a sync; 1 if each has its own
@@ -54,7 +54,7 @@ record WritePattern(ProbeMethod method, int sizeBytes, int groupSize) {
   /** Returns a description, and whether it is certain that the system writes like this. */
   String words(Writes writes) {
     String unsure = writes.evidence() == Evidence.UNVERIFIED ? " (UNVERIFIED, from memory)" : "";
-    return Quantities.size(sizeBytes) + " a commit, " + method.words() + unsure;
+    return Quantities.size(sizeBytes) + " per commit, " + method.words() + unsure;
   }
 
   /** Returns a plan that alternates single commits and groups for a total time. */

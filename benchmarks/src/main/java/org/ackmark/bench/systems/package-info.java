@@ -1,5 +1,5 @@
 /**
- * What other storage systems promise, cost and lose. It holds three commands.
+ * Three commands that cover the durability guarantees, performance and data loss of third-party storage systems.
  *
  * <pre>
  *   explain   systems.yaml ── Systems ── StorageSystem ── DurabilitySetting ──▶ ExplainText
@@ -13,8 +13,6 @@
  *   systems   settings.yaml ── SettingList ── ListedSetting ── SystemsMeasurement ── CostRuns, LossRuns
  * </pre>
  *
- * <p>The facts are data, and each names its source; {@code systems.yaml} explains its keys. A long
- * check uses {@code SustainedProbe}; {@code RateDrops} divides its series into plateaus, and the
- * last one is judged.
+ * <p>The facts about each system, with their sources, are in {@code systems.yaml}, which also documents its keys. A long disk check uses {@code SustainedProbe}. {@code RateDrops} splits the throughput series into plateaus, and the last plateau determines the verdict.
  */
 package org.ackmark.bench.systems;

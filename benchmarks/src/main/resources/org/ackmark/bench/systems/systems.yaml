@@ -27,8 +27,9 @@ systems:
     sync: fdatasync
     loses: {process: 600ms, os: 600ms, power: 600ms}
     nearest: async
-    note: 'Acknowledged while the record may still be in shared memory, so a crash of the server loses it too: less than
-      async promises. Window 3 x wal_writer_delay. Consistent afterwards. Can be set for one transaction.'
+    note: The commit is acknowledged while its record may still be in shared memory, so a server crash can also lose it.
+      This is weaker than Ackmark's async variant. The loss window is 3 x wal_writer_delay. The database stays
+      consistent. Can be set per transaction.
     source: 'doc 15.20: runtime-config-wal, wal-async-commit'
   - set: {synchronous_commit: 'on', synchronous_standby_names: one standby}
     policy: group
@@ -45,7 +46,8 @@ systems:
     loses: {process: none, os: none, power: none}
     copies: {n: 2, w: 2, level: synced}
     variant: group
-    note: 'As on, and the standby has replayed it: reads there see it.'
+    note: Like synchronous_commit=on, but also waits until the standby has replayed the commit, so reads on the standby
+      see it.
     source: 'doc 15.20: runtime-config-wal'
     lines: [synchronous_commit = remote_apply, 'synchronous_standby_names = ''standby1'' # its application_name']
   - set: {synchronous_commit: remote_write, synchronous_standby_names: one standby}
@@ -54,7 +56,8 @@ systems:
     loses: {process: none, os: none, power: none}
     copies: {n: 2, w: 2, level: written}
     variant: group
-    note: 'Flushed here, only written there: after the primary is lost, an OS crash of the standby loses it.'
+    note: The commit is flushed on the primary but only written on the standby. It is lost if the primary is lost and
+      the standby's OS crashes.
     source: 'doc 15.20: runtime-config-wal'
     lines: [synchronous_commit = remote_write, 'synchronous_standby_names = ''standby1'' # its application_name']
   - set: {synchronous_commit: local, synchronous_standby_names: one standby}
@@ -63,7 +66,7 @@ systems:
     loses: {process: none, os: none, power: none}
     copies: {n: 2, w: 1, level: synced}
     variant: group
-    note: 'The standby is not waited for: a failover may lose it.'
+    note: Does not wait for the standby, so a failover may lose the commit.
     source: 'doc 15.20: runtime-config-wal'
     lines: [synchronous_commit = local, 'synchronous_standby_names = ''standby1'' # its application_name']
   - set: {fsync: 'off'}
@@ -73,8 +76,8 @@ systems:
     sync: none
     loses: {process: none, os: writeback, power: writeback}
     nearest: buffered
-    note: 'No order between log and data files either: an OS crash may leave a cluster beyond repair, not just an older
-      one.'
+    note: Also removes write ordering between the log and data files. An OS crash may corrupt the cluster beyond repair,
+      as well as lose recent commits.
     source: 'doc 15.20: runtime-config-wal'
   - set: {full_page_writes: 'off'}
     damages: true
@@ -91,15 +94,15 @@ systems:
     sync: O_DSYNC
     loses: {process: none, os: none, power: none}
     nearest: dsync
-    note: 'Default except on Linux and FreeBSD, whose default is fdatasync. dsync is the same call without the sharing
-      of flushes. open_sync: the same with O_SYNC.'
+    note: The default except on Linux and FreeBSD, which default to fdatasync. Ackmark's dsync variant uses the same
+      call, without group commit. open_sync is the same with O_SYNC.
     source: 'doc 15.20: runtime-config-wal'
   - set: {wal_sync_method: fsync}
     policy: group
     sync: fsync
     loses: {process: none, os: none, power: none}
     nearest: group
-    note: 'With one writer: sync-full.'
+    note: With one writer, comparable to Ackmark's sync-full variant.
     source: 'doc 15.20: runtime-config-wal'
   - set: {CREATE UNLOGGED TABLE: per table}
     policy: never
@@ -110,9 +113,9 @@ systems:
     source: 'doc 15.20: sql-createtable'
     lines: none
   grouping:
-  - text: 'commit_delay = 0 (microseconds): how long the first to flush waits for others.'
+  - text: 'commit_delay = 0 (microseconds): delay before a flush, so that other commits can join it.'
     source: 'doc 15.20: runtime-config-wal'
-  - text: 'commit_siblings = 5: open transactions needed before it waits.'
+  - text: 'commit_siblings = 5: minimum number of open transactions for the delay to apply.'
     source: 'doc 15.20: runtime-config-wal'
   - text: 'wal_writer_delay = 200ms: interval for commits with synchronous_commit=off.'
     source: 'doc 15.20: runtime-config-wal'
@@ -157,7 +160,8 @@ systems:
     loses: {process: none, os: the newest groups, power: the newest groups}
     nearest: group
     note: With the binary log on, only the prepare record is flushed before the acknowledgement. If the OS then loses
-      the binary log, recovery rolls the transaction back. Up to the next redo flush; how long is not documented.
+      the binary log, recovery rolls the transaction back. The risk lasts until the next redo flush; that interval is
+      not documented.
     source: trx_commit_in_memory() in storage/innobase/trx/trx0trx.cc; flush stage in sql/binlog.cc (copies of 8.x)
     evidence: derived
   - set: {innodb_flush_log_at_trx_commit: '1', sync_binlog: N (N > 1)}
@@ -165,7 +169,7 @@ systems:
     sync: fdatasync
     loses: {process: none, os: N-1 groups, power: N-1 groups}
     nearest: group
-    note: As with 0, for what the binary log has not synced yet.
+    note: Commits not yet synced to the binary log have the same risk as with sync_binlog=0.
     source: sql/sys_vars.cc @312d9ed741ee; trx_commit_in_memory() in storage/innobase/trx/trx0trx.cc; flush stage in sql/binlog.cc
       (copies of 8.x)
     evidence: derived
@@ -175,8 +179,9 @@ systems:
     sync: fdatasync
     loses: {process: none, os: 1s, power: 1s}
     nearest: group
-    note: 'What you get by only setting 2: the binary log is on and sync_binlog is 1 by default, so each group still waits
-      for one sync (100 commits, 100 syncs in 9.6.0). The tables may lose commits that the binary log has.'
+    note: The result of setting only innodb_flush_log_at_trx_commit=2. The binary log is on and sync_binlog is 1 by
+      default, so each group still waits for one sync (100 commits, 100 syncs in 9.6.0). The tables may lose commits
+      that the binary log has.
     source: storage/innobase/handler/ha_innodb.cc @312d9ed741ee; sql/sys_vars.cc @312d9ed741ee
     evidence: derived
   - set: {innodb_flush_log_at_trx_commit: '2', sync_binlog: '0'}
@@ -192,7 +197,7 @@ systems:
     sync: fdatasync
     loses: {process: 1s, os: 1s, power: 1s}
     nearest: group
-    note: 'What you get by only setting 0: each group still waits for the sync of the binary log.'
+    note: The result of setting only innodb_flush_log_at_trx_commit=0. Each group still waits for the binary log sync.
     source: storage/innobase/handler/ha_innodb.cc @312d9ed741ee; sql/sys_vars.cc @312d9ed741ee
     evidence: derived
   - set: {innodb_flush_log_at_trx_commit: '0', sync_binlog: '0'}
@@ -207,7 +212,7 @@ systems:
     sync: fdatasync
     loses: {process: none, os: none, power: none}
     variant: group
-    note: Without a binary log one sync is left for each group.
+    note: Without a binary log, each commit group needs only one sync.
     source: storage/innobase/handler/ha_innodb.cc @312d9ed741ee
     evidence: derived
     lines: [skip-log-bin, innodb_flush_log_at_trx_commit = 1]
@@ -229,8 +234,8 @@ systems:
   - text: 'innodb_flush_log_at_timeout = 1 (seconds, 0 to 2700): interval for the values 0 and 2.'
     source: storage/innobase/handler/ha_innodb.cc @312d9ed741ee
   traps:
-  - text: 'One of the two settings at 1 is not enough: the redo log alone does not decide whether a transaction survives,
-      the binary log does.'
+  - text: Setting only one of the two sync options to 1 is not enough. A transaction's survival depends on the binary
+      log, not only on the redo log.
     source: trx_commit_in_memory() in storage/innobase/trx/trx0trx.cc; flush stage in sql/binlog.cc (copies of 8.x)
     evidence: derived
   - text: Semi-synchronous replication turns itself off after rpl_semi_sync_source_timeout (10 s) without an answer; the
@@ -262,8 +267,8 @@ systems:
     sync: fdatasync
     loses: {process: none, os: the newest groups, power: the newest groups}
     nearest: group
-    note: 'What you get by only turning the binary log on: sync_binlog is 0 by default, and then a commit is not sure
-      to survive a crash of the OS, InnoDB tables included.'
+    note: The result of only enabling the binary log. sync_binlog defaults to 0, so an OS crash may lose commits, even
+      in InnoDB tables.
     source: binary-log-group-commit-and-innodb-flushing-performance.md
     lines: [log_bin, innodb_flush_log_at_trx_commit = 1, sync_binlog = 0]
   - set: {innodb_flush_log_at_trx_commit: '1', sync_binlog: '1', log_bin: 'ON'}
@@ -296,7 +301,7 @@ systems:
     sync: fdatasync
     loses: {process: 1s, os: 1s, power: 1s}
     nearest: async
-    note: 'Written only once a second: a kill loses it too.'
+    note: The log is written only once a second, so killing the server also loses commits.
     source: server/server-usage/storage-engines/innodb/innodb-system-variables.md
   - set: {binlog_storage_engine: innodb (12.3 and later)}
     policy: group
@@ -311,7 +316,8 @@ systems:
     sync: O_DIRECT|O_DSYNC
     loses: {process: none, os: none, power: none}
     nearest: group-direct
-    note: One write without a separate sync; pays on devices with FUA. Groups are not said to overlap.
+    note: One write without a separate sync, which helps on devices with FUA. The source does not say that commit groups
+      overlap.
     source: server/server-usage/storage-engines/innodb/innodb-system-variables.md
     lines: [innodb_log_file_write_through = ON]
   - set: {rpl_semi_sync_master_enabled: 'ON'}
@@ -331,7 +337,7 @@ systems:
   - text: 'innodb_flush_log_at_timeout = 1 (seconds, 0 to 2700): interval for the values 0 and 2.'
     source: server/server-usage/storage-engines/innodb/innodb-system-variables.md
   traps:
-  - text: 'The defaults differ from MySQL: sync_binlog is 0 here and 1 there.'
+  - text: 'The default differs from MySQL: sync_binlog is 0 in MariaDB and 1 in MySQL.'
     source: replication-and-binary-log-system-variables.md
   - text: Semi-synchronous replication becomes asynchronous after 10 s without an answer.
     source: semisynchronous-replication.md
@@ -354,9 +360,9 @@ systems:
     syncs: 4
     loses: {process: none, os: the last commit, power: the last commit}
     nearest: sync
-    note: 'The commit is the removal of the journal, and FULL does not sync the directory. If the removal is lost, the
-      journal is back and undoes the newest transaction; older ones are safe. Counted: journal, its directory, journal,
-      database.'
+    note: 'Deleting the journal commits the transaction, but FULL does not sync the directory afterwards. If a crash
+      loses the deletion, the journal reappears and rolls back the latest transaction; older transactions are safe.
+      Syncs counted: journal, directory, journal, database.'
     source: 'doc 3.40.1: pragma.html; pager_end_transaction() in src/pager.c; strace'
     evidence: tried
   - set: {journal_mode: DELETE, synchronous: EXTRA}
@@ -366,7 +372,7 @@ systems:
     syncs: 5
     loses: {process: none, os: none, power: none}
     variant: sync
-    note: 'Syncs the directory after the removal too: the durable form of the default.'
+    note: Also syncs the directory after deleting the journal, which makes the default journal mode durable.
     source: 'doc 3.40.1: pragma.html; strace'
     evidence: tried
   - set: {journal_mode: TRUNCATE or PERSIST, synchronous: FULL}
@@ -386,7 +392,7 @@ systems:
     sync: fdatasync
     loses: {process: none, os: none, power: none}
     variant: sync
-    note: What PRAGMA journal_mode=WAL gives when synchronous is left alone. One sync for each transaction.
+    note: The result of PRAGMA journal_mode=WAL with the default synchronous value. One sync per transaction.
     source: 'doc 3.40.1: pragma.html, wal.html; strace'
     evidence: tried
   - set: {journal_mode: WAL, synchronous: NORMAL}
@@ -406,8 +412,8 @@ systems:
     syncs: 3
     loses: {process: none, os: the last commit, power: the last commit}
     nearest: sync
-    note: What you get by only setting NORMAL. The manual allows a very small chance of corruption on an older file system,
-      and takes modern ones to be probably safe.
+    note: The result of setting only synchronous=NORMAL. The manual notes a very small risk of corruption on older file
+      systems, and considers modern file systems probably safe.
     source: 'doc 3.40.1: pragma.html; strace'
     evidence: tried
   - set: {synchronous: 'OFF'}
@@ -472,10 +478,10 @@ systems:
     sync: fdatasync
     loses: {process: 2s, os: 2s, power: 2s}
     nearest: async
-    note: 'The default once appendonly is on. While a sync is running the write itself is put off for up to 2 s, but replies
-      are sent: a kill then loses them. With an idle disk a kill loses nothing. 2 s is no hard bound: one slow sync may
-      take longer. Tried with 7.0.15, each sync slowed by 1.5 s: three kills lost 0.4 to 0.7 s of acknowledged writes;
-      with normal syncs none.'
+    note: 'The default once appendonly is on. While a sync is running, log writes are postponed for up to 2 s but
+      replies are still sent, so killing the server loses those writes. With an idle disk, a kill loses nothing. 2 s is
+      not a hard limit, because one slow sync may take longer. Tested with 7.0.15 and each sync delayed by 1.5 s: three
+      kills lost 0.4 to 0.7 s of acknowledged writes. With normal syncs, nothing was lost.'
     source: src/aof.c 7.4.1 flushAppendOnlyFile()
     evidence: tried
   - set: {appendonly: 'yes', appendfsync: always}
@@ -483,7 +489,7 @@ systems:
     sync: fdatasync
     loses: {process: none, os: none, power: none}
     variant: group
-    note: One sync for all commands of one turn of the event loop, before their replies.
+    note: All commands in one event loop iteration share one sync, before their replies are sent.
     source: src/aof.c 7.4.1 flushAppendOnlyFile()
   - set: {appendonly: 'yes', appendfsync: 'no'}
     policy: never
@@ -505,7 +511,7 @@ systems:
     loses: {process: 2s, os: 2s, power: 2s}
     copies: {n: 2, w: 2, level: received}
     nearest: async
-    note: A replica has it in memory; nobody has synced it.
+    note: One replica has the write in memory, but no server has synced it.
     source: redis-doc commands/wait.md; src/replication.c
     evidence: derived
     lines: none
@@ -515,12 +521,12 @@ systems:
     loses: {process: none, os: none, power: none}
     copies: {n: 2, w: 2, level: synced}
     nearest: async
-    note: 'Waits for the next sync here and on one replica: durable, at up to a second of latency with everysec. Look
-      at the numbers it returns, also after a timeout.'
+    note: Waits for the next sync on the primary and on one replica. Durable, but adds up to a second of latency with
+      everysec. Check the returned counts, even after a timeout.
     source: redis-doc commands/waitaof.md
     lines: none
   grouping:
-  - text: One event-loop turn is one group; pipelining makes larger groups.
+  - text: Each event loop iteration forms one commit group; pipelining makes larger groups.
     source: redis-doc docs/management/persistence.md
   traps:
   - text: 'A power loss may leave zeros at the end of the log, in what appendfsync had not synced yet. The server then
@@ -565,9 +571,9 @@ systems:
     sync: fdatasync
     loses: {process: 2s, os: 2s, power: 2s}
     nearest: async
-    note: 'The default once appendonly is on. While a sync is running the write itself is put off for up to 2 s, but replies
-      are sent: a kill then loses them. With an idle disk a kill loses nothing. 2 s is no hard bound: one slow sync may
-      take longer.'
+    note: The default once appendonly is on. While a sync is running, log writes are postponed for up to 2 s but replies
+      are still sent, so killing the server loses those writes. With an idle disk, a kill loses nothing. 2 s is not a
+      hard limit, because one slow sync may take longer.
     source: src/aof.c 8.0.1 flushAppendOnlyFile()
     evidence: derived
   - set: {appendonly: 'yes', appendfsync: always}
@@ -575,7 +581,7 @@ systems:
     sync: fdatasync
     loses: {process: none, os: none, power: none}
     variant: group
-    note: One sync for all commands of one turn of the event loop, before their replies.
+    note: All commands in one event loop iteration share one sync, before their replies are sent.
     source: src/aof.c 8.0.1 flushAppendOnlyFile()
   - set: {appendonly: 'yes', appendfsync: 'no'}
     policy: never
@@ -597,7 +603,7 @@ systems:
     loses: {process: 2s, os: 2s, power: 2s}
     copies: {n: 2, w: 2, level: received}
     nearest: async
-    note: A replica has it in memory; nobody has synced it.
+    note: One replica has the write in memory, but no server has synced it.
     source: redis-doc commands/wait.md; src/replication.c
     evidence: derived
     lines: none
@@ -607,12 +613,12 @@ systems:
     loses: {process: none, os: none, power: none}
     copies: {n: 2, w: 2, level: synced}
     nearest: async
-    note: 'Waits for the next sync here and on one replica: durable, at up to a second of latency with everysec. Look
-      at the numbers it returns, also after a timeout.'
+    note: Waits for the next sync on the primary and on one replica. Durable, but adds up to a second of latency with
+      everysec. Check the returned counts, even after a timeout.
     source: redis-doc commands/waitaof.md
     lines: none
   grouping:
-  - text: One event-loop turn is one group; pipelining makes larger groups.
+  - text: Each event loop iteration forms one commit group; pipelining makes larger groups.
     source: redis-doc docs/management/persistence.md
   traps:
   - text: 'A power loss may leave zeros at the end of the log, in what appendfsync had not synced yet. The server then
@@ -661,7 +667,7 @@ systems:
     loses: {process: none, os: writeback, power: writeback}
     copies: {n: 3, w: 1, level: written}
     variant: buffered
-    note: A failover right after it loses the record.
+    note: A failover immediately after the acknowledgement loses the record.
     source: clients ProducerConfig.java
     lines: ['acks=1 # of the producer']
   - set: {acks: '0'}
@@ -670,7 +676,7 @@ systems:
     loses: {process: all, os: all, power: all}
     copies: {n: 3, w: 0, level: received}
     nearest: memory
-    note: 'No acknowledgement: not even the broker need have it.'
+    note: There is no acknowledgement, so the broker may not even have received the record.
     source: clients ProducerConfig.java
     lines: ['acks=0 # of the producer']
   - set: {flush.messages (log.flush.interval.messages): '1'}
@@ -709,8 +715,8 @@ systems:
   - text: 'batch.size = 16384: bytes that end the wait.'
     source: clients ProducerConfig.java
   traps:
-  - text: 'A record is durable by its copies, not by disks: replicas in one rack on one power supply can lose it together.
-      The documentation recommends leaving it so.'
+  - text: Durability comes from replication, not from disk syncs. Replicas in one rack on one power supply can all lose
+      a record together. The documentation recommends keeping this default.
     source: docs/ops.html, docs/design.html
   - text: acks=all with min.insync.replicas=1 is satisfied by the leader alone once the others have fallen behind.
     source: TopicConfig.java
@@ -733,7 +739,7 @@ systems:
     loses: {process: none, os: none, power: none}
     copies: {n: 3, w: 2, level: synced}
     variant: group
-    note: Each bookie of the ack quorum has synced it.
+    note: Each bookie in the ack quorum has synced the entry.
     source: conf/bk_server.conf; ServerConfiguration.java; bookie/Journal.java
   - set: {journalSyncData: 'false'}
     policy: interval
@@ -769,8 +775,8 @@ systems:
   - text: 'journalFlushWhenQueueEmpty = false: a lone writer pays the full wait unless this is true.'
     source: bookie/Journal.java
   traps:
-  - text: After a power cut the journal of 4.18.2 returned a record with wrong bytes that it had not acknowledged. The
-      digest that a client checks was not part of the test.
+  - text: After a power cut, the journal of 4.18.2 returned a corrupt, unacknowledged record. The test did not include
+      the client's digest check.
     source: results/recorded/2026-12-26-2core-virtio-league/README.md
     evidence: tried
   - text: One writer with one entry outstanding waits out the group time (2 ms) before each sync.
@@ -803,7 +809,7 @@ systems:
     loses: {process: none, os: none, power: none}
     copies: {n: 3, w: 2, level: synced}
     variant: group
-    note: Does not wait for the slowest.
+    note: Does not wait for the slowest bookie.
     source: ServiceConfiguration.java (copies); conf/bookkeeper.conf
   - set: {'bin/pulsar standalone, journalSyncData': 'false'}
     policy: interval
@@ -819,7 +825,7 @@ systems:
     sync: none
     loses: {process: all, os: all, power: all}
     variant: memory
-    note: Brokers keep it in memory only.
+    note: Brokers keep the message in memory only.
     source: (not read)
     evidence: unverified
     lines: none
@@ -869,8 +875,8 @@ systems:
     loses: {process: none, os: writeback, power: writeback}
     copies: {n: 1, w: 1, level: written}
     variant: buffered
-    note: What a queue is whose type nobody names. The confirm follows a write, gathered for up to 200 ms; no sync is
-      called any more, though the guide on confirms still speaks of fsync.
+    note: The default queue type. The confirm is sent after a write, which is batched for up to 200 ms. There is no
+      longer any sync, although the guide on confirms still mentions fsync.
     source: rabbitmq.com/classic-queues.html; deps/rabbit/src/rabbit_queue_type.erl default(); deps/rabbit/src/rabbit_msg_store.erl:1485,
       rabbit_classic_queue_index_v2.erl sync/1, rabbit_classic_queue_store_v2.erl sync/1
     lines: [default_queue_type = classic]
@@ -880,7 +886,7 @@ systems:
     loses: {process: none, os: writeback, power: writeback}
     copies: {n: 3, w: 2, level: written}
     variant: buffered
-    note: A quorum has it in the page cache.
+    note: A quorum of replicas has the message in the page cache.
     source: docs/streams.md
     lines: [default_queue_type = stream]
   - set: {publisher confirms: 'off'}
@@ -888,7 +894,7 @@ systems:
     sync: none
     loses: {process: all, os: all, power: all}
     nearest: memory
-    note: 'Publisher confirms are off until the client asks for them: nothing is acknowledged, so nothing is promised.'
+    note: Publisher confirms are off unless the client enables them. Nothing is acknowledged, so nothing is guaranteed.
     source: docs/streams.md, docs/confirms.md
     lines: none
   grouping:
@@ -897,7 +903,7 @@ systems:
   traps:
   - text: 'Durable queue and persistent message are not enough: without confirms the client never learns what was kept.'
     source: docs/confirms.md
-  - text: 'Moving from a classic to a quorum queue adds the sync to each confirm: expect another latency, not a fault.'
+  - text: Moving from a classic to a quorum queue adds a sync to each confirm, so a change in latency is expected.
     source: rabbitmq/ra 3.1.10 src/ra_log_wal.erl, src/ra_system.erl
     evidence: derived
 
@@ -931,10 +937,11 @@ systems:
     note: For tests. Also turns off syncs of the key-value file.
     source: server/storage/wal/wal.go v3.7.1; server/embed/config.go
   grouping:
-  - text: What is ready is written together; backend-batch-interval (100ms) concerns the key-value file, not durability.
+  - text: Entries that are ready are written together; backend-batch-interval (100ms) affects the key-value file, not
+      durability.
     source: server/storage/backend/backend.go
   traps:
-  - text: Its makers ask for syncs of the log with p99 below 10 ms, commits of the key-value file with p99 below 25 ms
+  - text: The etcd project requires log syncs with p99 below 10 ms, commits of the key-value file with p99 below 25 ms
       (backend_commit_duration_seconds), and 50 sequential IOPS, or 500 under a heavy load.
     source: etcd-io/website content/en/docs/v3.7/faq.md, op-guide/hardware.md
   - text: With one member, versions before 3.5.5 and 3.4.21 could acknowledge before the sync.
@@ -1020,7 +1027,7 @@ systems:
     loses: {process: none, os: none, power: none}
     copies: {n: 3, w: 2, level: synced}
     variant: mmap-group
-    note: Each write asks for a sync at once; those that wait share it.
+    note: Each write requests an immediate sync, and waiting writes share a sync.
     source: db/commitlog/BatchCommitLogService.java
   - set: {commitlog_sync: group, commitlog_sync_group_window: 1000ms}
     policy: interval
@@ -1028,14 +1035,14 @@ systems:
     loses: {process: none, os: none, power: none}
     copies: {n: 3, w: 2, level: synced}
     nearest: mmap-async
-    note: 'As batch, but syncs come no faster than the window: a write waits up to that long.'
+    note: Like batch, but with at most one sync per window, so a write waits for up to one window.
     source: db/commitlog/GroupCommitLogService.java
   - set: {durable_writes (keyspace): 'false'}
     policy: never
     sync: none
     loses: {process: all, os: all, power: all}
     nearest: memory
-    note: 'No commit log: lost is what no memtable flush has written.'
+    note: There is no commit log, so a crash loses all unflushed memtable data.
     source: schema/KeyspaceParams.java
     evidence: derived
     lines: none
@@ -1085,14 +1092,14 @@ systems:
     loses: {process: 10s, os: 10s, power: 10s}
     copies: {n: 3, w: 2, level: received}
     nearest: async
-    note: Writes, then syncs; the same promise.
+    note: Uses a write followed by a sync, with the same guarantee.
     source: db/commitlog/commitlog.cc; db/config.cc
     evidence: derived
   grouping:
   - text: 'commitlog_sync_batch_window_in_ms = 10000: documented as the wait of batch; the code writes at once.'
     source: db/commitlog/commitlog.cc
   traps:
-  - text: 'The same words as in Cassandra promise less to a process that dies: 10 s of writes instead of 100 ms.'
+  - text: 'The same setting is weaker than in Cassandra: a process crash may lose 10 s of writes instead of 100 ms.'
     source: db/commitlog/commitlog.cc
     evidence: derived
 
@@ -1119,8 +1126,8 @@ systems:
     loses: {process: 100ms, os: 100ms, power: 100ms}
     copies: {n: 3, w: 1, level: received}
     nearest: async
-    note: Acknowledged from memory; the journal buffer is in the process, so a kill loses it. A failover may roll it back
-      whatever its age.
+    note: Acknowledged from the journal buffer in process memory, so killing the server loses the write. A failover may
+      roll back a write of any age.
     source: content/manual/manual/source/reference/write-concern.txt @51473cadd36e; source/core/journaling.txt @6be6c32fedf6
       (and later copies)
     lines: [w=1]
@@ -1140,7 +1147,7 @@ systems:
     loses: {process: 100ms, os: 100ms, power: 100ms}
     copies: {n: 3, w: 2, level: received}
     nearest: async
-    note: A majority has it in memory.
+    note: A majority of members has the write in memory.
     source: content/manual/manual/source/reference/write-concern.txt @51473cadd36e
     lines: none
   - set: {w: majority, j: 'false', writeConcernMajorityJournalDefault: 'true'}
@@ -1209,7 +1216,7 @@ systems:
     sync: none
     loses: {process: all, os: all, power: all}
     nearest: memory
-    note: Lost is what no memtable flush has written.
+    note: A crash loses all unflushed memtable data.
     source: include/rocksdb/options.h
   - set: {WriteOptions.sync: 'true', DBOptions.use_fsync: 'true'}
     policy: group
@@ -1221,10 +1228,12 @@ systems:
   grouping:
   - text: 'max_write_batch_group_size_bytes = 1MB: size of a group.'
     source: include/rocksdb/options.h
-  - text: 'enable_pipelined_write = false: log of the next group beside the memtable of this one.'
+  - text: 'enable_pipelined_write = false: overlaps the next group''s log write with the current group''s memtable
+      write.'
     source: include/rocksdb/options.h
   traps:
-  - text: wal_bytes_per_sync smooths write-back and promises nothing; across log files it may even leave a hole.
+  - text: wal_bytes_per_sync smooths write-back but gives no durability guarantee; it may even leave a gap between log
+      files.
     source: include/rocksdb/options.h
   - text: After a crash the default recovery (kPointInTimeRecovery) stops at the first gap and drops what follows, without
       an error.
@@ -1252,7 +1261,7 @@ systems:
     note: On macOS F_FULLFSYNC.
     source: include/leveldb/options.h; util/env_posix.cc
   grouping:
-  - text: Writers that wait are joined.
+  - text: Waiting writes are merged into one batch.
     source: db/db_impl.cc BuildBatchGroup()
 
 - name: LMDB
@@ -1268,7 +1277,7 @@ systems:
     syncs: 2
     loses: {process: none, os: none, power: none}
     variant: sync
-    note: The data, then the meta page through a descriptor opened with O_DSYNC.
+    note: Syncs the data, then writes the meta page through a descriptor opened with O_DSYNC.
     source: libraries/liblmdb/lmdb.h, mdb.c
     lines: ['0']
   - set: {MDB_NOMETASYNC: set}
@@ -1300,7 +1309,7 @@ systems:
     sync: msync
     loses: {process: none, os: writeback, power: writeback}
     nearest: mmap
-    note: Asks with MS_ASYNC, which waits for nothing. May corrupt the database.
+    note: Calls msync with MS_ASYNC, which does not wait. May corrupt the database.
     source: libraries/liblmdb/lmdb.h, mdb.c
     lines: [MDB_WRITEMAP | MDB_MAPASYNC]
   grouping:
@@ -1351,7 +1360,7 @@ systems:
   - text: 'rocksdb.min_wal_sync_interval = 0s: least time between syncs (Pebble: WALMinSyncInterval).'
     source: pkg/storage (copies); cockroachdb/pebble v2.1.5 options.go
   traps:
-  - text: 'RocksDB habits mislead: sync=false there survives a kill, NoSync here does not.'
+  - text: Unlike sync=false in RocksDB, NoSync in Pebble does not survive a process kill.
     source: cockroachdb/pebble v2.1.5 options.go
   - text: The second disk of WAL failover must be as durable as the first; a disk that is wiped at reboot loses acknowledged
       writes.
@@ -1371,11 +1380,12 @@ systems:
     loses: {process: none, os: none, power: none}
     copies: {n: 3, w: 2, level: synced}
     variant: group
-    note: 'No setting turns it off any more: sync-log is gone. A majority has synced (three replicas by default, not checked).'
+    note: Syncing can no longer be disabled, because sync-log was removed. A majority has synced (three replicas by
+      default, not checked).
     source: components/raftstore/src/store/async_io/write.rs; raft-engine src/env/log_fd/unix.rs
     lines: none
   grouping:
-  - text: 'raftstore.raft-write-wait-duration = 20us: how long a writer gathers.'
+  - text: 'raftstore.raft-write-wait-duration = 20us: how long a writer waits to fill a batch.'
     source: components/raftstore/src/store/config.rs
   - text: 'raftstore.raft-write-size-limit = 1MB: size that ends a batch.'
     source: components/raftstore/src/store/config.rs
@@ -1398,8 +1408,8 @@ systems:
     loses: {process: none, os: none, power: none}
     copies: {n: 2, w: 2, level: synced}
     variant: group
-    note: Synced on the primary and on each copy in sync before the answer; requests that wait share it. A second sync
-      records the checkpoint.
+    note: Synced on the primary and on each in-sync replica before the response. Waiting requests share a sync. A second
+      sync records the checkpoint.
     source: docs translog.md; TranslogWriter.java syncUpTo()
   - set: {index.translog.durability: async}
     policy: interval
@@ -1414,7 +1424,7 @@ systems:
   - text: 'index.translog.sync_interval = 5s (at least 100ms): interval of async.'
     source: docs translog.md
   traps:
-  - text: 'One bulk request is one sync: many small requests pay many.'
+  - text: A bulk request needs one sync, whereas many small requests need many syncs.
     source: docs translog.md
     evidence: derived
 
@@ -1432,8 +1442,8 @@ systems:
     loses: {process: none, os: none, power: none}
     copies: {n: 2, w: 2, level: synced}
     variant: group
-    note: Synced on the primary and on each copy in sync before the answer; requests that wait share it. A second sync
-      records the checkpoint.
+    note: Synced on the primary and on each in-sync replica before the response. Waiting requests share a sync. A second
+      sync records the checkpoint.
     source: index/IndexSettings.java, index/translog/TranslogWriter.java
   - set: {index.translog.durability: async}
     policy: interval
@@ -1448,7 +1458,7 @@ systems:
   - text: 'index.translog.sync_interval = 5s (at least 100ms): interval of async.'
     source: index/IndexSettings.java, index/translog/TranslogWriter.java
   traps:
-  - text: 'One bulk request is one sync: many small requests pay many.'
+  - text: A bulk request needs one sync, whereas many small requests need many syncs.
     source: index/IndexSettings.java, index/translog/TranslogWriter.java
     evidence: derived
   - text: With a remote-backed translog the local sync is skipped; the remote store is the durable copy.
@@ -1519,7 +1529,8 @@ systems:
   - text: 'journal-buffer-size = 490KiB: size that ends the wait.'
     source: docs/user-manual/persistence.adoc
   traps:
-  - text: After a power cut the journal of 2.57.0 returned whole records that it had not acknowledged, behind missing ones.
+  - text: After a power cut, the journal of 2.57.0 returned complete but unacknowledged records that followed a gap of
+      missing records.
     source: results/recorded/2026-12-26-2core-virtio-league/README.md
     evidence: tried
   - text: 'A lone sender waits for the timer: about 300 messages a second with NIO, whatever the disk can do.'
@@ -1541,7 +1552,7 @@ systems:
     sync: msync
     loses: {process: none, os: writeback, power: writeback}
     variant: mmap
-    note: msync with MS_ASYNC when a mapped chunk is released; on Linux that starts nothing.
+    note: Calls msync with MS_ASYNC when a mapped chunk is released, which starts no I/O on Linux.
     source: SingleChronicleQueueBuilder.java; chronicle-bytes 2.26ea1 MappedFile.java, MappedBytesStore.java; msync(2)
   - set: {syncMode: NONE}
     policy: never
@@ -1554,7 +1565,7 @@ systems:
     sync: msync
     loses: {process: none, os: all since the last chunk, power: all since the last chunk}
     nearest: mmap
-    note: 'Does not sync each message: only a released chunk, and what appender.sync() is called for.'
+    note: Does not sync each message. Syncs only when a chunk is released or appender.sync() is called.
     source: SingleChronicleQueueBuilder.java; chronicle-bytes 2.26ea1 MappedFile.java, MappedBytesStore.java
     evidence: derived
   - set: {syncMode: SYNC, ExcerptAppender.sync(): after each message}
@@ -1562,7 +1573,7 @@ systems:
     sync: msync
     loses: {process: none, os: none, power: none}
     variant: mmap-sync
-    note: From the last synced page on.
+    note: Syncs from the last synced page onwards.
     source: StoreAppender.java; SingleChronicleQueueBuilder.java; chronicle-bytes 2.26ea1 MappedFile.java, MappedBytesStore.java
     lines: [.syncMode(SyncMode.SYNC), appender.sync(); // after each message]
   grouping:
@@ -1603,7 +1614,7 @@ systems:
     sync: fsync
     loses: {process: none, os: none, power: none}
     nearest: group
-    note: With metadata.
+    note: Also syncs file metadata.
     source: aeron-archive Archive.java, RecordingWriter.java
   - set: {'Aeron Cluster, aeron.archive.file.sync.level': '0'}
     policy: never
@@ -1616,11 +1627,10 @@ systems:
     evidence: derived
     lines: [-Daeron.archive.file.sync.level=0]
   grouping:
-  - text: A block is what a poll returned.
+  - text: The messages returned by one poll form one block.
     source: RecordingWriter.java
   traps:
-  - text: After a power cut 1.51.0 returned a record with wrong bytes that it had not acknowledged, although its checksums
-      were on.
+  - text: After a power cut, 1.51.0 returned a corrupt, unacknowledged record although checksums were enabled.
     source: results/recorded/2026-12-26-2core-virtio-league/README.md
     evidence: tried
   - text: aeron.archive.catalog.file.sync.level must not be lower than the level of the files, or the archive refuses
@@ -1658,7 +1668,7 @@ systems:
     sync: fsync
     loses: {process: none, os: none, power: none}
     variant: sync-full
-    note: For the whole server.
+    note: Applies to the whole server.
     source: server/filestore.go, server/stream.go v2.14.5; nats.docs nats-concepts/jetstream/README.md
   - set: {persist_mode (stream): async}
     policy: interval
@@ -1705,7 +1715,8 @@ systems:
     loses: {process: none, os: what one sync covers, power: what one sync covers}
     copies: {n: 3, w: 2, level: written}
     nearest: async
-    note: A sync may count for entries written after it began; after a failed one the window has no end.
+    note: Entries written after a sync began may be counted as synced. After a failed sync, the loss window is
+      unbounded.
     source: Ackmark quorum/.../RatisSync.java (counted and held syncs)
   - set: {raft.server.log.unsafe-flush.enabled: 'true'}
     policy: interval
@@ -1713,7 +1724,7 @@ systems:
     loses: {process: none, os: what the queued syncs cover, power: what the queued syncs cover}
     copies: {n: 3, w: 2, level: written}
     nearest: async
-    note: Nobody waits for the sync.
+    note: Commits do not wait for the sync.
     source: Ackmark quorum/.../RatisSync.java (counted and held syncs)
   - set: {raft.server.log.use.memory: 'true'}
     policy: never
@@ -1740,8 +1751,8 @@ systems:
     sync: none
     loses: {process: 'half a second, or more in a file older than 45 s', os: writeback, power: writeback}
     nearest: buffered
-    note: 'Written each half second, and no commit syncs (compaction sometimes does): the manual speaks of a bit more
-      than a second, but only the kernel decides.'
+    note: Data is written every half second, and commits never sync (compaction sometimes does). The manual gives a loss
+      window of just over a second, but the actual window depends on kernel write-back.
     source: org/h2/res/help.csv; org/h2/mvstore/{FileStore,RandomAccessStore,SingleFileStore}.java; strace
     evidence: tried
   - set: {WRITE_DELAY: '0'}

@@ -46,11 +46,11 @@ class DiskCheckTest {
     ProbePoint point = ProbePoint.measured("fdatasync", 4096, 1, 500.0, latency, null);
     MeasuredWrites steady = new MeasuredWrites(point, point, 16, 0, false);
     String line = CheckText.line(check("etcd", "p95<4ms", 0, steady, FLUSHED), TableStyle.plain());
-    assertTrue(line.startsWith("YES") && line.contains("p95 of a sync 3.00 ms"), line);
+    assertTrue(line.startsWith("YES") && line.contains("p95 sync latency 3.00 ms"), line);
     assertEquals(Outcome.NOT_MET, check("etcd", "p95<3ms", 0, steady, FLUSHED).outcome());
     MeasuredWrites drifting = new MeasuredWrites(point, point, 16, 50, false);
     String reason = check("etcd", "p95<3ms", 0, drifting, FLUSHED).reason();
-    assertTrue(reason.startsWith("its rounds differ"), reason);
+    assertTrue(reason.startsWith("measurement rounds differ"), reason);
   }
 
   @Test
@@ -88,7 +88,7 @@ class DiskCheckTest {
         result.instead().stream().map(DurabilitySetting::title).toList());
     assertEquals(List.of(), check("etcd", "", 0, carried(12, 0, false), FLUSHED).instead());
     String text = CheckText.render(result, TableStyle.plain().withWidth(80));
-    assertTrue(text.contains("any crash may take 600 ms"), text);
+    assertTrue(text.contains("any crash may lose 600 ms"), text);
     assertTrue(text.lines().allMatch(line -> line.length() <= 80), text);
   }
 
@@ -97,7 +97,7 @@ class DiskCheckTest {
     CheckResult slow = check("sqlite", "synchronous=NORMAL", "p99<1us", 0, carried(5, 0, false));
     assertEquals(Outcome.INCONCLUSIVE, slow.outcome());
     String line = CheckText.line(slow, TableStyle.plain());
-    assertTrue(line.contains("the bound was not judged, because no commit waits"), line);
+    assertTrue(line.contains("the latency limit was not checked, because no commit waits"), line);
     assertEquals(
         Outcome.MET,
         check("sqlite", "synchronous=NORMAL", "p99<6ms", 0, carried(5, 0, false)).outcome());
@@ -141,7 +141,7 @@ class DiskCheckTest {
   void shouldNameTheMedianWhenItsBoundFails() {
     CheckResult slow = check("postgres", "p50<10us", 0, carried(2, 0, false), FLUSHED);
     String line = CheckText.line(slow, TableStyle.plain());
-    assertTrue(line.startsWith("NO") && line.contains("p50 of a sync 2"), line);
+    assertTrue(line.startsWith("NO") && line.contains("p50 sync latency 2"), line);
   }
 
   @Test
@@ -170,8 +170,8 @@ class DiskCheckTest {
   void shouldJudgeOrNameAllThatTheMakersRequire() {
     String line =
         CheckText.line(check("etcd", "", 100, carried(2, 0, false), FLUSHED), TableStyle.plain());
-    assertTrue(line.startsWith("YES, as far as judged,"), line);
-    assertTrue(line.contains("(p99<10ms, 50 syncs a second, as its makers require, 100/s)"), line);
+    assertTrue(line.startsWith("YES, on the criteria checked,"), line);
+    assertTrue(line.contains("(p99<10ms, 50 syncs a second, as the vendor requires, 100/s)"), line);
     assertTrue(line.contains("Not judged: backend commits with p99<25ms"), line);
     Latency stalling = new Latency(1L, 1L, 1L, 9_000_000_000L, null);
     ProbePoint rare = ProbePoint.measured("fdatasync", 4096, 1, 49, stalling, null);
@@ -197,7 +197,7 @@ class DiskCheckTest {
   void shouldWriteAsTheSystemDoes() {
     StorageSystem etcd = Systems.embedded().named("etcd").orElseThrow();
     assertEquals(
-        "2.25 KiB a commit, unwritten blocks + fdatasync",
+        "2.25 KiB per commit, unwritten blocks + fdatasync",
         WritePattern.of(etcd.writes(), etcd.usual()).words(etcd.writes()));
   }
 

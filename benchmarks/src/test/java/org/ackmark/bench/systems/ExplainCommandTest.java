@@ -23,7 +23,7 @@ class ExplainCommandTest {
   @Test
   void shouldShowOnlyTheValueThatWasAskedFor() {
     String text = Invocation.of("explain", "postgres", "synchronous_commit=off").out();
-    assertTrue(text.contains("any crash may take 600 ms"), text);
+    assertTrue(text.contains("any crash may lose 600 ms"), text);
     assertTrue(!text.contains("remote_apply"), text);
   }
 

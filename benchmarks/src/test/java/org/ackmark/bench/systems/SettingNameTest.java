@@ -39,11 +39,11 @@ class SettingNameTest {
       quoteCharacter = '"',
       textBlock =
           """
-          redis | appendfsync=alway | known are everysec, always, no; did you mean 'always'?
+          redis | appendfsync=alway | known values are everysec, always, no; did you mean 'always'?
           mysql | sync_binlog=2.5 | has no known value
           redis | apendfsync=always | no setting 'apendfsync'; did you mean 'appendfsync'?
           redis | appendfsync | add a value: appendfsync=everysec, appendfsync=always
-          redis | appendonly=no,appendfsync=always | are not described together
+          redis | appendonly=no,appendfsync=always | unknown combination of Redis settings
           postgresql | wal_sync_method=fdatasink | did you mean 'fdatasync'?
           postgresql | commit_delay=5 | 'commit_delay' of PostgreSQL can't be checked
           """)

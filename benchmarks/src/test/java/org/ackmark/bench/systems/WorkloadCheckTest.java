@@ -69,20 +69,17 @@ class WorkloadCheckTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "200000 | 3    | 5   |          | YES, this disk carries db. Flat out it does 4.0 times",
-        "200000 | 1.05 | 1.2 |          | YES, this disk carries db, with little room.",
-        "200000 | 1.05 | 1.2 |          | too little for its busiest second, with 1,800 syncs.",
-        "200000 | 0.9  | 1.1 |          | INCONCLUSIVE whether this disk carries db: it has about"
-            + " no",
+        "200000 | 3    | 5   |          | YES, this disk is fast enough for db. At full speed the disk sustains 4.0 times",
+        "200000 | 1.05 | 1.2 |          | YES, this disk is fast enough for db, with little headroom.",
+        "200000 | 1.05 | 1.2 |          | too slow for the program's busiest second, with 1,800 syncs.",
+        "200000 | 0.9  | 1.1 |          | INCONCLUSIVE whether this disk is fast enough for db: the disk has almost no",
         "200000 | 0.8  | 0.9 |          | INCONCLUSIVE",
         "       | 0.8  | 0.9 |          | NO, this disk is too slow for db.",
         "200000 | 0.5  | 0.6 |          | NO, this disk is too slow for db.",
-        "200000 | 0.5  | 9   |          | INCONCLUSIVE whether this disk carries db: some rounds",
+        "200000 | 0.5  | 9   |          | INCONCLUSIVE whether this disk is fast enough for db: some measurement rounds",
         "200000 | 3    | 3.1 | p99<2ms  | YES",
-        "200000 | 3    | 3.1 | p99<1ms  | NO, this disk is too slow for db: a write and its sync"
-            + " miss",
-        "200000 | 3    | 9   | p99<2ms  | its rounds differ by 200 %, and p99<2ms lies between"
-            + " them",
+        "200000 | 3    | 3.1 | p99<1ms  | NO, this disk is too slow for db: write+sync latency does not meet",
+        "200000 | 3    | 9   | p99<2ms  | measurement rounds differ by 200 %, and p99<2ms is within that range",
       })
   void shouldSayNoOnlyIfTheDiskIsClearlyTooSlow(
       Long watchedP50Ns, double slowest, double fastest, String slo, String sentence) {
@@ -96,12 +93,12 @@ class WorkloadCheckTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "3   | 0  |     | MET          | by round). Left out: folders.",
-        "3   | 0  | AIO | INCONCLUSIVE | delete 'unseen' in the file",
+        "3   | 0  |     | MET          | across rounds). Left out: folders.",
+        "3   | 0  | AIO | INCONCLUSIVE | delete 'unseen' in the workload file",
         "3   | 0  | AIO | INCONCLUSIVE | Not seen: AIO.",
         "0.5 | 50 | AIO | NOT_MET      | too slow for db.",
-        "2.1 | 50 |     | MET          | with little room",
-        "1.9 | 50 |     | INCONCLUSIVE | no room for what is left out",
+        "2.1 | 50 |     | MET          | with little headroom",
+        "1.9 | 50 |     | INCONCLUSIVE | lack headroom for the I/O that the workload file omits",
       })
   void shouldNotSayYesForMoreThanTheWorkloadHolds(
       double headroom, int percent, String unseen, Outcome outcome, String sentence) {
@@ -124,8 +121,7 @@ class WorkloadCheckTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "2900 | 1800 | 2   | INCONCLUSIVE whether this disk carries db: when paced, wal reached"
-            + " only 62",
+        "2900 | 1800 | 2   | INCONCLUSIVE whether this disk is fast enough for db: in the fixed-rate test, wal reached only 62",
         "2900 | 2700 | 2   | YES",
         "2900 | 1500 | 0.5 | NO",
         "0.9  | 0.66 | 2   | YES",
@@ -144,8 +140,8 @@ class WorkloadCheckTest {
   void shouldNotHideTheBusiestSecondOfAWatchThatWasMostlyIdle() {
     WorkloadCheck check = check(log(600, 1L), null);
     String tight = text(check.judged(measured(2, 2, null), "vda", List.of())).line();
-    assertTrue(tight.startsWith("YES, this disk carries db, but only at its mean rate."), tight);
-    assertTrue(tight.contains("too little for its busiest second"), tight);
+    assertTrue(tight.startsWith("YES, this disk is fast enough for db, but only at its mean rate."), tight);
+    assertTrue(tight.contains("too slow for the program's busiest second"), tight);
     String ample = text(check.judged(measured(3, 3, null), "vda", List.of())).line();
     assertFalse(ample.contains("mean rate") || ample.contains("busiest"), ample);
     Measured slow = measured(0.8, 0.9, null);
@@ -174,7 +170,7 @@ class WorkloadCheckTest {
     Measured helps = measured(0.1, 0.2, new Grouped(16, 19_200, 1.5, SYNC));
     String all = text(check.judged(helps, "vda", List.of())).all();
     assertTrue(all.contains("group commit") && all.contains("Left out:"), all);
-    assertTrue(all.contains("p50 150 µs\n    here    1,000 syncs/s; a sync p50 200 µs"), all);
+    assertTrue(all.contains("p50 150 µs\n    here    1,000 syncs/s; sync p50 200 µs"), all);
     Measured fails = measured(0.1, 0.2, new Grouped(16, 19_200, 0.5, SYNC));
     assertFalse(text(check.judged(fails, "vda", List.of())).all().contains("group commit"));
   }
@@ -197,8 +193,8 @@ class WorkloadCheckTest {
 
   @Test
   void shouldNotShowAMedianAloneThatIsFarBelowTheMean() {
-    assertEquals("1,000 B a sync, fsync, growing", new Imitation(log(1_000, null)).words());
-    assertTrue(new Imitation(log(100, null)).words().contains("a sync (mean 11.7 KiB)"));
+    assertEquals("1,000 B per sync, fsync, growing", new Imitation(log(1_000, null)).words());
+    assertTrue(new Imitation(log(100, null)).words().contains("per sync (mean 11.7 KiB)"));
   }
 
   @Test

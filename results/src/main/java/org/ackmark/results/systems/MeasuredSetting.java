@@ -9,7 +9,7 @@ import org.ackmark.results.Quantities;
 import org.ackmark.results.crash.CrashClass;
 
 /**
- * All measurements of a system with one setting. Immutable.
+ * All performance and crash test results for one durability setting of a storage system. Immutable.
  *
  * @param costs at most one cost
  * @param losses one for each file system on which the power was cut
@@ -82,7 +82,7 @@ public record MeasuredSetting(
     cost()
         .ifPresent(each ->
             parts.add(
-                "%s commits/s of one client, p99 %s"
+                "%s commits/s with one client, p99 %s"
                     .formatted(
                         Quantities.rate(each.commitsPerSecond()),
                         Quantities.time(each.latency().p99Ns()))));

@@ -21,10 +21,10 @@ import org.ackmark.results.json.JsonText;
 import org.ackmark.results.json.Redactor;
 
 /**
- * The measurements of systems found in some folders. Each has its own file, which is replaced
+ * Reads and writes the saved results of {@code ackmark systems}. Each measurement has its own file, which is replaced
  * atomically. Immutable.
  *
- * @param losses those in power cuts
+ * @param losses the results of power-loss tests
  * @param faults the losses after faults of the disk
  * @param unreadable the files that can't be read, with the reason
  */
@@ -52,7 +52,7 @@ public record MeasuredSystems(
   }
 
   /**
-   * Reads the folders, which need not exist. If several hold the same measurement, the first wins.
+   * Reads the directories, which need not exist. If several hold the same measurement, the first wins.
    */
   public static MeasuredSystems in(List<Path> folders) {
     Map<String, SettingLoss> losses = new LinkedHashMap<>();

@@ -14,7 +14,7 @@ import org.ackmark.results.crash.FailingState;
 import org.ackmark.results.crash.LossWords;
 
 /**
- * The losses of a system with one setting on one file system, over all runs so far. Immutable.
+ * The accumulated crash test results for one storage system, durability setting and file system. Immutable.
  *
  * @param setting such as {@code journal_mode = WAL, synchronous = FULL}
  * @param documented the loss that the documentation allows

@@ -1,7 +1,7 @@
 package org.ackmark.results.systems;
 
 /**
- * How a system was run, apart from the setting under test. Results of different setups are never
+ * The configuration and test harness used to measure a storage system, apart from the setting under test. Results of different setups are never
  * combined. Immutable.
  *
  * @param settings all other settings that differ from the system's defaults; absent if none is

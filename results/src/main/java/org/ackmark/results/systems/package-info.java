@@ -1,8 +1,6 @@
 /**
- * The measured costs and losses of storage systems. A folder holds one loss file for each setting
- * and file system, and one cost file for each setting.
+ * Saved performance and crash test results for storage systems. A results directory contains one data loss file per setting and file system, and one performance file per setting.
  *
- * <p>The losses come from power cuts in recorded runs. Each is stored with the loss that the
- * system's documentation allows.
+ * <p>Data loss is measured in power-loss tests. Each result is stored with the system's documented loss limit.
  */
 package org.ackmark.results.systems;
