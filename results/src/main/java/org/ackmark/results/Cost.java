@@ -1,7 +1,7 @@
 package org.ackmark.results;
 
 /**
- * The cost of the commits of one observation. Ratios are absent where they were not measured.
+ * The commit throughput and per-commit resource usage of one benchmark measurement. Ratios are absent where they were not measured.
  *
  * @param commits acknowledged commits
  * @param commitsPerSecond acknowledged commits per second of the measured time
@@ -14,7 +14,7 @@ package org.ackmark.results;
  * @param allocatedBytesPerCommit bytes of heap allocated per commit
  * @param deviceBytesPerCommit bytes that the kernel wrote to the block device, per commit: whole
  *     pages, the file system's journal and the writes of other processes included. Since 1.3
- * @param cpuNsPerCommit processor time, user and system, of the measured processes per commit.
+ * @param cpuNsPerCommit CPU time, user and system, of the measured processes per commit.
  *     Since 1.3
  */
 public record Cost(
@@ -45,11 +45,11 @@ public record Cost(
     Checks.quantity("deviceBytesPerCommit", deviceBytesPerCommit);
     Checks.quantity("cpuNsPerCommit", cpuNsPerCommit);
     if ((commits == null) != (commitsPerSecond == null)) {
-      throw new IllegalArgumentException("commits and commitsPerSecond belong together");
+      throw new IllegalArgumentException("commits and commitsPerSecond must both be present or both absent");
     }
   }
 
-  /** Creates a cost without device bytes and processor time. */
+  /** Creates a cost without device bytes and CPU time. */
   public Cost(
       Long commits,
       Double commitsPerSecond,

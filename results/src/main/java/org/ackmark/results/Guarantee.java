@@ -1,21 +1,20 @@
 package org.ackmark.results;
 
 /**
- * What an acknowledged write survives. The constants are ordered from weakest to strongest. Results
+ * A durability guarantee: the most severe failure that an acknowledged write survives. The constants are ordered from weakest to strongest. Results
  * with different guarantees answer different questions and are not ranked together.
  */
 public enum Guarantee {
   NOTHING("nothing", "An acknowledged write is lost when the process ends."),
   PROCESS_CRASH(
       "process crash",
-      "An acknowledged write survives a kill of the process; a kernel crash or a loss of power may"
-          + " take it."),
+      "An acknowledged write survives a process crash, but may be lost in a kernel crash or power loss."),
   OS_CRASH(
       "OS crash",
-      "An acknowledged write survives a crash of the kernel; a loss of power may take it."),
+      "An acknowledged write survives a kernel crash, but may be lost in a power loss."),
   POWER_LOSS(
       "power loss",
-      "An acknowledged write survives a loss of power, on a device that honours flush.");
+      "An acknowledged write survives a power loss, if the device honours flushes.");
 
   private final String label;
   private final String sentence;
@@ -29,7 +28,7 @@ public enum Guarantee {
     return label;
   }
 
-  /** Returns the promise and its limit in one sentence. */
+  /** Returns the guarantee and its limit in one sentence. */
   public String sentence() {
     return sentence;
   }

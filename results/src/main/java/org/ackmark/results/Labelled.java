@@ -3,11 +3,11 @@ package org.ackmark.results;
 import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.Locale;
 
-/** An enum constant that files, tables and options name in lower case. */
+/** An enum constant with a lowercase label for use in files, tables and command-line options. */
 public interface Labelled {
   String name();
 
-  /** Returns the name in lower case, with dashes: {@code runner-up}. */
+  /** Returns the name in lowercase, with dashes: {@code runner-up}. */
   @JsonValue
   default String label() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');

@@ -6,7 +6,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * The bottleneck that limited a result. Since 1.3.
+ * The bottleneck of a benchmark measurement, with evidence and advice. Since schema 1.3.
  *
  * @param evidence the measurements that show it, in whole sentences
  * @param advice what to try, in a sentence; absent if there is nothing to try
@@ -16,16 +16,16 @@ public record Limit(Cause cause, String evidence, String advice) {
   public enum Cause implements Labelled {
     SYNC_TIME("the device's sync time"),
     BANDWIDTH("the device's bandwidth"),
-    OPERATION_CAP("a cap on the device's operations"),
-    OTHER_WRITERS("others who write to the disk"),
-    SEGMENT_ROLL("changes of segment"),
-    PROCESSOR("the processor"),
+    OPERATION_CAP("the device's IOPS limit"),
+    OTHER_WRITERS("other writers on the disk"),
+    SEGMENT_ROLL("segment rollover"),
+    PROCESSOR("the CPU"),
     CPU_QUOTA("a CPU quota"),
     PAUSED_MACHINE("a paused machine"),
-    JVM_PAUSE("pauses of the JVM"),
+    JVM_PAUSE("JVM pauses"),
     COMPILER("the JIT compiler"),
     NETWORK("the network"),
-    SENDER("the sender"),
+    SENDER("the load generator"),
     QUEUE("the log's queue"),
     /** The log sustained its rate with low latency. */
     NONE("none"),
@@ -65,7 +65,7 @@ public record Limit(Cause cause, String evidence, String advice) {
 
   /** Returns cause, evidence and advice as a paragraph. */
   public String paragraph() {
-    return "Limit: " + details();
+    return "Bottleneck: " + details();
   }
 
   /** Returns the paragraph without its first word. */

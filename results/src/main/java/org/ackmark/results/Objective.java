@@ -3,7 +3,7 @@ package org.ackmark.results;
 import java.util.stream.Stream;
 
 /**
- * A service-level objective that a run tested, and its outcome.
+ * A service-level objective that a benchmark run tested, and whether it was met.
  *
  * @param subject what was measured: a variant, with its replication if it has one
  * @param bounds the requested bounds, such as {@code p99<2ms}

@@ -8,8 +8,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * One point, measured in one block in a fresh JVM: the unit of the statistics. It is one line of
- * {@code observations.jsonl}, with the fields of point, cost and latency inlined.
+ * One measurement of one benchmark configuration ({@link Point}), and the sample unit of all statistics. It is stored as one line of {@code observations.jsonl}, with the fields of point, cost and latency inlined.
  *
  * @param point what was measured
  * @param arm which build or configuration, in runs that compare several; absent otherwise
@@ -81,7 +80,7 @@ public record Observation(
     return with(block, Status.DISTURBED, why);
   }
 
-  /** Returns a copy without its mark, for a caller that states the doubt itself. */
+  /** Returns a copy with status OK, for a caller that prints its own warning. */
   public Observation unmarked() {
     return with(block, Status.OK, null);
   }

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The settings of a point that was measured on several replicas. Immutable.
+ * The replication settings of a benchmark: protocol, replica count, quorums, durability level and placement. Immutable.
  *
  * @param protocol the replication protocol
  * @param replicas N

@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * The request and the status of a run: the content of {@code run.json}.
+ * The configuration and status of a benchmark run, stored in {@code run.json}.
  *
  * <p>It is written with the status "interrupted" when a run starts, and again when the run ends. So
  * a run that was killed has the right status on disk.
@@ -19,7 +19,7 @@ import java.util.List;
  * @param profileName name of the profile
  * @param profile the profile, resolved: every key that took effect
  * @param seed seed of every random choice; keep it below 2^53, or JavaScript tools round it
- * @param command the command line, word by word
+ * @param command the command line, as a list of arguments
  * @param git the commit it was built from; absent outside a checkout
  * @param startedAt when it began
  * @param endedAt when it ended; absent if it was killed, or is still running
@@ -134,7 +134,7 @@ public record Run(
   }
 
   /**
-   * Returns the metric by which a variant is judged: declared in the profile before anything ran,
+   * Returns the metric by which a variant is evaluated: declared in the profile before anything ran,
    * else commits per second.
    */
   public Metric primaryMetric(String variant) {

@@ -1,6 +1,6 @@
 package org.ackmark.results;
 
-/** Whether a run completed. */
+/** The completion status of a benchmark run. */
 public enum RunStatus implements Labelled {
   /** Every observation was made or skipped with a reason. */
   COMPLETE,

@@ -1,6 +1,6 @@
 package org.ackmark.results;
 
-/** How an observation ended. Results from any status but {@link #OK} are marked. */
+/** The outcome of one benchmark measurement. Tables flag results with any status other than {@link #OK}. */
 public enum Status implements Labelled {
   /** Ran as intended. */
   OK,
@@ -13,7 +13,7 @@ public enum Status implements Labelled {
   /** Did not run, because this machine does not support it. */
   SKIPPED;
 
-  /** Returns the sign that marks a table row, which a remark explains; a space for {@link #OK}. */
+  /** Returns the sign that marks a table row, which a note explains; a space for {@link #OK}. */
   public String sign() {
     return switch (this) {
       case OK -> " ";

@@ -1,6 +1,6 @@
 package org.ackmark.results;
 
-/** How the writers of a point wait for their acknowledgements. */
+/** The threading model that benchmark writers use to wait for acknowledgements. */
 public enum ThreadKind implements Labelled {
   /** One platform thread per writer, which blocks. */
   PLATFORM,

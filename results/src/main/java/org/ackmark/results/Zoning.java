@@ -6,11 +6,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The zones in which the replicas of a point stood. Immutable.
+ * The placement of a benchmark's replicas in availability zones. Immutable.
  *
- * @param emulated whether the network between the zones was imitated on one machine
+ * @param emulated whether the network between the zones was emulated on one machine
  * @param leader the zone of the leader
- * @param alike the other zones from which a leader sees the same, in words; null for none
+ * @param alike the other zones that are equivalent places for the leader, as text; null for none
  * @param down the zone that was down; null for none
  * @param followers the zone of each follower, and its route if that was emulated
  * @param roundTripNs the emulated round trip to the W-th nearest replica; null for real hosts
@@ -28,14 +28,13 @@ public record Zoning(
     Long spareRoundTripNs,
     String fullest,
     int fullestReplicas) {
-  /** Says why real hosts have only one place for the leader. */
+  /** Explains why only one leader zone is measured on real hosts. */
   public static final String ONE_PLACE =
-      "With real hosts the leader runs in the measuring process, so its other places and the loss"
-          + " of its zone are left out: run this in each zone.";
+      "With real hosts the leader runs in the measuring process, so other leader zones and an outage of the leader's zone are not measured; run this command in each zone.";
 
-  /** Says what the cost of a lost zone leaves out. */
+  /** Warns that the measured effect of a zone outage excludes leader failover. */
   public static final String NEW_LEADER =
-      "If the leader's zone fails, writes wait until you start a leader in another.";
+      "If the leader's zone fails, writes wait until you start a leader in another zone.";
 
   private static final String ZONES = "zones";
   private static final String EMULATED = "emulated";
@@ -74,7 +73,7 @@ public record Zoning(
     return Optional.empty();
   }
 
-  /** Returns a point without what its leader's place and a lost zone change. */
+  /** Returns a point without the parameters that depend on the leader's zone or on a zone outage. */
   public static Point anywhere(Point point) {
     return point.with(point.params().without(AXES));
   }
@@ -85,7 +84,7 @@ public record Zoning(
     return left >= w
         ? Optional.empty()
         : Optional.of(
-            "writes stop if it is %s: that leaves %s of %s replicas, and W is %s."
+            "writes stop if that zone is %s: that leaves %s of %s replicas, and W is %s."
                 .formatted(fullest, left, n, w));
   }
 
@@ -94,7 +93,7 @@ public record Zoning(
     return w > fullestReplicas
         ? Optional.empty()
         : Optional.of(
-            "All copies of an acknowledged record can lie in one zone, because W is %s and %s holds %s; no leader starts without it."
+            "All copies of an acknowledged record can be in one zone, because W is %s and %s holds %s; no leader can start while that zone is down."
                 .formatted(w, fullest, Quantities.count(fullestReplicas, "replica")));
   }
 

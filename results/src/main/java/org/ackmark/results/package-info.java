@@ -1,5 +1,5 @@
 /**
- * The records of a run, with the names and units of the files that they are stored in: {@link
+ * The data model of a benchmark run, with the same field names and units as the result files: {@link
  * org.ackmark.results.Run}, {@link org.ackmark.results.Observation} and their parts. {@link
  * org.ackmark.results.Quantities} formats their values for people.
  *
@@ -21,7 +21,7 @@
  *   systems       the costs and losses of storage systems
  *   tune          the result of a tuning run
  *   watch         how a running program wrote and synced its files
- *   answer        which log to use for each promise
+ *   answer        which log to use for each guarantee
  * Results of several runs or builds
  *   baseline      sets of reference runs
  *   compare       a candidate against a base, with a verdict
@@ -35,7 +35,7 @@
  *   report        the HTML report
  * </pre>
  *
- * <p>This package depends only on Jackson's annotations and tree model, and knows no log: a variant
+ * <p>This package depends only on Jackson's annotations and tree model, not on any log implementation: a variant
  * is just a name here. Every record is immutable and thread-safe. An optional field is documented
  * as "absent" and is null then; an absent value is never written as zero.
  */

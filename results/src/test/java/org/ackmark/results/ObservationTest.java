@@ -78,7 +78,7 @@ class ObservationTest {
   @Test
   void shouldRejectAnAbsentPercentileThatIsNotExplained() {
     assertRefused(
-        "a percentile is absent and percentilesSkipped too",
+        "percentilesSkipped is required when a percentile is absent",
         () -> new Latency(5L, 6L, null, 7L, null));
   }
 

@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The recommended logs for one promise. Immutable.
+ * The logs that a benchmark run recommends for one durability guarantee. Immutable.
  *
- * @param need when that promise is enough, as the start of a sentence
+ * @param need when that guarantee is enough, as the start of a sentence
  * @param picks the logs, highest load first; empty if there is no reliable result
  * @param remark a sentence on their known losses, or on why there is no pick
  */
@@ -18,7 +18,7 @@ public record Answer(String need, List<Pick> picks, String remark) {
     picks = List.copyOf(picks);
   }
 
-  /** Returns one sentence with a line for each log, followed by the remark on losses. */
+  /** Returns one sentence with a line for each log, followed by the note on losses. */
   List<String> lines() {
     if (picks.isEmpty()) {
       return List.of(need + ": " + remark);

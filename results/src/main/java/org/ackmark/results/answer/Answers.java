@@ -16,12 +16,10 @@ import org.ackmark.results.text.TableStyle;
 import org.ackmark.results.text.Wrapping;
 
 /**
- * The recommendations of a run: for each promise, the fastest log that keeps it with the most
- * writers and with the fewest, or the quorum to take. Only valid results count, and with a warning
- * those that the JIT compiler has marked in every block. Immutable.
+ * The recommendations of a benchmark run. For each durability guarantee, they name either a quorum setting or the fastest log at the highest and lowest concurrency. Only valid results are used, except that a log slowed by JIT compilation in every measurement is included with a warning. Immutable.
  *
- * @param all one for each promise, strongest first; empty if the run supports none
- * @param notes remarks that apply to all of them, one sentence each
+ * @param all one for each guarantee, strongest first; empty if the run supports none
+ * @param notes notes that apply to all of them, one sentence each
  */
 public record Answers(List<Answer> all, List<String> notes) {
   private static final int INDENT = 4;
@@ -67,7 +65,7 @@ public record Answers(List<Answer> all, List<String> notes) {
     List<String> notes = new ArrayList<>(answers.notes);
     if (!cold.isEmpty() && !answers.all.isEmpty()) {
       notes.addFirst(
-          "The JIT compiler slowed a marked row of %s; a longer or automatic observation.warmUp may change this answer."
+          "The JIT compiler slowed a measurement of %s; a longer or automatic observation.warmUp may change this answer."
               .formatted(cold));
     }
     return new Answers(answers.all, notes);

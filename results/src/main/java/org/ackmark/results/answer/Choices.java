@@ -21,9 +21,9 @@ import org.ackmark.results.crash.LossWords;
 import org.ackmark.results.crash.Losses;
 import org.ackmark.results.text.Phrases;
 
-/** Chooses among the logs of one run and words the choice. Immutable. */
+/** Selects the fastest log for each durability guarantee in a benchmark run, and formats the recommendation. Immutable. */
 final class Choices {
-  /** More promises would make the answer too long; the table shows them all. */
+  /** More guarantees would make the answer too long; the table shows them all. */
   private static final int MAX_PROMISES = 4;
 
   /** Further names are only counted. */
@@ -48,8 +48,7 @@ final class Choices {
     List<String> notes = new ArrayList<>();
     if (contenders.stream().noneMatch(this::counts)) {
       notes.add(
-          "No answer: none of these results is reliable. Run it again when nothing else uses the"
-              + " machine.");
+          "No answer: none of these results is reliable. Run again when the machine is idle.");
       return new Answers(List.of(), notes);
     }
     List<Answer> answers = new ArrayList<>();
@@ -60,11 +59,11 @@ final class Choices {
       answers.add(answer(promise, choices));
     }
     if (once) {
-      notes.add("This rests on one block, so small differences mean nothing.");
+      notes.add("Each log was measured only once, so small differences may be noise.");
     }
     leftOut().ifPresent(notes::add);
     if (losses.results().isEmpty()) {
-      notes.add("Loss: not measured with this code and these settings; ackmark crash does.");
+      notes.add("Loss: not measured with this code and these settings; run ackmark crash.");
     }
     if (contenders.stream().anyMatch(this::hasSimulatedLoss)) {
       notes.add("Simulation uses small logs and no clock; sudo ackmark crash measures real loss.");
@@ -72,7 +71,7 @@ final class Choices {
     return new Answers(answers, notes);
   }
 
-  /** Returns whether a log keeps its promise and its results are valid. */
+  /** Returns whether a log keeps its guarantee and its results are valid. */
   private boolean counts(Contender contender) {
     return contender.valid()
         && losses.broken(contender.variant()).isEmpty()
@@ -116,7 +115,7 @@ final class Choices {
             .toList();
   }
 
-  /** Chooses the fastest log; among equally fast ones, that with the strongest promise. */
+  /** Chooses the fastest log; among equally fast ones, that with the strongest guarantee. */
   @SuppressWarnings("ReferenceEquality") // identity is intended
   private Choice choice(List<Contender> rivals) {
     Contender fastest =
@@ -134,7 +133,7 @@ final class Choices {
   private Answer answer(AnswerPromise promise, List<Choice> choices) {
     String need = promise.need();
     if (choices.isEmpty()) {
-      return new Answer(need, List.of(), "no log that keeps this promise has reliable results.");
+      return new Answer(need, List.of(), "no log with this guarantee has reliable results.");
     }
     List<Answer.Pick> picks =
         choices.stream()
@@ -169,7 +168,7 @@ final class Choices {
     return Phrases.first(names.size() <= MAX_NAMED ? MAX_NAMED : MAX_NAMED - 1, ", ", names);
   }
 
-  /** Describes a log's measured loss in the kind of crash that the promise covers. */
+  /** Describes a log's measured loss in the kind of crash that the guarantee covers. */
   private String lost(AnswerPromise promise, String variant) {
     boolean ofPower = promise.survives() == Guarantee.POWER_LOSS || promise.statesWindow();
     CrashClass crash =
@@ -178,12 +177,12 @@ final class Choices {
         .map(row -> "%s lost %s".formatted(variant, LossWords.found(row)))
         .or(() ->
             conclusiveRow(variant, CrashClass.SIMULATED).flatMap(row -> simulated(row, crash)))
-        .orElse("what " + variant + " loses was not measured");
+        .orElse("data loss of " + variant + " was not measured");
   }
 
   /**
-   * Returns what a simulation shows about a crash that the log promises to survive. The simulation
-   * includes such crashes, and a loss in one breaks the promise; its amounts are of power cuts.
+   * Returns what a simulation shows about a crash that the log guarantees to survive. The simulation
+   * includes such crashes, and a loss in one breaks the guarantee; its amounts are of power cuts.
    */
   private static Optional<String> simulated(CrashRow row, CrashClass crash) {
     String variant = row.log().variant();
@@ -212,7 +211,7 @@ final class Choices {
   }
 
   /**
-   * A log's promise for an acknowledged write. Immutable.
+   * A log's guarantee for an acknowledged write. Immutable.
    *
    * @param window the limit on losses in a power failure
    */
@@ -224,7 +223,7 @@ final class Choices {
             .thenComparing(AnswerPromise::survives, Comparator.reverseOrder());
 
     /**
-     * Returns the promise of a point. A variant that syncs at intervals has its window in the
+     * Returns the guarantee of a point. A variant that syncs at intervals has its window in the
      * profile.
      */
     static AnswerPromise of(Point point, Run run) {
@@ -244,7 +243,7 @@ final class Choices {
       return new AnswerPromise(point.guarantee(), LossBound.ANYTHING);
     }
 
-    /** Returns whether the other promise is at least as strict as this one. */
+    /** Returns whether the other guarantee is at least as strict as this one. */
     boolean keptBy(AnswerPromise other) {
       return other.survives.compareTo(survives) >= 0 && other.window.within(window);
     }
@@ -253,7 +252,7 @@ final class Choices {
       return survives != Guarantee.POWER_LOSS && window.nsOrNull() != null;
     }
 
-    /** Returns when this promise is enough, as the start of a sentence. */
+    /** Returns when this guarantee is enough, as the start of a sentence. */
     String need() {
       if (statesWindow()) {
         return "If " + window.inWords() + " may be lost";

@@ -16,14 +16,13 @@ import org.ackmark.results.text.Paragraphs;
 import org.ackmark.results.text.TableStyle;
 
 /**
- * Compares the puts of Ackmark's replicated store with those of Apache Ratis and etcd under the
- * same load and quorum, and says what these do that it does not. Immutable.
+ * Compares the put throughput of Ackmark's replicated store with Apache Ratis and etcd under the same load and quorum, and describes the extra work that those systems do. Immutable.
  */
 public final class Engines {
-  /** The name of the metric for the share of the processor time that a separate client took. */
+  /** The name of the metric for the share of the CPU time that a separate client took. */
   public static final String CLIENT_CPU_PERCENT = "clientCpuPercent";
 
-  public static final String TITLE = "The same puts on other replicated stores";
+  public static final String TITLE = "Put throughput compared with other replicated stores";
 
   private static final String LOG = "log";
   private static final String RATIS = "ratis";
@@ -104,23 +103,19 @@ public final class Engines {
   public List<String> differences() {
     List<String> said = new ArrayList<>();
     said.add(
-        "CPU and syncs are those of all processes, which share this machine. Ackmark does less: it"
-            + " elects no leader, its replicas are fixed, and only its leader applies the puts.");
+        "CPU time and syncs are totals over all processes, which share this machine. Ackmark does less: it elects no leader, its replicas are fixed, and only its leader applies the puts.");
     row(RATIS)
         .ifPresent(_ ->
             said.add(
-                "Ratis elects a leader, adds and removes replicas, and applies each put on all of"
-                    + " them. Its writers are in the leader's process."));
+                "Ratis elects a leader, adds and removes replicas, and applies each put on every replica. Its writers run in the leader's process."));
     row(ETCD).map(Engines::ofEtcd).ifPresent(said::add);
     return said;
   }
 
   private static String ofEtcd(Contender etcd) {
     Double share = etcd.summary().metrics().get(CLIENT_CPU_PERCENT);
-    return "etcd elects a leader, adds and removes members, keeps every revision in a second synced"
-        + " store on each, and serves watches and leases. Only its writers send each put across a"
-        + " socket, so the comparison is unequal"
-        + (share == null ? "." : ": that client took " + Math.round(share) + " % of its CPU/put.");
+    return "etcd elects a leader, adds and removes members, keeps every revision in a second synced store on each member, and serves watches and leases. Only etcd's writers send each put across a socket, so the comparison is unequal"
+        + (share == null ? "." : ": the client used " + Math.round(share) + " % of etcd's CPU/put.");
   }
 
   private Optional<Contender> row(String protocol) {

@@ -15,7 +15,7 @@ import org.ackmark.results.summary.Work;
 import org.ackmark.results.text.Phrases;
 
 /**
- * Words which setting of the replicated log to take, and what its neighbours would save or add.
+ * Formats the recommended quorum setting for the replicated log, and the trade-offs of faster and safer alternatives.
  * Immutable.
  *
  * @param settings one group, the safest first; not empty
@@ -29,16 +29,16 @@ record QuorumAnswers(List<QuorumSetting> settings, ReplicaLosses losses) {
     Optional<QuorumSetting> forMachine = choice(it -> it.machinesSurvived() > 0);
     Optional<QuorumSetting> forPower = choice(QuorumSetting::survivesPowerLoss);
     String machine = "To survive one machine failing";
-    String power = "To survive all losing power at once";
+    String power = "To survive power loss on all replicas";
     return new Answers(
         List.of(
             forMachine
                 .map(taken ->
                     answer(machine, taken, NEW_LEADER, lost(taken), unsynced(taken), safer(taken)))
-                .orElseGet(() -> none(machine, "3/2/2 SYNCED does")),
+                .orElseGet(() -> none(machine, "try 3/2/2 SYNCED")),
             forPower
                 .map(taken -> answer(power, taken, lost(taken), fewerCopies(taken)))
-                .orElseGet(() -> none(power, "that takes the level SYNCED"))),
+                .orElseGet(() -> none(power, "level SYNCED is required"))),
         notes());
   }
 
@@ -58,7 +58,7 @@ record QuorumAnswers(List<QuorumSetting> settings, ReplicaLosses losses) {
   }
 
   private static Answer none(String need, String hint) {
-    return new Answer(need, List.of(), "no setting with reliable results does; " + hint + ".");
+    return new Answer(need, List.of(), "no suitable setting has reliable results; " + hint + ".");
   }
 
   private String lost(QuorumSetting setting) {
@@ -108,20 +108,20 @@ record QuorumAnswers(List<QuorumSetting> settings, ReplicaLosses losses) {
       return losses
           .ofOne(cheaper.point())
           .filter(loss -> loss.lost() && replicas(cheaper) > 1)
-          .map(loss -> "lost " + amount(loss) + " when one lost power")
+          .map(loss -> "lost " + amount(loss) + " when one replica lost power")
           .orElse(
               cheaper.machinesSurvived() == 0
                   ? "does not survive one machine failing"
-                  : "survives fewer machines failing");
+                  : "survives fewer machine failures");
     }
-    return cheaper.survivesPowerLoss() ? "" : "does not survive all losing power";
+    return cheaper.survivesPowerLoss() ? "" : "does not survive power loss on all replicas";
   }
 
   /** Says what surviving one more machine costs. */
   private String safer(QuorumSetting taken) {
     return choice(it -> it.machinesSurvived() > taken.machinesSurvived())
         .map(it ->
-            "%s survives %s, at %s of the rate%s."
+            "%s survives %s failing, at %s of the rate%s."
                 .formatted(
                     it.label(),
                     Quantities.count(it.machinesSurvived(), "machine"),
@@ -141,13 +141,13 @@ record QuorumAnswers(List<QuorumSetting> settings, ReplicaLosses losses) {
   private List<String> notes() {
     List<String> notes = new ArrayList<>();
     named(this::broken)
-        .ifPresent(names -> notes.add("Left out, because it lost what it promises: " + names));
+        .ifPresent(names -> notes.add("Excluded for losing more than the guarantee allows: " + names));
     named(it -> !it.measured().valid())
-        .ifPresent(names -> notes.add("Left out, because it was disturbed or failed: " + names));
+        .ifPresent(names -> notes.add("Excluded because the measurement was disturbed or failed: " + names));
     int blocks = settings.stream().mapToInt(it -> it.measured().all().size()).max().orElseThrow();
     if (blocks < QuorumSetting.MIN_BLOCKS) {
       notes.add(
-          "This rests on %s, too few to tell differences from noise."
+          "Based on %s, too few to distinguish differences from noise."
               .formatted(Quantities.count(blocks, "block")));
     }
     notes.add(conditions());
@@ -170,7 +170,7 @@ record QuorumAnswers(List<QuorumSetting> settings, ReplicaLosses losses) {
             .settings();
     return Phrases.joined(
         " ",
-        "This is for %s."
+        "Measured with %s."
             .formatted(
                 Phrases.joined(
                     ", ", point.variant(), Quantities.count(point.writers(), "writer"), further)),

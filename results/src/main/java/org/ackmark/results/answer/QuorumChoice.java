@@ -8,8 +8,7 @@ import org.ackmark.results.Observation;
 import org.ackmark.results.Point;
 
 /**
- * The rule that chooses among settings of the replicated log. Rates vary by tens of percent from
- * run to run, so the rule follows them only where they differ by far more.
+ * Selects the quorum setting to recommend for the replicated log. Throughput varies by tens of percent between runs, so only a much larger difference affects the choice.
  */
 public final class QuorumChoice {
   /** A setting that survives less must be this many times as fast to be taken. */

@@ -17,7 +17,7 @@ import org.ackmark.results.summary.Pace;
 import org.ackmark.results.summary.Summary;
 import org.ackmark.results.text.Phrases;
 
-/** One N, W and level of the replicated log: what it survives, and what it cost. Immutable. */
+/** One setting of the replicated log (replica count, write quorum and durability level), with its fault tolerance and measured performance. Immutable. */
 public record QuorumSetting(Contender measured) {
   /** The safest first: by the machines that may fail, then by the level, then by the copies. */
   public static final Comparator<QuorumSetting> BY_SAFETY =
@@ -28,7 +28,7 @@ public record QuorumSetting(Contender measured) {
           .thenComparingInt(setting -> setting.quorum().replicas())
           .thenComparingInt(setting -> setting.quorum().readQuorum());
 
-  /** Of two equal settings, one wins five blocks out of five in one run of 16. */
+  /** The chance that either of two equally fast settings wins all five blocks is 1 in 16. */
   static final int MIN_BLOCKS = 5;
 
   /** Rates that differ by less than this factor count as equal. */
@@ -107,7 +107,7 @@ public record QuorumSetting(Contender measured) {
     return survivesPowerLoss() ? away : Math.min(away, Replication.mayForget(n, w));
   }
 
-  /** Returns whether it has no more replicas, acknowledgements or level, and less of one. */
+  /** Returns whether N, W and level are all at most the other setting's, and at least one is lower. */
   boolean doesLessThan(QuorumSetting other) {
     int replicas = other.quorum().replicas() - quorum().replicas();
     int copies = other.quorum().writeQuorum() - quorum().writeQuorum();
@@ -139,7 +139,7 @@ public record QuorumSetting(Contender measured) {
     }
     List<Boolean> wins = winsOver(other);
     if (wins.size() < 2) {
-      return " (one block can't tell)";
+      return " (measured only once)";
     }
     return wins.contains(false) ? " (not " + claim + " in every block)" : " (too close to tell)";
   }
@@ -159,7 +159,7 @@ public record QuorumSetting(Contender measured) {
     return rates;
   }
 
-  /** Describes its rate with the range of its blocks, its times and its limit. */
+  /** Describes its rate with the range of its blocks, its latencies and its bottleneck. */
   public String cost() {
     Summary summary = measured.summary();
     Long p50Ns = summary.latency().p50Ns();
@@ -175,7 +175,7 @@ public record QuorumSetting(Contender measured) {
             rounded(perSecond()) + " commits/s" + (measured.once() ? "" : range),
             p50Ns == null ? null : "p50 " + Quantities.time(p50Ns),
             p99Ns == null ? null : "p99 " + Quantities.time(p99Ns))
-        + (limit == null ? "" : "; limit: " + limit.cause().words());
+        + (limit == null ? "" : "; bottleneck: " + limit.cause().words());
   }
 
   private static String rounded(double perSecond) {

@@ -22,9 +22,7 @@ import org.ackmark.results.text.Paragraphs;
 import org.ackmark.results.text.TableStyle;
 
 /**
- * Compares the fastest third-party log under each load with each Ackmark variant that promises at
- * least as much. A variant is left out if it broke its promise or its results are not valid. A
- * third-party log is never left out for that, since it would flatter Ackmark. Immutable.
+ * Compares the fastest third-party log under each load with each Ackmark log variant that has an equal or stronger guarantee. A variant is excluded if it violated its guarantee or its results are invalid. Third-party logs are never excluded for these reasons, because that would favour Ackmark. Immutable.
  */
 public final class Rivals {
   /** The names of the knobs in which a third-party log's provider describes it. */
@@ -35,7 +33,7 @@ public final class Rivals {
   public static final String ADAPTER_WORK = "adapterWork";
 
   public static final String TITLE =
-      "The fastest other log, and how many times as fast Ackmark's is";
+      "Ackmark's throughput relative to the fastest third-party log";
 
   private static final String UNCLEAR = "?";
 
@@ -53,7 +51,7 @@ public final class Rivals {
    */
   public record Peak(double perSecond, int recordBytes, Set<String> logs) {}
 
-  /** An Ackmark variant and the fastest of its rivals. */
+  /** An Ackmark variant and the fastest of the third-party logs. */
   private record Pair(Contender other, Contender own, List<Contender> rivals) {
     String times() {
       boolean repeated = !own.once() && !other.once() && other.valid();
@@ -147,7 +145,7 @@ public final class Rivals {
     return pairs.stream().anyMatch(pair -> pair.times().startsWith(UNCLEAR))
         ? Optional.of(
             UNCLEAR
-                + " Not clear: under 5 %, or the blocks overlap, are disturbed, or are too few.")
+                + " Inconclusive: under 5 % apart, or overlapping, disturbed or too few samples.")
         : Optional.empty();
   }
 

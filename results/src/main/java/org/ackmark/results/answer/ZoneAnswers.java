@@ -18,7 +18,7 @@ import org.ackmark.results.crash.ReplicaLoss;
 import org.ackmark.results.crash.ReplicaLosses;
 import org.ackmark.results.text.Phrases;
 
-/** Says for one replicated log where its leader should stand, and what a lost zone costs. Pure. */
+/** Recommends an availability zone for the leader of a replicated log, and reports the effect of a zone outage. Pure. */
 final class ZoneAnswers {
   private static final Comparator<ZonedPoint> NEAREST =
       Comparator.comparing(
@@ -83,7 +83,7 @@ final class ZoneAnswers {
             .sorted(NEAREST)
             .toList();
     if (places.isEmpty()) {
-      return new Answer(need, List.of(), "no place of the leader was measured.");
+      return new Answer(need, List.of(), "no leader zone was measured.");
     }
     ZonedPoint nearest = places.getFirst(); // the round trips decide, unless the times are clear
     ZonedPoint best =
@@ -104,18 +104,18 @@ final class ZoneAnswers {
 
   private static String beside(ZonedPoint other, ZonedPoint best) {
     String doubt =
-        best.once() || other.once() ? "one block can't tell" : "not clearly slower in every block";
+        best.once() || other.once() ? "measured only once" : "not clearly slower in every block";
     return "In %s: p50 %s, %s times as long%s."
         .formatted(
             other.zones().places(),
             Quantities.time(other.p50Ns()),
             Quantities.times((double) other.p50Ns() / best.p50Ns()),
-            best.beats(other) ? "" : "; " + doubt + ", so the round trips decide");
+            best.beats(other) ? "" : "; " + doubt + ", so zones are ranked by round-trip time");
   }
 
   private Answer outage() {
     String need =
-        zones.emulated() ? "While one zone is down (emulated)" : "While one zone gets no messages";
+        zones.emulated() ? "While one zone is down (emulated)" : "While one zone is unreachable";
     int w = quorum.writeQuorum();
     String cost = zones.stop(quorum.replicas(), w).orElseGet(this::worstOutage);
     return new Answer(
@@ -146,10 +146,10 @@ final class ZoneAnswers {
     List<String> parts = new ArrayList<>();
     losses
         .of(point, failing, ReplicaLoss.Fate.AWAY)
-        .ifPresent(row -> parts.add(lost(row) + " if it stays away"));
+        .ifPresent(row -> parts.add(lost(row) + " if the zone stays down"));
     losses
         .of(point, failing, ReplicaLoss.Fate.BACK)
-        .ifPresent(row -> parts.add(lost(row) + " if it comes back"));
+        .ifPresent(row -> parts.add(lost(row) + " if it restarts"));
     return parts.isEmpty()
         ? Optional.empty()
         : Optional.of(
@@ -163,6 +163,6 @@ final class ZoneAnswers {
         ? "records in %s of %s".formatted(row.cutsLosing(), Quantities.count(row.cuts(), "cut"))
         : "nothing in "
             + Quantities.count(row.cuts(), "cut")
-            + (row.promised() ? "" : " (by luck)");
+            + (row.promised() ? "" : " (not guaranteed)");
   }
 }

@@ -9,12 +9,12 @@ import org.ackmark.results.Zoning;
 import org.ackmark.results.summary.Summary;
 
 /**
- * One layout of zones over its blocks. Immutable.
+ * The aggregated measurements of a replicated log for one placement of its replicas in availability zones. Immutable.
  *
  * @param mediansNs the median commit time of each block that counts
  */
 record ZonedPoint(Zoning zones, Summary summary, LongSummaryStatistics mediansNs) {
-  /** Blocks of one run share the machine's state, so ranges that only just part prove little. */
+  /** Blocks of one run share the machine's state, so barely separated ranges prove little. */
   private static final double CLEAR = 1.1;
 
   /** Creates it from the observations of one point, which has zones. */

@@ -1,5 +1,4 @@
 /**
- * The recommendations of a run: for each promise, which log to use, its cost and its known losses.
- * They are computed once, so terminal and report show the same words.
+ * Derives recommendations from a benchmark run: the best log for each durability guarantee, with its performance and measured data loss. The terminal output and the HTML report share this text.
  */
 package org.ackmark.results.answer;

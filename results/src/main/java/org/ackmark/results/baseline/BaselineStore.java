@@ -15,9 +15,7 @@ import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.files.StoredRun;
 
 /**
- * Stores baselines in a folder: {@code <fingerprint>_<profile hash>/<name>/<run>/}, so that
- * machines of several types can share it. It copies only the files that a comparison needs. Every
- * problem is a {@link ResultsException}. Not safe for two programs that promote at once.
+ * Stores baselines (sets of reference runs) under {@code <fingerprint>_<profile hash>/<name>/<run>/}, so that different machine types can share one directory. Copies only the files that a comparison needs. Errors are reported as {@link ResultsException}. Two processes must not add runs concurrently.
  */
 public final class BaselineStore {
   private static final List<String> COPIED =
@@ -27,7 +25,7 @@ public final class BaselineStore {
 
   private final Path root;
 
-  /** Uses the given folder, which need not exist yet. */
+  /** Uses the given directory, which need not exist yet. */
   public BaselineStore(Path root) {
     this.root = root;
   }
@@ -39,7 +37,7 @@ public final class BaselineStore {
     Path target = folder(run.environment().fingerprint(), run.profileHash(), name);
     Path copy = target.resolve(run.run().id());
     if (Files.exists(copy)) {
-      throw new ResultsException(copy, "is in the baseline already");
+      throw new ResultsException(copy, "is already in the baseline");
     }
     try {
       Path next = Files.createDirectories(target.resolve("." + run.run().id() + ".next"));
@@ -62,7 +60,7 @@ public final class BaselineStore {
     return read(run.environment().fingerprint(), run.profileHash(), name);
   }
 
-  /** Returns all baselines, in the order of their folders. */
+  /** Returns all baselines, in the order of their directories. */
   public List<Baseline> all() {
     List<Baseline> all = new ArrayList<>();
     for (Path machine : folders(root)) {
@@ -103,13 +101,13 @@ public final class BaselineStore {
 
   private static void requireValid(StoredRun run) {
     if (run.run().status() != RunStatus.COMPLETE || run.torn()) {
-      throw new ResultsException(run.path(), "is not complete: it can't join a baseline");
+      throw new ResultsException(run.path(), "is not complete, so it cannot be added to a baseline");
     }
     long valid = run.observations().stream().filter(o -> o.status() == Status.OK).count();
     if (2 * valid < run.observations().size()) {
       throw new ResultsException(
           run.path(),
-          "only %s of %s observations ran as intended: it can't join a baseline"
+          "only %s of %s observations are valid, so the run cannot be added to a baseline"
               .formatted(valid, run.observations().size()));
     }
   }

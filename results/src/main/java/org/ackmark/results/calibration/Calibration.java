@@ -12,8 +12,7 @@ import org.ackmark.results.compare.Rules;
 import org.ackmark.results.stats.Power;
 
 /**
- * The noise of a machine, measured by running a build against itself: the content of a calibration
- * file. Immutable.
+ * The measurement noise of a machine, estimated by comparing a build with itself and stored in a calibration file. Immutable.
  *
  * @param profileHash hash of the run's profile
  * @param takenAt when the run began

@@ -14,13 +14,13 @@ import org.ackmark.results.json.JsonReader;
 import org.ackmark.results.json.JsonText;
 
 /**
- * Stores calibrations in a folder: one file for each machine and profile, named by both hashes.
- * Files are replaced atomically and synced. Every problem is a {@link ResultsException}.
+ * Stores noise calibrations in a directory, with one file per machine and profile, named after the machine fingerprint and profile hash.
+ * Files are replaced atomically and synced. Errors are reported as {@link ResultsException}.
  */
 public final class CalibrationFile {
   private final Path folder;
 
-  /** Uses the given folder, which need not exist yet. */
+  /** Uses the given directory, which need not exist yet. */
   public CalibrationFile(Path folder) {
     this.folder = folder;
   }
@@ -76,7 +76,7 @@ public final class CalibrationFile {
   private static void same(Path file, String what, String calibrated, String run) {
     if (!calibrated.equals(run)) {
       throw new ResultsException(
-          file, "has the " + what + " " + calibrated + ", but the run has " + run);
+          file, "was calibrated for " + what + " " + calibrated + ", but the run has " + run);
     }
   }
 

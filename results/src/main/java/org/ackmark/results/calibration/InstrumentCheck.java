@@ -20,10 +20,7 @@ import org.ackmark.results.compare.Verdict;
 import org.ackmark.results.files.StoredRun;
 
 /**
- * Measures how often comparisons are right. A long run whose arms differ by known amounts, or not
- * at all, is turned into many runs of the usual length: once by cutting it into disjoint pieces,
- * and once by resampling its blocks. Each is judged as a user's run would be, including disturbed
- * blocks and the control arm's veto. The margin must come from another run, or the check would be
+ * Measures how often the regression check reaches the correct verdict. The input is a long run of builds with known performance differences, or none. Many runs of normal length are derived from it, both by splitting and by resampling. Each is evaluated like a user's run, including the handling of disturbed measurements and of the control build. The margin must come from another run, or the check would be
  * circular. Pure and thread-safe.
  */
 public final class InstrumentCheck {
@@ -98,7 +95,7 @@ public final class InstrumentCheck {
             .findFirst()
             .orElseThrow(() ->
                 new IllegalArgumentException(
-                    "arm=" + arm.name() + ", no valid block has both it and the base"));
+                    "arm=" + arm.name() + ", no valid block measured both this arm and the base"));
     return new Checked(
         arm.name(),
         arm.role(),

@@ -1,6 +1,4 @@
 /**
- * Measures a machine's noise and derives the margin and the number of blocks that comparisons need
- * on it. It also checks, on a long run with known differences, how often those comparisons are
- * right.
+ * Estimates a machine's measurement noise, and derives the tolerance (margin) and number of repetitions (blocks) for regression checks. Also measures the accuracy of those checks on a long run with known differences.
  */
 package org.ackmark.results.calibration;

@@ -5,8 +5,7 @@ import java.util.Locale;
 import org.ackmark.results.compare.Outcome;
 
 /**
- * Writes the workflow commands for GitHub Actions annotations: one for the verdict, and one for
- * each of the five worst failed or regressed points and the five worst inconclusive ones. GitHub
+ * Writes GitHub Actions annotations for a regression check: one for the verdict, up to five for the worst failed or regressed benchmarks, and up to five for the worst inconclusive benchmarks. GitHub
  * silently drops all but ten annotations of a kind per step.
  */
 public final class Annotations {

@@ -13,9 +13,9 @@ import org.ackmark.results.compare.Outcome;
 import org.ackmark.results.environment.Environment;
 
 /**
- * The result of a gate, as input for its reports. Immutable.
+ * The result of a CI regression check ({@code ackmark gate}), from which the CI reports are rendered. Immutable.
  *
- * @param environment the machine of the judged run; absent if it could not be read
+ * @param environment the machine of the evaluated run; absent if it could not be read
  * @param comparisons one for each candidate; empty if none could be made
  * @param problem why none could be made; absent otherwise
  * @param failed whether the run could not be read or has a failed benchmark, which makes the
@@ -40,7 +40,7 @@ public record GateResult(
     return new GateResult(profileName, environment, comparisons, null, false);
   }
 
-  /** Returns the result of a gate that could not judge. It never passes. */
+  /** Returns the result of a gate that could not evaluate. It never passes. */
   public static GateResult unable(String profileName, Environment environment, String problem) {
     return new GateResult(profileName, environment, List.of(), problem, false);
   }
@@ -69,7 +69,7 @@ public record GateResult(
     counts.forEach((outcome, count) -> text.add(count + " " + word(outcome)));
     String sentence =
         judged.isEmpty()
-            ? "no point was judged"
+            ? "no benchmark was evaluated"
             : Quantities.count(judged.size(), "point") + ": " + text;
     Stream<String> reasons =
         comparisons.stream().map(Comparison::noVerdict).filter(Objects::nonNull).distinct();

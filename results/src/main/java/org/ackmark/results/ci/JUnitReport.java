@@ -15,9 +15,7 @@ import org.ackmark.results.environment.MachineLines;
 import org.ackmark.results.export.PointName;
 
 /**
- * Writes JUnit XML for Jenkins, GitLab and others: a suite for the profile, a case for each point,
- * and one for the overall verdict. A regression is a failure, a failed or missing benchmark is an
- * error, and an inconclusive point is skipped. If the overall outcome is failed or inconclusive,
+ * Writes a regression check as JUnit XML for Jenkins, GitLab and others: one suite for the profile, one test case per benchmark, and one for the overall verdict. A regression is a failure, a failed or missing benchmark is an error, and an inconclusive benchmark is skipped. If the overall outcome is failed or inconclusive,
  * the last case is an error too, because a suite of skipped cases would be green. Properties
  * describe the machine.
  *
@@ -42,7 +40,7 @@ public final class JUnitReport {
       new JUnitReport(xml, result).write();
       xml.close();
     } catch (XMLStreamException e) {
-      throw new IllegalStateException("a string can always be written to", e);
+      throw new IllegalStateException("could not write the JUnit XML to a string", e);
     }
     return text + "\n";
   }

@@ -15,8 +15,7 @@ import org.ackmark.results.compare.Verdict;
 import org.ackmark.results.table.EffectCells;
 
 /**
- * The primary metric of a point and its outcome for a build. A regression counts as inconclusive if
- * the control arm also differed from the base.
+ * The change in one benchmark's primary metric, with its CI outcome. A regression counts as inconclusive if the control (a second copy of the base build) also differed from the base.
  */
 record JudgedEffect(Comparison comparison, Effect effect) {
   private static final Comparator<JudgedEffect> WORST_FIRST =
@@ -42,8 +41,8 @@ record JudgedEffect(Comparison comparison, Effect effect) {
     return Stream.of(
             effect.note(),
             comparison.noVerdict(),
-            vetoed() ? "not confirmed: the base was found to differ from itself" : null,
-            more == null ? null : "about " + more + " more samples would decide")
+            vetoed() ? "not confirmed: two copies of the base build also differed" : null,
+            more == null ? null : "about " + more + " more samples needed for a verdict")
         .filter(Objects::nonNull)
         .collect(Collectors.joining("; "));
   }
@@ -61,7 +60,7 @@ record JudgedEffect(Comparison comparison, Effect effect) {
     return Stream.concat(named, others).collect(Collectors.joining(", "));
   }
 
-  /** Returns effect, interval, margin and remark in one line. */
+  /** Returns effect, interval, margin and note in one line. */
   String sentence() {
     if (effect.effectPercent() == null) {
       return effect.metric() + ": " + (remark().isEmpty() ? "not measured" : remark());

@@ -10,8 +10,7 @@ import org.ackmark.results.table.EffectCells;
 import org.ackmark.results.text.Markdown;
 
 /**
- * Writes the Markdown of a GitHub Actions step summary: the verdict, the worst points in a table,
- * and the rest collapsed. GitHub drops an oversized summary entirely, so it is truncated here.
+ * Writes a regression check as a GitHub Actions step summary in Markdown: the verdict, a table of the worst benchmarks, and a collapsed table of the rest. GitHub drops an oversized summary entirely, so it is truncated here.
  */
 public final class StepSummary {
   /** The size limit of one step's summary; GitHub allows 1,024 KiB. */
@@ -26,7 +25,7 @@ public final class StepSummary {
       |---|---|---|--:|--:|--:|---|--:|---|
       """;
   private static final String FOLDED_END = "\n</details>\n";
-  private static final String CUT = "\nThe rest was left out: a summary may not be larger.\n";
+  private static final String CUT = "\nTruncated to fit the size limit of a step summary.\n";
 
   private StepSummary() {}
 
@@ -121,7 +120,7 @@ public final class StepSummary {
       notes.addAll(comparison.notes());
       comparison
           .dropped()
-          .forEach(d -> notes.add("block " + (d.block() + 1) + " does not count: " + d.reason()));
+          .forEach(d -> notes.add("block " + (d.block() + 1) + " is excluded: " + d.reason()));
       comparison.environment().forEach(difference -> notes.add("differs: " + difference));
     }
     List<String> lines = new ArrayList<>();

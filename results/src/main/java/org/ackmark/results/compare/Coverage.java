@@ -13,8 +13,7 @@ import org.ackmark.results.Point;
 import org.ackmark.results.Status;
 
 /**
- * The points that one side observed, their statuses, and the blocks in which they are missing.
- * Every block of a run should hold every point once.
+ * Tracks which benchmarks one side of a comparison measured, and which measurements failed or are missing. Each repetition (block) of a run should contain every benchmark once.
  */
 final class Coverage {
   private static final List<Status> LACKING = List.of(Status.FAILED, Status.MISSED, Status.SKIPPED);
@@ -61,7 +60,7 @@ final class Coverage {
   String lacking(Point point) {
     List<Observation> all = of(point);
     if (all.isEmpty()) {
-      return side + " never ran it";
+      return side + " never ran this benchmark";
     }
     List<String> parts = new ArrayList<>();
     for (Status status : LACKING) {

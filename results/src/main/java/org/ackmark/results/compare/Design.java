@@ -1,6 +1,6 @@
 package org.ackmark.results.compare;
 
-/** How the two sides were measured, which determines what can be concluded. */
+/** The experimental design of a performance comparison, which determines whether a verdict is possible. */
 public enum Design {
   /** Interleaved arms of one run, paired by block. */
   PAIRED_BLOCKS,

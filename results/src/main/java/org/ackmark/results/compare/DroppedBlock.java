@@ -1,7 +1,7 @@
 package org.ackmark.results.compare;
 
 /**
- * A block that is excluded for all arms.
+ * A disturbed measurement round (block) that is excluded for all compared builds.
  *
  * @param block counted from 0
  */

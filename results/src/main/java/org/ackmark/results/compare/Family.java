@@ -9,8 +9,7 @@ import org.ackmark.results.stats.Power;
 import org.ackmark.results.stats.SignFlip;
 
 /**
- * The effects of one comparison, judged together: the p values of the primary metrics are corrected
- * as one family by Holm's method. Pure.
+ * Assigns verdicts to all primary metrics of a comparison, after correcting their p values for multiple testing by Holm's method. Pure.
  */
 final class Family {
   private static final int MAX_SAMPLES = 400;
@@ -115,14 +114,14 @@ final class Family {
   }
 
   private static String blind(LogEffect e) {
-    return "a margin of %s would pass a build that is a fifth slower as the same: calibrate again, with more blocks or a quieter machine, or set --margin"
+    return "a margin of %s is too wide to detect a 20 %% slowdown: calibrate again, with more blocks or a quieter machine, or set --margin"
         .formatted(Margin.range(e.margin().percent()));
   }
 
   private String chance(double pAdjusted, int family) {
     return String.format(
         Locale.ROOT,
-        "chance is not ruled out: p is %.2g%s, and must not be above %s",
+        "not statistically significant: p is %.2g%s, and must not be above %s",
         pAdjusted,
         family == 1 ? "" : " after the correction for " + family + " metrics",
         Rules.STANDARD.alpha());
@@ -131,9 +130,9 @@ final class Family {
   private String reaches(LogEffect e) {
     if (!e.interval().bounded()) {
       String samples = Quantities.count(e.samples(), paired ? "block" : "run");
-      return samples + (e.samples() == 1 ? " is" : " are") + " too few for an interval";
+      return samples + (e.samples() == 1 ? " is" : " are") + " too few for a confidence interval";
     }
-    return "the interval lies partly within the margin of %s, partly beyond"
+    return "the confidence interval lies partly within the margin of %s, partly beyond"
         .formatted(Margin.range(e.margin().percent()));
   }
 

@@ -2,7 +2,7 @@ package org.ackmark.results.compare;
 
 import org.ackmark.results.stats.Interval;
 
-/** Derives a verdict from an effect's interval. Pure. */
+/** Derives a regression verdict from the confidence interval and p value of a measured change. Pure. */
 final class Judgement {
   private Judgement() {}
 

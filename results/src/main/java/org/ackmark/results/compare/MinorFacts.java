@@ -10,8 +10,7 @@ import org.ackmark.results.environment.Environment;
 import org.ackmark.results.environment.NetworkInterface;
 
 /**
- * The facts about a machine that are not in its fingerprint but may still affect results. Facts
- * that always differ and explain nothing are omitted: the time, the uptime, bogomips.
+ * Extracts the machine properties that are not part of the machine fingerprint but may still affect results. Time, uptime and bogomips are omitted, because they always differ.
  */
 final class MinorFacts {
   /** A smaller relative change is unlikely to explain a changed result. */

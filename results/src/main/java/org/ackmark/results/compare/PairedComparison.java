@@ -21,10 +21,9 @@ import org.ackmark.results.stats.SignFlip;
 import org.ackmark.results.stats.SignedRank;
 
 /**
- * Compares two arms of one run, block by block. For each block and metric, d = ln(candidate ÷
+ * Compares two builds that were measured interleaved in one run, pairing their results by repetition (block). For each block and metric, d = ln(candidate ÷
  * base). The estimate is the Hodges–Lehmann median of d, the interval comes from the signed ranks,
- * and p from the sign-flip test. With n blocks no p is below 2/2ⁿ, so a family that is too large
- * for its blocks gets no verdict: no change could ever be significant in it. Pure.
+ * and p from the sign-flip test. With n blocks no p is below 2/2ⁿ, so there is no verdict if there are too few blocks for any change to be significant after Holm's correction. Pure.
  */
 public final class PairedComparison {
   private final StoredRun stored;
@@ -163,7 +162,7 @@ public final class PairedComparison {
     Gaps ran = gaps(point, base, candidate);
     Gaps gaps = lost == 0 ? ran : ran.lacking(metric, lost, pairs.size());
     if (values.isEmpty()) {
-      String why = gaps.complete() ? "no valid block has it for both arms" : null;
+      String why = gaps.complete() ? "no valid block has this metric for both builds" : null;
       double[] none = {};
       return LogEffect.none(point, metric, none, none, margin, why, gaps);
     }
@@ -186,15 +185,14 @@ public final class PairedComparison {
   /** Returns why no verdict is possible; null if one is. */
   private String obstacle(List<LogEffect> primaries) {
     if (blocks.count() == 0) {
-      return "no block counts: " + blocks.dropped().size() + " were disturbed";
+      return "no valid measurement blocks: " + blocks.dropped().size() + " were disturbed";
     }
     int size = primaries.size();
     double smallest = SignFlip.smallestPValue(blocks.count());
     if (size > 0 && Holm.largestFamily(smallest, Rules.STANDARD.alpha()) < size) {
       return String.format(
           Locale.ROOT,
-          "too few blocks (%s): with them no p is below %.2g, and with %s primary metrics one must"
-              + " be below %.2g; at least %s blocks are needed",
+          "too few blocks (%s): the smallest possible p value is %.2g, but %s primary metrics require p below %.2g; at least %s blocks are needed",
           blocks.count(),
           smallest,
           size,
@@ -207,14 +205,13 @@ public final class PairedComparison {
   private List<String> notes() {
     List<String> notes = new ArrayList<>();
     if (stored.torn()) {
-      notes.add("a crash cut off the last observation");
+      notes.add("a crash truncated the last observation");
     }
     switch (run.status()) {
       case COMPLETE -> {}
       case INTERRUPTED ->
           notes.add(
-              "the run was interrupted; only its blocks so far count, and ackmark run --resume"
-                  + " continues it");
+              "the run was interrupted; only the blocks measured so far are used; continue with ackmark run --resume");
       case FAILED -> notes.add("the run failed: " + run.reason());
     }
     return notes;

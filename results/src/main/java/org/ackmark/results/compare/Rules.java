@@ -3,7 +3,7 @@ package org.ackmark.results.compare;
 import org.ackmark.results.Checks;
 
 /**
- * The statistical thresholds for a verdict.
+ * The statistical thresholds of a regression check.
  *
  * @param confidence confidence level of an interval, such as 0.95
  * @param alpha the largest probability of any false alarm in a family of verdicts

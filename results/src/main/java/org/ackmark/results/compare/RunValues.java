@@ -16,8 +16,7 @@ import org.ackmark.results.Status;
 import org.ackmark.results.files.StoredRun;
 
 /**
- * The values of one side's runs, as natural logarithms. It uses only valid observations of the base
- * arm or of a run without arms, since a candidate arm is a different program.
+ * The metric values of the base runs or the candidate runs of a comparison, as natural logarithms. Only valid measurements are used. If a run itself compared several builds, only its base build is used.
  */
 final class RunValues {
   private final List<Map<Point, List<Observation>>> runs;

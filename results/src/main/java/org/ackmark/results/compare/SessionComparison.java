@@ -21,11 +21,7 @@ import org.ackmark.results.stats.RankSum;
 import org.ackmark.results.stats.SessionSpread;
 
 /**
- * Compares runs that were made at different times. The unit is the session: each run gives one
- * value, the median over its blocks, and the spread between the base's sessions is the noise
- * (Student's t). If that spread is unknown, the blocks of both sides are shown instead, with the
- * rank-sum interval and without a verdict, because one build differs far more between sessions than
- * within one. Pure.
+ * Compares benchmark runs made at different times. Each run (session) contributes its median, and the variation between base runs estimates the noise (Student's t). If that variation is unknown, the individual measurements are compared with a rank-sum interval. No verdict is given then, because results vary far more between runs than within a run. Pure.
  */
 public final class SessionComparison {
   private final List<StoredRun> base;
@@ -64,8 +60,7 @@ public final class SessionComparison {
     List<String> obstacles = methodAndProfile(base, candidate);
     String why =
         obstacles.isEmpty()
-            ? "environments are compared: an effect is a property of the environment, not a"
-                + " regression"
+            ? "environments are compared: differences are attributed to the environment, not a regression"
             : String.join("; ", obstacles);
     return comparison.comparison(Design.ENVIRONMENTS, differences, why);
   }
@@ -76,7 +71,7 @@ public final class SessionComparison {
     if (contrast.points().stream().noneMatch(this::held)) {
       boolean disjoint = contrast.points().stream().noneMatch(this::observedByBoth);
       reasons.add(
-          disjoint ? "the two have no point in common" : "no point ran as intended on both sides");
+          disjoint ? "base and candidate have no benchmark in common" : "no benchmark has valid results for both base and candidate");
     }
     return reasons.isEmpty()
         ? comparison(Design.SESSIONS, List.of(), null)
@@ -239,7 +234,7 @@ public final class SessionComparison {
     difference(base, candidate, "method version", r -> String.valueOf(r.run().methodVersion()))
         .forEach(reasons::add);
     difference(base, candidate, "profile", r -> r.run().profileName() + " " + r.profileHash())
-        .map(reason -> reason + " (run.json of each run holds its keys)")
+        .map(reason -> reason + " (see the profile in each run's run.json)")
         .forEach(reasons::add);
     Stream.concat(base.stream(), candidate.stream())
         .filter(r -> !r.run().claimsFigures())
@@ -260,7 +255,7 @@ public final class SessionComparison {
     long days = Baseline.days(base);
     if (base.size() < Baseline.MIN_RUNS || days < Baseline.MIN_DAYS) {
       reasons.add(
-          "the base has %s of %s; a verdict needs at least %s runs on %s days, to estimate the noise between runs"
+          "the base has %s on %s; a verdict needs at least %s runs on %s days, to estimate the noise between runs"
               .formatted(
                   Quantities.count(base.size(), "run"),
                   Quantities.count(days, "day"),

@@ -3,7 +3,7 @@ package org.ackmark.results.compare;
 import java.util.List;
 
 /**
- * The base or the candidate of a comparison.
+ * Identifies the runs and commits on one side (base or candidate) of a performance comparison.
  *
  * @param name the name of the arm, or the name that the user gave it
  * @param runs the names of its runs

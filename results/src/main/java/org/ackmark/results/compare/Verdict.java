@@ -1,6 +1,6 @@
 package org.ackmark.results.compare;
 
-/** The conclusion about an effect, given a margin within which a change is irrelevant. */
+/** The verdict on a measured performance change, given a margin within which changes are irrelevant. */
 public enum Verdict {
   /** The whole interval is worse by more than the margin, and chance is ruled out. */
   REGRESSED,

@@ -10,11 +10,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A promise that one kind of crash broke, in the words that terminal and report share. Immutable.
+ * Describes a durability guarantee that was violated in a crash test, for both the terminal and the HTML report. Immutable.
  *
  * @param title the subject, the crash and how much was lost
  * @param state the failing state that explains it best; empty if none was kept
- * @param repeated whether an earlier broken promise of the subject has the same cause
+ * @param repeated whether an earlier violated guarantee of the subject has the same cause
  */
 public record BrokenPromise(String title, Optional<FailingState> state, boolean repeated) {
   /**
@@ -70,7 +70,7 @@ public record BrokenPromise(String title, Optional<FailingState> state, boolean 
       facts.put(
           "Cause",
           why.proved().isEmpty() && why.unexplained() != null
-              ? List.of("none is named: " + why.unexplained())
+              ? List.of("not identified: " + why.unexplained())
               : sentences(why.proved()));
       facts.put("Dropped", why.droppedByFile());
       facts.put("Unproved", sentences(why.suspected()));

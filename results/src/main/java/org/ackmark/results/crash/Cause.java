@@ -3,9 +3,9 @@ package org.ackmark.results.crash;
 import org.ackmark.results.Checks;
 
 /**
- * A file call whose effect a crash could undo. Immutable.
+ * A proved or suspected cause of a crash test failure: a file system call whose effect a crash can undo. Immutable.
  *
- * @param file the file or folder, relative to the tested directory
+ * @param file the file or directory, relative to the tested directory
  * @param call the system call, such as {@code write} or {@code rename}
  * @param sentence what is wrong, without a full stop; names stand between backticks
  * @param proved whether the crash state lacks the effect; otherwise the calls only look unsafe

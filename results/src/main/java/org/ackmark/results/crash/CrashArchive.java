@@ -12,7 +12,7 @@ import org.ackmark.results.ResultsException;
 import org.ackmark.results.files.RunDirectory;
 
 /**
- * The crash results found in some folders of runs, for display beside costs. Immutable.
+ * The crash test results loaded from earlier runs, for display beside benchmark results. Immutable.
  *
  * @param results the results, newest first
  * @param leftOut one sentence for each result that could not be read
@@ -24,7 +24,7 @@ public record CrashArchive(List<CrashResult> results, List<String> leftOut) {
     leftOut = List.copyOf(leftOut);
   }
 
-  /** Reads the crash results in the folders, which need not exist. */
+  /** Reads the crash results in the directories, which need not exist. */
   public static CrashArchive under(List<Path> folders) {
     List<CrashResult> results = new ArrayList<>();
     List<String> leftOut = new ArrayList<>();

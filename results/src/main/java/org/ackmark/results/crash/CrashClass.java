@@ -3,7 +3,7 @@ package org.ackmark.results.crash;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.Labelled;
 
-/** The kind of crash, which decides the volatile layers that are lost. */
+/** The kind of crash or disk fault under test, which determines the caches whose contents are lost. */
 public enum CrashClass implements Labelled {
   /** The process was killed; the kernel kept running. */
   KILL(Guarantee.PROCESS_CRASH, "process killed"),
@@ -17,7 +17,7 @@ public enum CrashClass implements Labelled {
   FULL(Guarantee.PROCESS_CRASH, "disk full"),
   /** One write or flush of the device failed, after which the kernel may drop what is unsynced. */
   EIO(Guarantee.OS_CRASH, "device failed"),
-  /** The device stood still for seconds. It then went on, or the machine was reset. */
+  /** The device stalled for seconds. It then resumed, or the machine was reset. */
   STALL(Guarantee.OS_CRASH, "device stalled");
 
   private final Guarantee survives;

@@ -10,21 +10,20 @@ import org.ackmark.results.Run;
 import org.ackmark.results.files.RunDirectory;
 
 /**
- * The result of one crash test run: an element of {@code crash.json}. It records its own origin,
- * because its rows are copied into the runs that show them. Immutable.
+ * The result of one crash test run, stored as an element of {@code crash.json}. It includes the run's name, version and command, because its rows are copied into benchmark runs. Immutable.
  *
  * @param id name of the crash run, which is also the name of its directory
  * @param toolVersion version of Ackmark
  * @param git the commit it was built from; absent outside a checkout
  * @param kernel name and release of the kernel whose file systems were used
  * @param seed seed of every random choice
- * @param command the command line, word by word
+ * @param command the command line, as a list of arguments
  * @param startedAt when it began
  * @param endedAt when it ended
  * @param workload the workload that all logs were running when they crashed
  * @param rows the loss table
  * @param controls crashes with a known result
- * @param failures the states that broke a promise, or the first few of them
+ * @param failures the states that violated a guarantee, or the first few of them
  * @param costs the cost of the drivers' commits on the real disk; empty if it was not measured
  * @param warnings dangers that no crash state shows, each in a sentence without a full stop
  */
@@ -155,10 +154,10 @@ public record CrashResult(
   private static CrashRow believed(CrashRow row, List<CrashControl> controls) {
     List<CrashControl> own = controls.stream().filter(c -> c.vouchesFor(row)).toList();
     if (own.isEmpty() && row.crashClass() == CrashClass.POWER) {
-      return row.notJudged("no control shows that this device loses what was not flushed");
+      return row.notJudged("no control test shows that this device loses unflushed writes");
     }
     if (own.isEmpty() && row.crashClass().isFault()) {
-      return row.notJudged("no control shows that the fault is real");
+      return row.notJudged("no control test shows that the injected fault takes effect");
     }
     return own.stream()
         .filter(control -> !control.asIntended())

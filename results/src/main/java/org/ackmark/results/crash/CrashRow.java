@@ -8,14 +8,13 @@ import org.ackmark.results.Checks;
 import org.ackmark.results.Quantities;
 
 /**
- * One row of the loss table: a log, a kind of crash and a file system. The verdict follows from the
- * outcome; the constructor rejects any other. Immutable.
+ * The crash test result for one log, kind of crash and file system. The constructor rejects a verdict that contradicts the measured outcome. Immutable.
  *
- * @param log the log and its promise
+ * @param log the log and its guarantee
  * @param crashClass the kind of crash
  * @param fileSystem such as {@code ext4}; for a simulated disk, its ordering model
- * @param verdict whether it lost more than it promises
- * @param reason why the promise is broken or why there is no verdict; absent otherwise
+ * @param verdict whether it lost more than its guarantee allows
+ * @param reason why the guarantee is broken or why there is no verdict; absent otherwise
  * @param lossProbabilityBound the 95 % upper confidence bound on the probability that a run's crash
  *     loses data; absent if data was lost
  * @param outcome the measured losses; absent if the row was skipped
@@ -45,7 +44,7 @@ public record CrashRow(
       CrashVerdict judged = judged(log, crashClass, outcome);
       if (verdict != judged) {
         throw new IllegalArgumentException(
-            "verdict=" + verdict + ", but the outcome says " + judged);
+            "verdict=" + verdict + ", but the outcome implies " + judged);
       }
     }
     if (lossProbabilityBound != null && (outcome == null || !outcome.lostNothing())) {
@@ -54,7 +53,7 @@ public record CrashRow(
     }
   }
 
-  /** Returns a row whose verdict compares the outcome with the log's promise. */
+  /** Returns a row whose verdict compares the outcome with the log's guarantee. */
   public static CrashRow of(
       CrashedLog log, CrashClass crashClass, String fileSystem, CrashOutcome outcome) {
     List<String> broken = broken(log, crashClass, outcome);
@@ -115,23 +114,23 @@ public record CrashRow(
     return log.mayLose(crashClass).isLimited() ? CrashVerdict.KEPT : CrashVerdict.NO_PROMISE;
   }
 
-  /** Returns a description of each broken promise. */
+  /** Returns a description of each violated guarantee. */
   private static List<String> broken(CrashedLog log, CrashClass crash, CrashOutcome outcome) {
     List<String> broken = new ArrayList<>();
     LossBound allowed = log.mayLose(crash);
     if (!outcome.lostNothing() && allowed.isNothing()) {
       broken.add(
-          "lost up to %s, and promises to lose none"
+          "lost up to %s, but guarantees no loss"
               .formatted(Quantities.count(outcome.lostRecords().max(), "acknowledged record")));
     } else if (!outcome.lostNothing()) {
       addBeyondWindow(broken, allowed, outcome);
     }
-    addStates(broken, outcome.holes(), "a hole");
-    addStates(broken, outcome.phantoms(), "a record that should not be there");
-    addStates(broken, outcome.wrongBytes() - outcome.tornTails(), "a record of wrong bytes");
+    addStates(broken, outcome.holes(), "a gap in the recovered records");
+    addStates(broken, outcome.phantoms(), "a phantom record");
+    addStates(broken, outcome.wrongBytes() - outcome.tornTails(), "a corrupt record");
     addStates(broken, outcome.tornTails(), "a torn record after the acknowledged ones");
-    addStates(broken, outcome.refusedStarts() - outcome.lateStarts(), "a refused start");
-    addStates(broken, outcome.lateStarts(), "no recovery in time");
+    addStates(broken, outcome.refusedStarts() - outcome.lateStarts(), "a failed recovery");
+    addStates(broken, outcome.lateStarts(), "a recovery timeout");
     return broken;
   }
 
@@ -140,7 +139,7 @@ public record CrashRow(
     Spread windowNs = outcome.lossWindowNs();
     if (windowNs != null && windowNs.max() > allowed.ns()) {
       broken.add(
-          "lost up to %s, and promises at most %s"
+          "lost up to %s, but guarantees at most %s"
               .formatted(Quantities.time(windowNs.max()), Quantities.time(allowed.ns())));
     }
 
@@ -148,7 +147,7 @@ public record CrashRow(
       broken.add(
           String.format(
               Locale.ROOT,
-              "lost up to %,d bytes, and promises at most %,d",
+              "lost up to %,d bytes, but guarantees at most %,d",
               outcome.lostBytes().max(),
               allowed.bytes()));
     }

@@ -1,14 +1,14 @@
 package org.ackmark.results.crash;
 
-/** Whether a log lost more than it promises. */
+/** The verdict of a crash test on whether a log lost more data than its guarantee allows. */
 public enum CrashVerdict {
-  /** It lost no more than it promises, in any state. */
+  /** It lost no more than its guarantee allows, in any state. */
   KEPT,
   /**
-   * A state lost more than promised, or recovery went wrong. The log's benchmark results are void.
+   * A state lost more than allowed, or recovery went wrong. The log's benchmark results are void.
    */
   BROKEN,
-  /** The log promises nothing for this kind of crash, so any loss is allowed. */
+  /** The log guarantees nothing for this kind of crash, so any loss is allowed. */
   NO_PROMISE,
   /** It was tested, but under conditions that might not have revealed a loss. */
   NOT_JUDGED,

@@ -5,7 +5,7 @@ import org.ackmark.results.Guarantee;
 import org.ackmark.results.Parameters;
 
 /**
- * The log that crashed and what it promises. Immutable.
+ * Identifies the log in a crash test, with its settings and durability guarantee. Immutable.
  *
  * @param variant name of the variant or of the third-party log
  * @param guarantee what an acknowledged write survives
@@ -37,7 +37,7 @@ public record CrashedLog(
     return LossBound.of(statedWindowNs, statedWindowBytes);
   }
 
-  /** Returns the loss that the log allows itself in a kind of crash. */
+  /** Returns the loss that the log's guarantee allows in a kind of crash. */
   public LossBound mayLose(CrashClass crash) {
     return LossBound.promised(guarantee, window(), crash);
   }

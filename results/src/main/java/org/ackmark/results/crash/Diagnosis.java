@@ -3,10 +3,10 @@ package org.ackmark.results.crash;
 import java.util.List;
 
 /**
- * Why a crash state broke a promise. Immutable.
+ * The root-cause analysis of a crash that violated a durability guarantee. Immutable.
  *
  * @param causes the causes, the most likely first
- * @param droppedByFile the smallest set of dropped writes that breaks the promise, each in words
+ * @param droppedByFile the smallest set of dropped writes that breaks the guarantee, each in words
  * @param timeline the events before the crash; absent if no calls were recorded
  * @param unexplained why no cause is named, without a full stop; absent if one is
  */

@@ -3,8 +3,7 @@ package org.ackmark.results.crash;
 import org.ackmark.results.Checks;
 
 /**
- * A crash state in which a log broke its promise, shrunk to a minimal failing case, with everything
- * needed to reproduce it. Immutable.
+ * A post-crash disk state in which a log violated its durability guarantee, reduced to a minimal case, with everything needed to reproduce it. Immutable.
  *
  * @param crashClass the kind of crash
  * @param found the failure, in one sentence
@@ -13,7 +12,7 @@ import org.ackmark.results.Checks;
  * @param kept the unflushed writes that the device kept; absent if unknown
  * @param dropped the unflushed writes that the device dropped or tore; absent if unknown
  * @param replay the command that reproduces the state
- * @param diagnosis why it broke the promise; absent if that was not examined
+ * @param diagnosis why it violated the guarantee; absent if that was not examined
  */
 public record FailingState(
     String variant,

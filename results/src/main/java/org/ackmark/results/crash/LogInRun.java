@@ -3,9 +3,7 @@ package org.ackmark.results.crash;
 import org.ackmark.results.Checks;
 
 /**
- * A log that a benchmark run measured. A crash row applies to it if variant, settings, promises,
- * code and file system are all equal. A simulated disk orders writes no more than any file system
- * does, so its rows apply to all file systems. Immutable.
+ * Identifies a benchmarked log, for looking up its crash test results. A result applies if variant, settings, guarantees, code version and file system all match. Simulated results apply to every file system, because the simulated disk's write ordering is at least as weak as any file system's. Immutable.
  *
  * @param label its name in that run, which the profile may have chosen
  * @param fileSystem the file system that it ran on

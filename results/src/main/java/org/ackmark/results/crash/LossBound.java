@@ -7,12 +7,11 @@ import org.ackmark.results.Guarantee;
 import org.ackmark.results.Quantities;
 
 /**
- * An upper bound on the acknowledged commits that a crash may lose: what a user tolerates, or what
- * a log or system promises. All three limits apply, and {@link #UNLIMITED} switches one off.
+ * An upper bound on the acknowledged commits that a crash may lose, as required by a user or guaranteed by a log or system. All three limits apply, and {@link #UNLIMITED} switches one off.
  * Immutable.
  *
- * <p>It is never stored itself. Stored records keep their own fields and convert them to this type,
- * so that all of them are compared and worded alike.
+ * <p>This type is never serialised. Stored records keep their own fields and convert them to this type,
+ * so that all of them are compared and formatted consistently.
  *
  * @param commits the maximum number of lost commits
  * @param ns the maximum time from the oldest lost commit to the newest
@@ -57,7 +56,7 @@ public record LossBound(long commits, long ns, long bytes) {
   }
 
   /**
-   * Returns the loss that a log allows itself in a kind of crash.
+   * Returns the loss that a log's guarantee allows in a kind of crash.
    *
    * @param window the bound that it states for crashes that its guarantee does not cover
    */

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The known losses of the logs in one run, by their labels in that run. Immutable.
+ * Looks up the data loss that crash tests measured for each log of a benchmark run, by the log's label. Immutable.
  *
  * @param results the crash results that they come from
  */
@@ -22,7 +22,7 @@ public record Losses(List<CrashResult> results) {
   }
 
   /**
-   * Returns the most relevant row for a log: a broken promise if there is one, otherwise the worst
+   * Returns the most relevant row for a log: a violated guarantee if there is one, otherwise the worst
    * power loss. A simulated power loss is used only if there is no real one.
    */
   public Optional<CrashRow> of(String variant) {
@@ -38,7 +38,7 @@ public record Losses(List<CrashResult> results) {
                         .thenComparingLong(row -> -row.outcome().lostBytes().max())));
   }
 
-  /** Returns the first row in which the log broke a promise, in any kind of crash. */
+  /** Returns the first row in which the log violated a guarantee, in any kind of crash. */
   public Optional<CrashRow> broken(String variant) {
     return rows(variant).filter(CrashRow::broken).findFirst();
   }

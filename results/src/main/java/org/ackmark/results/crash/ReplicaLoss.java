@@ -5,18 +5,17 @@ import org.ackmark.results.Checks;
 import org.ackmark.results.Labelled;
 
 /**
- * What a replicated log lost when some of its replicas lost power at once. The log is the real one,
- * and its disks are simulated. Immutable.
+ * The data loss of a replicated log when some replicas lose power simultaneously. It is measured with the real log implementation on simulated disks. Immutable.
  *
  * @param log the log under test
  * @param failing the numbers of the replicas that lost power, ascending; 0 is the leader
- * @param fate what became of them
+ * @param fate whether those replicas restarted
  * @param cuts how many power cuts were tried
  * @param cutsLosing how many of them lost an acknowledged record
  * @param lostRecords the acknowledged records that a cut lost
  * @param leaderStarts whether enough replicas were left for a leader. If not, the log stops, and a
  *     record counts as lost if none of the remaining replicas has it
- * @param promised whether the rules of the log promise that nothing is lost. If not, cuts that lost
+ * @param promised whether the rules of the log guarantee that nothing is lost. If not, cuts that lost
  *     nothing were lucky
  */
 public record ReplicaLoss(
@@ -45,14 +44,13 @@ public record ReplicaLoss(
     }
   }
 
-  /** What becomes of the replicas that lost power. */
+  /** Whether the replicas that lost power restart. */
   public enum Fate implements Labelled {
-    /** They stay away, and the others go on without them. */
+    /** The replicas stay down, and the others continue without them. */
     AWAY,
 
     /**
-     * They come back without their unsynced data, and take part in the next start of a leader. That
-     * start reaches only as many replicas as it needs, and of the others those that lag most.
+     * The replicas restart without their unsynced data and take part in the next leader start. The new leader reaches only the minimum number of replicas, made up by the surviving replicas that lag most.
      */
     BACK
   }
@@ -73,7 +71,7 @@ public record ReplicaLoss(
     return cutsLosing > 0;
   }
 
-  /** Returns whether the log lost records although it promises not to. */
+  /** Returns whether the log lost records although it guarantees not to. */
   public boolean broken() {
     return promised && lost();
   }

@@ -14,8 +14,7 @@ import org.ackmark.results.crash.ReplicaLoss.Fate;
 import org.ackmark.results.files.RunDirectory;
 
 /**
- * What the replicated logs of a run lost in power cuts on simulated disks: the content of {@value
- * #FILE}. A run stores it only if its control passed. Immutable.
+ * The data loss of a run's replicated logs in simulated power cuts, stored in {@value #FILE}. The file is written only if the control test (a case with a known result) passed. Immutable.
  *
  * @param rows one for each log, set of failing replicas and fate
  */
@@ -73,7 +72,7 @@ public record ReplicaLosses(List<ReplicaLoss> rows) {
                 .findFirst());
   }
 
-  /** Returns the rows in which a log lost what it promises to keep. */
+  /** Returns the rows in which a log lost what it guarantees to keep. */
   public List<ReplicaLoss> broken() {
     return rows.stream().filter(ReplicaLoss::broken).toList();
   }

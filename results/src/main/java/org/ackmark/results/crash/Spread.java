@@ -4,8 +4,7 @@ import java.util.Arrays;
 import org.ackmark.results.Checks;
 
 /**
- * The distribution of a value over crash states. The unit is in the name of the field that holds
- * it. Immutable.
+ * The median, p99 and maximum of a value, such as lost bytes, over all tested crashes. The name of the containing field gives the unit. Immutable.
  *
  * @param p50 the median
  * @param p99 the 99th percentile

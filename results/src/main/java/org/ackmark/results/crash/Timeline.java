@@ -5,7 +5,7 @@ import org.ackmark.results.Checks;
 import org.ackmark.results.Labelled;
 
 /**
- * What a program and its device did before a crash. Immutable.
+ * The sequence of file system calls, acknowledgements and device flushes before a crash. Immutable.
  *
  * @param events the events that matter, which need not be all of that time
  */
@@ -20,7 +20,7 @@ public record Timeline(List<Event> events) {
     WRITE,
     /** A call created, renamed, linked or removed a name. */
     NAME,
-    /** A call synced a file or a folder. */
+    /** A call synced a file or a directory. */
     SYNC,
     /** The program acknowledged an operation. */
     ACK,
@@ -33,7 +33,7 @@ public record Timeline(List<Event> events) {
   /**
    * One event. Its times count from the crash, so they are negative before it.
    *
-   * @param file the file or folder; absent for an acknowledgement, a flush and the crash
+   * @param file the file or directory; absent for an acknowledgement, a flush and the crash
    * @param label what happened, such as {@code fsync} or {@code ack 41}
    * @param lost whether the crash undid it
    */

@@ -1,8 +1,6 @@
 /**
  * The results of crash tests: the content of {@code crash.json}.
  *
- * <p>A row stands for a log, a kind of crash and a file system. It holds the measured loss and the
- * promised one, and its verdict follows from the two. A row has a verdict only if its controls
- * passed.
+ * <p>There is one row per log, kind of crash and file system. Its verdict compares the measured data loss with the log's guarantee. A row has a verdict only if its control tests (cases with a known result) passed.
  */
 package org.ackmark.results.crash;

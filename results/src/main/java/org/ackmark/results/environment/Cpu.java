@@ -3,7 +3,7 @@ package org.ackmark.results.environment;
 import org.ackmark.results.Checks;
 
 /**
- * The processor.
+ * The CPU of the benchmark machine.
  *
  * @param model name of the model
  * @param architecture such as {@code x86_64}

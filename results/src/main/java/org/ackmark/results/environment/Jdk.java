@@ -4,7 +4,7 @@ import java.util.List;
 import org.ackmark.results.Checks;
 
 /**
- * The Java runtime.
+ * The Java runtime that ran a benchmark.
  *
  * @param vendor the vendor of the build
  * @param version such as {@code 25.0.1+8}

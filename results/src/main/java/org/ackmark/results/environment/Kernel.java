@@ -3,7 +3,7 @@ package org.ackmark.results.environment;
 import org.ackmark.results.Checks;
 
 /**
- * The operating system.
+ * The operating system of the benchmark machine.
  *
  * @param name such as {@code Linux}
  * @param release such as {@code 6.18.44}

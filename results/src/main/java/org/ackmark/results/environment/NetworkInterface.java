@@ -3,7 +3,7 @@ package org.ackmark.results.environment;
 import org.ackmark.results.Checks;
 
 /**
- * One network interface.
+ * One network interface of the benchmark machine.
  *
  * @param name the kernel's name
  * @param physical whether it is backed by hardware or by a hypervisor's device

@@ -4,7 +4,7 @@ import java.util.List;
 import org.ackmark.results.Checks;
 
 /**
- * A measured directory, with its file system and devices.
+ * A directory in which a benchmark ran, with its file system and block devices.
  *
  * @param path the directory; redacted when written, unless asked for
  * @param fileSystem such as {@code ext4}

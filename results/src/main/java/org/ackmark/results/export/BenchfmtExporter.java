@@ -7,8 +7,7 @@ import org.ackmark.results.Observation;
 import org.ackmark.results.environment.MachineLines;
 
 /**
- * The Go benchmark format, read by benchstat: lines that describe the machine, lines that say which
- * way a unit is better, one line for each observation
+ * Exports runs in the Go benchmark format for benchstat: a machine description, unit declarations (whether higher is better) and one line per measurement
  * (https://go.googlesource.com/proposal/+/master/design/14313-benchmark-format.md; units as in
  * golang.org/x/perf/benchfmt).
  *

@@ -6,8 +6,7 @@ import java.util.Map;
 import org.ackmark.results.json.JsonText;
 
 /**
- * Bencher Metric Format: for each point its measures, each the median of the blocks with its
- * interval (https://bencher.dev/docs/reference/bencher-measure-format/).
+ * Exports a run in Bencher Metric Format, with the median and confidence interval of each benchmark metric (https://bencher.dev/docs/reference/bencher-measure-format/).
  *
  * <p>Bencher's own measures are used where they mean the same: {@code throughput} is commits or
  * operations per second, {@code latency} the median service time in nanoseconds, or the time of

@@ -1,7 +1,7 @@
 package org.ackmark.results.export;
 
 /**
- * One file of an export.
+ * One output file of a result export.
  *
  * @param name the file name that its reader expects, or a descriptive one
  * @param text the content, with a final line end; empty if there is nothing that its reader would

@@ -12,11 +12,10 @@ import org.ackmark.results.Latency;
 import org.ackmark.results.Observation;
 
 /**
- * A metric that another tool can track: it has a unit and a better direction. The maximum latency
- * is not one, since it grows with the length of a run.
+ * A metric that can be exported to other benchmark tools, with its unit and whether higher is better. Maximum latency is not exported, because it grows with the length of a run.
  *
  * @param field its name in the results
- * @param counted what is counted, in lower case with dashes, such as {@code syncs}, {@code p99-ns}
+ * @param counted what is counted, in lowercase with dashes, such as {@code syncs}, {@code p99-ns}
  * @param per the denominator of the unit: {@code s}, {@code op} or {@code sync}; empty for a ratio
  */
 record ExportMetric(String field, String counted, String per) {
@@ -85,7 +84,7 @@ record ExportMetric(String field, String counted, String per) {
     return rate() || equals(EFFICIENCY);
   }
 
-  /** Returns its name in lower case with dashes, such as {@code syncs-per-commit}. */
+  /** Returns its name in lowercase with dashes, such as {@code syncs-per-commit}. */
   String dashed() {
     return dashed(field);
   }

@@ -6,7 +6,7 @@ import org.ackmark.results.Run;
 import org.ackmark.results.environment.Environment;
 
 /**
- * The exported part of a run. Immutable.
+ * A benchmark run with the measurements that were selected for export. Immutable.
  *
  * @param arm the arm of the observations; absent in a run without arms
  * @param observations those that were {@linkplain Selection selected}, at least one

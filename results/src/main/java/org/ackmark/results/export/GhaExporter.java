@@ -9,7 +9,7 @@ import java.util.Map;
 import org.ackmark.results.json.JsonText;
 
 /**
- * The files of the two custom tools of github-action-benchmark: rates in one, times in the other.
+ * Exports a run for github-action-benchmark, with throughput in a {@code customBiggerIsBetter} file and latency in a {@code customSmallerIsBetter} file.
  *
  * <p>The action's JMH tool is not used: it treats every score as a time, so a log that became
  * slower would never raise an alert (see {@code biggerIsBetter} in its write.ts, version 1.22). The
@@ -41,7 +41,7 @@ final class GhaExporter {
   /** Returns a document, which has no content without entries: the action rejects an empty list. */
   private static Document document(String name, List<Map<String, Object>> entries, String kind) {
     return entries.isEmpty()
-        ? new Document(name, "", "the run has no " + kind)
+        ? new Document(name, "", "the run has no " + kind + " metric")
         : new Document(name, JsonText.pretty(entries));
   }
 

@@ -13,7 +13,7 @@ import org.ackmark.results.table.DiskColumn;
 import org.ackmark.results.table.DiskWords;
 import org.ackmark.results.text.Markdown;
 
-/** Exports a table of disks: exact values for programs, rounded ones in Markdown. Pure. */
+/** Exports the disk ranking as JSON or CSV with exact values, or as Markdown with rounded values. Pure. */
 public final class MachinesExport {
   private MachinesExport() {}
 

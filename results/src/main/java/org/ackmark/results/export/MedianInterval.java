@@ -4,8 +4,7 @@ import java.util.Arrays;
 import org.apache.commons.statistics.distribution.BinomialDistribution;
 
 /**
- * The median of some values, and the interval between two of them that covers the true median with
- * at least 95 %, whatever the distribution (Conover, Practical Nonparametric Statistics, 3.2; also
+ * A sample median with its distribution-free confidence interval of at least 95 % (Conover, Practical Nonparametric Statistics, 3.2; also
  * benchstat's). Fewer than six values cannot reach that confidence, so the interval spans all of
  * them.
  *

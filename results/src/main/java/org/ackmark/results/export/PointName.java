@@ -5,7 +5,7 @@ import java.util.Locale;
 import org.ackmark.results.Point;
 
 /**
- * Builds unique names for points, such as {@code
+ * Builds unique export names for benchmark configurations (points), such as {@code
  * commit/variant=group/guarantee=power-loss/writers=64/threads=callbacks/bytes=1024}. Characters
  * that are not allowed in a name are percent-encoded, so different points have different names. The
  * size comes last, because the Go format reads a final dash with digits as a number of processors.

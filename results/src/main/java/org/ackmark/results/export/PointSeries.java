@@ -5,7 +5,7 @@ import org.ackmark.results.Observation;
 import org.ackmark.results.Point;
 import org.ackmark.results.summary.Groups;
 
-/** The observations of one point. */
+/** The repeated measurements of one benchmark configuration, grouped for export. */
 record PointSeries(Point point, List<Observation> observations) {
   /** Returns one series for each point, in the order of their first observation. */
   static List<PointSeries> of(List<Observation> observations) {

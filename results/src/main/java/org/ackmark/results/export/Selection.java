@@ -10,8 +10,7 @@ import org.ackmark.results.Observation;
 import org.ackmark.results.Status;
 
 /**
- * The observations to export: those of one arm that are valid and have a metric. Other tools cannot
- * mark unreliable ones. Immutable.
+ * The measurements selected for export: the valid measurements of one build that have an exportable metric. Unreliable measurements are excluded by default, because other tools cannot flag them. Immutable.
  *
  * @param leftOut the number of the arm's other observations, by reason
  */

@@ -5,7 +5,7 @@ import java.util.HexFormat;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** The ways in which people pack a folder, known by the first bytes of the file. */
+/** An archive or compression format, detected from the file's magic bytes. */
 public enum ArchiveForm {
   ZIP("504b0(304|506)", null),
   GZIP("1f8b", null),
@@ -44,7 +44,7 @@ public enum ArchiveForm {
     return Optional.ofNullable(refusal);
   }
 
-  /** Returns whether a file has the name of an archive. The hidden companions of macOS have not. */
+  /** Returns whether a file has the name of an archive. Hidden files, such as macOS metadata, are excluded. */
   static boolean isNamedSo(String name) {
     return !name.startsWith(".") && ENDING.matcher(name).find();
   }

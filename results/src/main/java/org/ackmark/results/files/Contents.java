@@ -7,15 +7,15 @@ import java.util.List;
 import org.ackmark.results.ResultsException;
 
 /**
- * What lies in a folder or an archive, sorted by name. What lies in a run is part of that run.
+ * The benchmark runs, nested archives and other entries found in a directory or archive, sorted by name. The search does not descend into a run's directory.
  * Immutable.
  *
- * @param runs the runs that measured costs
+ * @param runs the benchmark runs
  * @param archives the archives, which may hold more
- * @param others the paths within it of what holds neither, such as runs of crashes
+ * @param others the relative paths of all other entries, such as crash test runs
  */
 public record Contents(List<FoundRun> runs, List<Packed> archives, List<String> others) {
-  /** Runs copied from a server may be in db1/ackmark/results/runs below the named folder. */
+  /** Runs copied from a server may be in db1/ackmark/results/runs below the named directory. */
   private static final int MAX_LEVELS = 6;
 
   private static final Contents NONE = new Contents(List.of(), List.of(), List.of());
@@ -23,7 +23,7 @@ public record Contents(List<FoundRun> runs, List<Packed> archives, List<String> 
   /**
    * An archive that was found.
    *
-   * @param within its path in what was named, with slashes
+   * @param within its path relative to the searched directory or archive, with slashes
    * @param file the location of its bytes
    */
   public record Packed(String within, Path file) {}
@@ -35,13 +35,13 @@ public record Contents(List<FoundRun> runs, List<Packed> archives, List<String> 
   }
 
   /**
-   * Searches a folder, which may be a run itself.
+   * Searches a directory, which may be a run itself.
    *
-   * @throws ResultsException if it is no folder
+   * @throws ResultsException if the path is not a directory
    */
   public static Contents of(Path folder) {
     if (!Files.isDirectory(folder)) {
-      throw new ResultsException(folder, "no such folder or archive");
+      throw new ResultsException(folder, "no such directory or archive");
     }
     return at(folder, "", MAX_LEVELS);
   }

@@ -14,7 +14,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import org.ackmark.results.ResultsException;
 
 /**
- * Writes every file whose path a user may have chosen. A regular file is replaced atomically and
+ * Writes output files safely to user-supplied paths. A regular file is replaced atomically and
  * synced. A device, a pipe or a socket is written to and never replaced. Thread-safe for different
  * files.
  */

@@ -20,9 +20,7 @@ import java.util.zip.ZipInputStream;
 import org.ackmark.results.ResultsException;
 
 /**
- * The runs in a tar or zip archive, such as one copied from a server. The files that tables need,
- * and the archives in it, are unpacked into a temporary folder until {@link #close}. They get
- * generated names, so no name from the archive becomes a path. Not thread-safe.
+ * Reads benchmark runs from a tar or zip archive. The required result files and any nested archives are extracted to a temporary directory, which {@link #close} deletes. Extraction uses generated paths, never paths from the archive. Not thread-safe.
  */
 public final class RunArchive implements AutoCloseable {
   private static final Set<String> WANTED =
@@ -55,7 +53,7 @@ public final class RunArchive implements AutoCloseable {
       unpack(in);
       opened = true;
     } catch (EOFException e) {
-      throw new ResultsException(archive, 0, "ends too early: copy it again", e);
+      throw new ResultsException(archive, 0, "the archive is truncated: copy it again", e);
     } catch (IOException e) {
       throw ResultsException.unreadable(archive, e);
     } finally {
@@ -183,7 +181,7 @@ public final class RunArchive implements AutoCloseable {
     }
   }
 
-  /** Returns the last element of a folder name that ends in a slash, or else the archive's name. */
+  /** Returns the last element of a directory name that ends in a slash, or else the archive's name. */
   private String name(String folder) {
     String[] names = folder.split("/");
     String last = names.length == 0 ? "" : names[names.length - 1];

@@ -31,7 +31,7 @@ import org.ackmark.results.latency.LatencyInterval;
 import org.ackmark.results.latency.Timing;
 
 /**
- * The files of one run. Use {@link #create} or {@link #createAt} for a new run, and {@link #open}
+ * Reads and writes the result files of one run. Use {@link #create} or {@link #createAt} for a new run, and {@link #open}
  * for a stored one.
  *
  * <p>Every file is redacted, replaced atomically and synced before a call returns. Every problem is
@@ -101,7 +101,7 @@ public final class RunDirectory {
       Files.createDirectories(path);
       try (Stream<Path> entries = Files.list(path)) {
         if (entries.findAny().isPresent()) {
-          throw new ResultsException(path, "not empty: results of two runs are not mixed");
+          throw new ResultsException(path, "not empty: each run needs a new or empty directory");
         }
       }
       return new RunDirectory(path, redactor, SchemaVersion.CURRENT);
@@ -134,7 +134,7 @@ public final class RunDirectory {
       throw new ResultsException(
           path,
           Files.exists(path)
-              ? "not a directory: a run is the folder in which ackmark run kept its files"
+              ? "not a directory: specify the results directory of a run"
               : "no such directory");
     }
     if (!Files.isReadable(path)) {
@@ -142,7 +142,7 @@ public final class RunDirectory {
     }
     if (!Files.exists(path.resolve(RUN))) {
       throw new ResultsException(
-          path, "no run: there is no " + RUN + " in it; name the folder in which ackmark kept one");
+          path, "no run: " + RUN + " is missing; specify the results directory of a run");
     }
     return new RunDirectory(path, Redactor.none(), JsonReader.version(path.resolve(RUN)));
   }
@@ -156,7 +156,7 @@ public final class RunDirectory {
           path.resolve(RUN),
           "the run is read-only: another release stored it in format "
               + version
-              + ", and this one writes "
+              + ", and this release writes "
               + SchemaVersion.CURRENT);
     }
     return new RunDirectory(path, redactor, SchemaVersion.CURRENT);
@@ -267,7 +267,7 @@ public final class RunDirectory {
   }
 
   /**
-   * Returns the matching entries of a folder, sorted by name; none if the folder does not exist.
+   * Returns the matching entries of a directory, sorted by name; none if the directory does not exist.
    */
   public static List<Path> entries(Path folder, Predicate<Path> wanted) {
     if (!Files.isDirectory(folder)) {

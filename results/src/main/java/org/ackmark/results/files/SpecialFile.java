@@ -13,8 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * A target that is not a regular file: a device, a pipe, a socket, or a file that this process
- * holds open ({@code /dev/stdout}). It is written to and never replaced.
+ * An output target that is not a regular file: a device, a pipe, a socket, or a file that this process holds open ({@code /dev/stdout}). It is written to and never replaced.
  */
 final class SpecialFile {
   private static final int MAX_LINKS = 40; // as many as Linux follows
@@ -79,8 +78,8 @@ final class SpecialFile {
 
   private static OutputStream opened(Path target) throws IOException {
     return switch ((int) Files.getAttribute(target, "unix:mode") & TYPE) {
-      case DISK -> throw new FileSystemException(target.toString(), null, "it is a disk");
-      case FOLDER -> throw new FileSystemException(target.toString(), null, "it is a folder");
+      case DISK -> throw new FileSystemException(target.toString(), null, "it is a block device");
+      case FOLDER -> throw new FileSystemException(target.toString(), null, "it is a directory");
       case SOCKET ->
           Channels.newOutputStream(SocketChannel.open(UnixDomainSocketAddress.of(target)));
       default -> new FileOutputStream(target.toFile(), true);

@@ -12,7 +12,7 @@ import org.ackmark.results.Status;
 import org.ackmark.results.environment.Environment;
 
 /**
- * A stored run, with everything needed to compare it. Immutable.
+ * A benchmark run loaded from disk, with everything needed for a comparison. Immutable.
  *
  * @param run its request and status
  * @param environment the machine that it ran on
@@ -77,7 +77,7 @@ public record StoredRun(
     }
     Observation first = failed.getFirst();
     return Optional.of(
-        "%s of %s observations failed, first %s (%s)"
+        "%s of %s observations failed, starting with %s (%s)"
             .formatted(failed.size(), observations.size(), first.point().variant(), first.why()));
   }
 

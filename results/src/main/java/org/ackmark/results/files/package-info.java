@@ -1,5 +1,5 @@
 /**
- * The directory of a run: created once, written during the run, read afterwards.
+ * Creates, writes and reads the results directory of a run.
  *
  * <p>Everything written here survives a crash of the machine once the call returns: observations
  * line by line, other files atomically.

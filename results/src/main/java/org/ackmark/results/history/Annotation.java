@@ -13,8 +13,7 @@ import org.ackmark.results.SchemaVersion;
 import org.ackmark.results.json.JsonReader;
 
 /**
- * A user's note about the machine or the program: an element of the list in {@code
- * annotations.json}. Immutable.
+ * A user's dated note about the machine or the program, read from {@code annotations.json} and shown in the performance history. Immutable.
  *
  * @param date a time, or a day, which stands for its start in UTC
  * @param text what happened

@@ -1,7 +1,7 @@
 package org.ackmark.results.history;
 
 /**
- * A change point of a series. Immutable.
+ * A statistically significant shift (change point) in a metric's history. Immutable.
  *
  * @param percent the change of the mean from the level before to the level after
  * @param meanBefore mean over the runs since the previous change

@@ -7,7 +7,7 @@ import org.ackmark.results.Metric;
 import org.ackmark.results.ResultsException;
 
 /**
- * The runs of a folder as time series. Immutable.
+ * The performance history of a directory of benchmark runs, as time series. Immutable.
  *
  * @param series one for each machine, method, profile and point, in the order in which they first
  *     appear
@@ -20,11 +20,11 @@ public record History(List<Series> series, List<LeftOut> leftOut) {
   }
 
   /**
-   * Reads a folder of runs. Unusable data is left out with a reason: a run that was interrupted or
+   * Reads a directory of runs. Unusable data is left out with a reason: a run that was interrupted or
    * cannot be read, the arms of a comparison, a point without the metric.
    *
    * @param metric the metric; null for the one that the profile declares for each variant
-   * @throws ResultsException if there is no such folder, or no run in it
+   * @throws ResultsException if there is no such directory, or no run in it
    */
   public static History read(Path folder, Metric metric) {
     return HistoryReader.read(folder, metric);

@@ -20,8 +20,7 @@ import org.ackmark.results.summary.Summary;
 import org.ackmark.results.watch.WatchResult;
 
 /**
- * Reads a folder of runs into series. Each subdirectory is either used as a run or left out with a
- * reason. Files, crash test runs, watches and hidden directories are ignored. Not thread-safe.
+ * Reads a directory of benchmark runs into time series. Each subdirectory is either used or excluded with a reason. Files, hidden directories and the results of {@code crash} and {@code watch} are ignored. Not thread-safe.
  */
 final class HistoryReader {
   private final Metric asked;
@@ -80,7 +79,7 @@ final class HistoryReader {
           folder, Files.exists(folder) ? "not a directory" : "no such directory");
     }
     if (Files.exists(folder.resolve(RunDirectory.RUN))) {
-      throw new ResultsException(folder, "is one run; a history needs the folder that holds many");
+      throw new ResultsException(folder, "is a single run; specify a directory that contains several runs");
     }
     List<Path> directories =
         RunDirectory.entries(
@@ -99,10 +98,10 @@ final class HistoryReader {
   private void add(StoredRun stored) {
     List<Observation> own = stored.observations().stream().filter(o -> o.arm() == null).toList();
     if (own.isEmpty()) {
-      leftOut.add(new LeftOut(stored.run().id(), null, "holds only the arms of a comparison"));
+      leftOut.add(new LeftOut(stored.run().id(), null, "contains only a comparison of builds"));
     }
     if (!stored.run().claimsFigures()) {
-      leftOut.add(new LeftOut(stored.run().id(), null, "its profile measures too briefly"));
+      leftOut.add(new LeftOut(stored.run().id(), null, "its profile is too short to measure performance"));
       return;
     }
     for (Summary summary : Summary.of(own)) {
@@ -127,7 +126,7 @@ final class HistoryReader {
             metric);
     List<Session> before = sessions.computeIfAbsent(key, _ -> new ArrayList<>());
     if (before.stream().anyMatch(session -> session.run().equals(run.id()))) {
-      leftOut.add(new LeftOut(run.id(), summary.point().title(), "the folder holds it twice"));
+      leftOut.add(new LeftOut(run.id(), summary.point().title(), "the directory contains this run twice"));
       return;
     }
     profileNames.put(key, run.profileName());

@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * The result of one run for one point. Immutable.
+ * One data point in the performance history: the result of one benchmark in one run. Immutable.
  *
  * @param commit the commit that it was built from; absent where that is not known
  * @param value the median over its blocks

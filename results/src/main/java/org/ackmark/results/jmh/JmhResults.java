@@ -13,7 +13,7 @@ import org.ackmark.results.ResultsException;
 import org.ackmark.results.json.JsonReader;
 
 /**
- * JMH's JSON form: a list of results, each of one benchmark with one set of parameters.
+ * Reads and merges JMH's JSON result files, which list one result per benchmark and parameter set.
  *
  * <p>A run starts JMH once for each observation, so the same benchmark recurs in each block.
  * Viewers identify a result only by benchmark and parameters, and would show just one of them. So

@@ -13,7 +13,7 @@ import org.ackmark.results.ResultsException;
 import org.ackmark.results.SchemaVersion;
 
 /**
- * Reads the files of one schema version. Unknown fields are rejected, unless the version is a newer
+ * Reads JSON result files of one schema version. Unknown fields are rejected, unless the version is a newer
  * minor one; then they are skipped. Every problem, including a file that is too large for any run,
  * is a {@link ResultsException} that names file and line. Thread-safe.
  */
@@ -165,7 +165,7 @@ public final class JsonReader {
         line,
         String.format(
             Locale.ROOT,
-            "%,d MiB is too large for a file of a run: the limit is %,d MiB",
+            "%,d MiB is too large for a result file: the limit is %,d MiB",
             size >> 20,
             max >> 20));
   }

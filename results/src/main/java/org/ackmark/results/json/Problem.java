@@ -83,7 +83,7 @@ final class Problem {
       return fieldPath(mismatch) + " is missing";
     }
     if (message.startsWith("Trailing token")) {
-      return "more text after the value";
+      return "unexpected text after the JSON value";
     }
     return at(mismatch) + expected(mismatch.getTargetType());
   }

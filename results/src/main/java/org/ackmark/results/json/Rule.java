@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * One redaction rule.
+ * A rule that redacts sensitive text from result files.
  *
  * @param pattern the text to hide
  * @param replacement its replacement, which may refer to the groups of the pattern

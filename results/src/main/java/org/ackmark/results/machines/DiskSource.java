@@ -4,17 +4,16 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * A disk, and where its run was found. Immutable.
+ * The benchmark results of one disk, with the path from which they were read. Immutable.
  *
  * @param place the path of the run, as the user would write it
- * @param home the absolute path of the folder or archive that holds what the disk is named after;
+ * @param home the absolute path of the directory or archive that holds what the disk is named after;
  *     null if the user or the run has named its host
  */
 record DiskSource(MeasuredDisk disk, String place, String home) {
   /**
-   * Returns this with a name that tells it from its namesakes, such as {@code a/my-run} beside
-   * {@code b/my-run}. That two folders in different places have one name says nothing about their
-   * machines.
+   * Returns a copy whose host name is made unique by a path prefix, such as {@code a/my-run} beside
+   * {@code b/my-run}. Equal directory names in different places do not imply the same machine.
    */
   DiskSource apartFrom(List<DiskSource> all) {
     List<DiskSource> namesakes =

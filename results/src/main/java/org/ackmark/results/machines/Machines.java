@@ -9,7 +9,7 @@ import java.util.function.Function;
 import org.ackmark.results.summary.Groups;
 
 /**
- * The disks of many runs, ranked among those that were measured in the same way. Immutable.
+ * A ranking of disks from many benchmark runs. Only disks measured with the same method are ranked against each other. Immutable.
  *
  * @param groups one for each method, largest first; those without commits come last
  */
@@ -49,7 +49,7 @@ public record Machines(List<Group> groups) {
   public static Machines of(List<MeasuredDisk> disks, Map<String, Price> prices) {
     List<MeasuredDisk> newest =
         disks.stream()
-            .distinct() // a folder may be named twice
+            .distinct() // a directory may be named twice
             .filter(disk -> disks.stream().noneMatch(other -> other.supersedes(disk)))
             .sorted(order())
             .toList();
@@ -120,7 +120,7 @@ public record Machines(List<Group> groups) {
   private static List<String> remarks(MeasuredDisk disk, String usualVersion) {
     List<String> remarks = new ArrayList<>(disk.remarks());
     if (!disk.version().equals(usualVersion)) {
-      remarks.add("measured by another Ackmark, " + disk.version() + ", not " + usualVersion);
+      remarks.add("measured with Ackmark version " + disk.version() + ", not " + usualVersion);
     }
     return remarks;
   }

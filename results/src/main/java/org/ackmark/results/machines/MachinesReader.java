@@ -17,8 +17,7 @@ import org.ackmark.results.files.FoundRun;
 import org.ackmark.results.files.RunArchive;
 
 /**
- * Reads the disks of runs from a run's folder, a folder of runs and archives, or an archive of
- * either. Whatever it finds is shown in the table, or named with a reason. Not thread-safe.
+ * Loads benchmark results for the disk ranking from a run directory, a directory of runs and archives, or an archive of either. Anything excluded from the ranking is reported with a reason. Not thread-safe.
  */
 public final class MachinesReader {
   /** The names of recorded runs have a date before the machine's name. */
@@ -32,7 +31,7 @@ public final class MachinesReader {
   private final List<String> notes = new ArrayList<>();
 
   /**
-   * A folder or an archive that is being read.
+   * A directory or an archive that is being read.
    *
    * @param label the user's name for the machine; null if there is none
    * @param shown its path as the user would write it
@@ -78,7 +77,7 @@ public final class MachinesReader {
       List<DiskSource> found = read(path, place);
       found.forEach(this::addUnlessCopy);
       if (found.isEmpty() && leftOut.size() == errors) {
-        leftOut.add(path + ": holds no run that measured costs");
+        leftOut.add(path + ": contains no benchmark run");
       }
     } catch (ResultsException e) {
       leftOut.add(e.getMessage());
@@ -91,7 +90,7 @@ public final class MachinesReader {
       return readAll(Contents.of(path), place);
     }
     if (place.depth == MAX_ARCHIVES_DEEP) {
-      throw new ResultsException(path, "lies in too many archives: unpack the outer ones first");
+      throw new ResultsException(path, "is nested in too many archives: unpack the outer archives first");
     }
     try (RunArchive archive = new RunArchive(path)) {
       return readAll(archive.contents(), place.opened(archive));
@@ -118,7 +117,7 @@ public final class MachinesReader {
     List<DiskSource> found = withRuns(packed, contents.runs(), place);
     if ((!found.isEmpty() || leftOut.size() > errors) && !others.isEmpty()) {
       notes.add(
-          "left out of %s, since no run that measured costs was found there: %s"
+          "left out entries of %s that contain no benchmark run: %s"
               .formatted(place.shown, String.join(", ", others)));
     }
     return found;
@@ -184,8 +183,8 @@ public final class MachinesReader {
   }
 
   /**
-   * Returns the prices by the hosts of {@link #disks}. A host such as {@code jan/db1}, whose folder
-   * only tells it from a namesake, has the price of {@code db1} unless it has its own.
+   * Returns the prices by the hosts of {@link #disks}. A host such as {@code jan/db1}, whose directory
+   * prefix only makes the name unique, has the price of {@code db1} unless it has its own.
    */
   public Map<String, Price> pricesOfHosts(Map<String, Price> given) {
     Map<String, Price> prices = new HashMap<>(given);
@@ -196,7 +195,7 @@ public final class MachinesReader {
     return prices;
   }
 
-  /** Returns whether a host had this name before it was told from its namesakes. */
+  /** Returns whether a host had this name before duplicate names were made unique. */
   public boolean foundHost(String name) {
     return sources.stream().anyMatch(source -> source.disk().host().equals(name));
   }
@@ -206,7 +205,7 @@ public final class MachinesReader {
     return List.copyOf(leftOut);
   }
 
-  /** Returns sentences about what is not in the table, but is no error. */
+  /** Returns notes on entries that were excluded without an error. */
   public List<String> notes() {
     List<DiskSource> named = named();
     List<String> all = new ArrayList<>(notes);
@@ -220,8 +219,7 @@ public final class MachinesReader {
   }
 
   private static String superseded(DiskSource older, DiskSource newest) {
-    return ("left out %s: %s is a newer run of host '%s' and its disk; to show both, give each"
-            + " its own HOST=")
+    return ("left out %s: %s is a newer run of host '%s' and its disk; to show both, prefix each path with its own HOST=")
         .formatted(older.place(), newest.place(), older.disk().host());
   }
 }

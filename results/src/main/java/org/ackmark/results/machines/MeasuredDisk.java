@@ -25,10 +25,10 @@ import org.ackmark.results.summary.Pace;
 import org.ackmark.results.summary.Work;
 
 /**
- * A disk as one run measured it. Immutable.
+ * The sync latency and commit throughput of one disk, from one benchmark run. Immutable.
  *
  * @param host the user's name for the machine, else its host name, else the name of the run's
- *     folder
+ *     directory
  * @param fingerprint hash of the machine's stable facts
  * @param target the directory that was measured; null if the run names none
  * @param fdatasync latency of a 4 KiB write and its fdatasync on the bare device, without p99.9;
@@ -36,7 +36,7 @@ import org.ackmark.results.summary.Work;
  * @param deviceFlushesPerSync device flushes per such sync; null if not counted
  * @param oneWriter the fastest durable log with 1 writer; null if none was measured
  * @param manyWriters the fastest durable log with {@link #MANY} writers; null if none was measured
- * @param losesData whether a log lost acknowledged data that it promised to keep
+ * @param losesData whether a log lost acknowledged data that it guaranteed to keep
  * @param remarks caveats about the results, one clause each
  */
 public record MeasuredDisk(
@@ -216,16 +216,16 @@ public record MeasuredDisk(
       Run run, List<Contender> logs, Losses losses, DurableLog one, DurableLog many) {
     List<String> remarks = new ArrayList<>();
     if (!run.claimsFigures()) {
-      remarks.add("profile " + run.profileName() + " is too short to say what commits cost");
+      remarks.add("profile " + run.profileName() + " is too short to measure commit performance");
     }
     if (run.claimsFigures() && logs.isEmpty()) {
-      remarks.add("the run measured no commits to a single log");
+      remarks.add("the run measured no commits to an unreplicated log");
     }
     if (run.status() == RunStatus.INTERRUPTED) {
-      remarks.add("the run did not end");
+      remarks.add("the run did not finish");
     }
     for (Arm base : run.arms(Arm.Role.BASE)) {
-      remarks.add("the run compares builds, and this is " + base.name() + slowed(base));
+      remarks.add("the run compares builds; this row shows " + base.name() + slowed(base));
     }
     logs.stream()
         .filter(log -> broken(log, losses))

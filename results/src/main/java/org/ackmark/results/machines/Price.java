@@ -26,8 +26,7 @@ public record Price(String text, double amount, String unit) {
   /** Thousands or millions, or else a part of the unit; kr is a currency. */
   private static final Pattern MULTIPLE =
       Pattern.compile(
-          "(?:\\h*([kK]|(?i:tsd|thousand))|\\h*(?:M|(?i:mio|mn|million))|m)"
-              + "(?=[A-Z]{3}|\\P{L}|$)(.*)");
+          "(?:\\h*([kK]|(?i:tsd|thousand))|\\h*(?:M|(?i:mio|mn|million))|m)(?=[A-Z]{3}|\\P{L}|$)(.*)");
 
   /**
    * Parses {@code host: price} lines. Empty lines and comments, which begin with #, are ignored.
@@ -67,7 +66,7 @@ public record Price(String text, double amount, String unit) {
       String unit = (form.group(1).strip() + " " + form.group(3).strip()).strip();
       String host = unquoted(line.substring(0, colon));
       if (prices.putIfAbsent(host, new Price(form.group(), amount, unit)) != null) {
-        throw new ResultsException(file, i + 1, host + " has a price already");
+        throw new ResultsException(file, i + 1, host + " already has a price");
       }
     }
     if (prices.isEmpty()) {

@@ -3,7 +3,7 @@ package org.ackmark.results.machines;
 import java.util.List;
 
 /**
- * A disk among others that were measured in the same way. Immutable.
+ * One row of the disk ranking: a disk's results, its standing relative to the fastest disk, and its price. Immutable.
  *
  * @param verdict its standing among them, in a few words
  * @param price the price of its host; null if the user gave none

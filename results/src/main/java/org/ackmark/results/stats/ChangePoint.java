@@ -1,7 +1,7 @@
 package org.ackmark.results.stats;
 
 /**
- * A position where a series changes its level. Immutable.
+ * A position at which the mean of a time series shifts. Immutable.
  *
  * @param index index of the first value after it
  * @param meanBefore mean of the values since the previous change point

@@ -9,14 +9,14 @@ import org.ackmark.results.Checks;
 import org.apache.commons.statistics.distribution.TDistribution;
 
 /**
- * Finds where a series changes its level, such as one metric of a nightly run. The series is cut
+ * Detects shifts in the mean of a time series, such as one metric of a nightly run. The series is cut
  * into windows of 50 values, each starting half a window after the previous one or at the last
  * change point found. {@link SplitSearch} splits each window repeatedly, as long as Student's t
  * test separates the two sides at ten times the requested level. Of these weak points, the least
  * significant is removed until all reach the level, then the smallest until all have the minimum
  * magnitude; the points after a removed one are tested again. The algorithm is deterministic.
  *
- * <p>It needs several values after a change. To judge a single new run, use a comparison.
+ * <p>It needs several values after a change. To evaluate a single new run, use a comparison.
  *
  * <p>Source: M. Fleming et al., "Hunter: Using Change Point Detection to Hunt for Performance
  * Regressions", ICPE 2023, as implemented by Apache Otava 0.8.0 (github.com/apache/otava at

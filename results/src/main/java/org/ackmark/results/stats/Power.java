@@ -4,7 +4,7 @@ import org.ackmark.results.Checks;
 import org.apache.commons.statistics.distribution.TDistribution;
 
 /**
- * The statistical power of a paired comparison of n blocks. Standard deviations, effects and
+ * Computes the statistical power of a comparison of n paired measurements (blocks). Standard deviations, effects and
  * margins are differences of natural logarithms: exp(x) − 1 is the relative change. It uses
  * quantiles of Student's t rather than the non-central form, which is slightly pessimistic for few
  * blocks.

@@ -1,5 +1,5 @@
 /**
- * Statistics over plain numbers: estimates, intervals, tests and what they can detect.
+ * Statistical estimators, confidence intervals, significance tests and power analysis.
  *
  * <pre>
  *   paired blocks       SignedRank, SignFlip, Power

@@ -12,7 +12,7 @@ import org.ackmark.results.Conditions;
 import org.ackmark.results.Observation;
 
 /**
- * The range of the disk's own speed during a run, from the probes around its observations.
+ * The range of the raw disk's sync rate during a run, from the probes before and after each measurement.
  *
  * @param minPerSecond sequential small synced writes per second in the slowest probe
  * @param maxPerSecond sequential small synced writes per second in the fastest probe
@@ -45,8 +45,8 @@ public record DiskSpread(double minPerSecond, double maxPerSecond) {
     String min = rounded(minPerSecond);
     String max = rounded(maxPerSecond);
     return min.equals(max)
-        ? "The disk itself did " + max + " syncs/s throughout the run."
-        : "The disk itself varied between " + min + " and " + max + " syncs/s during the run.";
+        ? "The raw disk sustained " + max + " syncs/s throughout the run."
+        : "The raw disk varied between " + min + " and " + max + " syncs/s during the run.";
   }
 
   /** Rounds to two digits; more would suggest that the speed is stable. */

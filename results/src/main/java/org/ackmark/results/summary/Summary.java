@@ -19,7 +19,7 @@ import org.ackmark.results.Replication;
 import org.ackmark.results.Status;
 
 /**
- * One point aggregated over its blocks. Values are medians over the valid observations. If there
+ * The aggregate of the repeated measurements (observations) of one benchmark configuration. Values are medians over the valid observations. If there
  * are none, they are medians over those that were disturbed or missed their rate, and {@code
  * unreliable} is set. Failed observations are never used. Immutable.
  *
@@ -30,7 +30,7 @@ import org.ackmark.results.Status;
  * @param minDeviceBytesPerCommit the lowest of the used blocks; other writers can only raise it
  * @param latency medians, but {@code maxNs} is the maximum
  * @param metrics medians of the further metrics that every used observation has
- * @param limit the most common limit of the used observations; null if none has one
+ * @param limit the most common bottleneck of the used observations; null if none has one
  * @param reasons the distinct reasons why some observations are not valid, in order
  */
 public record Summary(

@@ -9,7 +9,7 @@ import org.ackmark.results.Quantities;
 import org.ackmark.results.Replication;
 
 /**
- * The bytes per commit of a row that writes far more to the device than it logs. Immutable.
+ * Detects excessive write amplification, where the device receives far more bytes per commit than the log wrote. Immutable.
  *
  * @param loggedBytes bytes that the log wrote; the payload if it does not count them
  * @param deviceBytes bytes that the kernel wrote to the device
@@ -49,8 +49,8 @@ public record WriteAmplification(double loggedBytes, double deviceBytes) {
         || point.params().values().containsKey(BACKGROUND_WRITER);
   }
 
-  /** Returns a phrase such as {@code 549 times what it logs}. */
+  /** Returns a phrase such as {@code 549 times the logged bytes}. */
   public String factor() {
-    return Quantities.times(deviceBytes / loggedBytes) + " times what it logs";
+    return Quantities.times(deviceBytes / loggedBytes) + " times the logged bytes";
   }
 }

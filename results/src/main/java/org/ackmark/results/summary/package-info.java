@@ -1,2 +1,2 @@
-/** Aggregates the blocks of each point into one value per metric. Nothing is compared here. */
+/** Aggregates the repeated measurements of each benchmark configuration into one value per metric. Nothing is compared here. */
 package org.ackmark.results.summary;

@@ -127,7 +127,7 @@ final class Cells {
                 : LossWords.lost(loss))
         .orElseGet(() ->
             footnotes.notAvailable(
-                "its loss was not measured with this code and these settings: ackmark crash does"));
+                "loss was not measured with this code and these settings: run ackmark crash"));
   }
 
   private String cell(MetricColumn column, Summary row) {

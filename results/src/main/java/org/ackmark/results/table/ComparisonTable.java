@@ -22,8 +22,7 @@ import org.ackmark.results.text.Phrases;
 import org.ackmark.results.text.TableStyle;
 
 /**
- * Renders a comparison for a terminal: each effect, then its interval. Primary metrics have a
- * verdict; the other metrics of the same point follow without one. Immutable.
+ * Renders a performance comparison for a terminal, with each metric's change and confidence interval. Only the primary metric of each benchmark gets a verdict. Immutable.
  */
 public final class ComparisonTable {
   private static final int MAX_NAMED = 5;
@@ -72,7 +71,7 @@ public final class ComparisonTable {
         switch (comparison.design()) {
           case PAIRED_BLOCKS -> Quantities.count(comparison.blocks(), "block") + " in pairs";
           case SESSIONS -> "runs against a stored set, one value for each run";
-          case TWO_RUNS -> "runs of different times, not interleaved";
+          case TWO_RUNS -> "runs from different times, not interleaved";
           case ENVIRONMENTS -> "across environments";
         };
     lines.add(
@@ -83,7 +82,7 @@ public final class ComparisonTable {
       lines.add("");
       lines.add(style.strong("What differs between the environments"));
       List<String> differences = comparison.environment();
-      lines.addAll(differences.isEmpty() ? List.of("  nothing that is recorded") : List.of());
+      lines.addAll(differences.isEmpty() ? List.of("  no recorded differences") : List.of());
       differences.forEach(difference -> lines.add("  " + style.printable(difference)));
     }
     return lines;
@@ -109,7 +108,7 @@ public final class ComparisonTable {
   private List<String> rows() {
     List<Effect> ordered = EffectCells.ordered(comparison.effects());
     if (ordered.isEmpty()) {
-      return List.of("There is no point that both sides can run.");
+      return List.of("Base and candidate have no benchmark that both can run.");
     }
     Grid whole = EffectCells.grid(ordered, false, style);
     boolean folded = !whole.fitsWhole();
@@ -155,7 +154,7 @@ public final class ComparisonTable {
             .toList();
     return String.format(
         Locale.ROOT,
-        "with this noise, %.0f of 100 comparisons would find a change of: %s",
+        "with this noise, %.0f of 100 comparisons would detect a change of: %s",
         100 * comparison.rules().power(),
         String.join(", ", parts));
   }
@@ -223,6 +222,6 @@ public final class ComparisonTable {
       return "";
     }
     String unit = comparison.design() == Design.PAIRED_BLOCKS ? "more block" : "more run";
-    return ", about %s would decide".formatted(Quantities.count(effect.moreSamples(), unit));
+    return ", about %s needed for a verdict".formatted(Quantities.count(effect.moreSamples(), unit));
   }
 }

@@ -11,11 +11,11 @@ import org.ackmark.results.machines.MeasuredDisk;
 import org.ackmark.results.machines.Price;
 import org.ackmark.results.machines.RankedDisk;
 
-/** The sentences below a table of disks, which terminal and report share. */
+/** Builds the notes and legend below the disk ranking table, for both the terminal and the HTML report. */
 public final class DiskWords {
   private DiskWords() {}
 
-  /** Returns one sentence for each remark in a group, with all hosts that it applies to. */
+  /** Returns one sentence for each note in a group, with all hosts that it applies to. */
   public static List<String> remarks(Machines.Group group) {
     Map<String, List<String>> hosts = new LinkedHashMap<>();
     for (RankedDisk disk : group.disks()) {
@@ -32,11 +32,11 @@ public final class DiskWords {
   public static List<String> reading(Machines machines) {
     List<String> sentences = new ArrayList<>();
     sentences.add(
-        "Commits/s at 1 and at %s writers are those of the fastest logs that lose nothing when the power fails; lost is their loss in crash tests, or (promised) if their run has no crash results."
+        "Commits/s at 1 and at %s writers are for the fastest logs that survive power loss. The lost column shows their data loss in crash tests, or (promised) if the run has no crash results."
             .formatted(MeasuredDisk.MANY));
     if (machines.disks().stream().anyMatch(DiskWords::lacksPercentile)) {
       sentences.add(
-          "A percentile of fdatasync is missing where the disk was probed too briefly for it.");
+          "An fdatasync percentile is missing where the disk probe took too few samples.");
     }
     if (machines.groups().size() > 1) {
       sentences.add("Disks that were measured in different ways are not ranked together.");
@@ -47,7 +47,7 @@ public final class DiskWords {
     }
     differentUnits(machines)
         .ifPresent(
-            units -> sentences.add("Do not compare them in different units: " + units + "."));
+            units -> sentences.add("Prices in different units are not comparable: " + units + "."));
     return sentences;
   }
 

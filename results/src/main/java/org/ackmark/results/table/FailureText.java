@@ -9,14 +9,14 @@ import org.ackmark.results.crash.FailingState;
 import org.ackmark.results.text.TableStyle;
 import org.ackmark.results.text.Wrapping;
 
-/** Renders broken promises for a terminal: what was lost, why, and how to see it again. */
+/** Renders crash test failures for a terminal, with the data lost, the cause and the replay command. */
 public final class FailureText {
   private static final int INDENT = 2;
   private static final int HEADING_WIDTH = 8;
 
   private FailureText() {}
 
-  /** Returns the lines of all broken promises and warnings, with an empty line after each. */
+  /** Returns the lines of all violated guarantees and warnings, with an empty line after each. */
   static List<String> lines(CrashResult result, TableStyle style) {
     List<String> lines = new ArrayList<>();
     for (BrokenPromise broken : BrokenPromise.of(result)) {
@@ -47,7 +47,7 @@ public final class FailureText {
     return lines(BrokenPromise.facts(state), style);
   }
 
-  /** Returns only why a state broke its promise, indented. */
+  /** Returns only why a state violated its guarantee, indented. */
   public static List<String> causes(FailingState state, TableStyle style) {
     Map<String, List<String>> facts = BrokenPromise.facts(state);
     facts.remove("Found");

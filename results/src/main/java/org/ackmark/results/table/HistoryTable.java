@@ -23,8 +23,7 @@ import org.ackmark.results.text.TableStyle;
 import org.ackmark.results.text.Wrapping;
 
 /**
- * Renders a history for a terminal: a table for each series, a dotted line at each change point,
- * and annotations beside the runs. Immutable.
+ * Renders the performance history for a terminal: a table for each time series, a dotted line at each change point, and annotations beside the runs. Immutable.
  */
 public final class HistoryTable {
   private static final DateTimeFormatter TIME =
@@ -105,12 +104,12 @@ public final class HistoryTable {
     if (!series.enough()) {
       lines.add(
           style.warning(
-              "  change detection needs %s runs or more; here %s"
+              "  change detection needs %s runs or more; found %s"
                   .formatted(
                       Series.MIN_RUNS,
                       series.validSessions().size() == 1
-                          ? "1 run counts"
-                          : series.validSessions().size() + " runs count")));
+                          ? "1 valid run"
+                          : series.validSessions().size() + " valid runs")));
     }
     return lines;
   }
@@ -133,7 +132,7 @@ public final class HistoryTable {
     List<String> beside = new ArrayList<>();
     session.annotations().forEach(note -> beside.addAll(noted(note, length)));
     if (session.note() != null) {
-      String note = session.doubtful() ? "does not count: " + session.note() : session.note();
+      String note = session.doubtful() ? "excluded: " + session.note() : session.note();
       beside.addAll(wrapped(note, length));
     }
     List<String> lines = new ArrayList<>();

@@ -28,8 +28,7 @@ import org.ackmark.results.text.TableStyle;
 import org.ackmark.results.text.Wrapping;
 
 /**
- * Renders crash results for a terminal: the broken promises, each log's measured and allowed loss,
- * and the controls that validate them. Immutable.
+ * Renders crash test results for a terminal: guarantee violations, each log's measured and allowed data loss, and the control tests that validate the results. Immutable.
  */
 public final class LossTable {
   private static final int TERM_WIDTH = 10;
@@ -45,7 +44,7 @@ public final class LossTable {
 
   /** Returns the table as text, with a final line end. */
   public static String render(CrashResult result, TableStyle style) {
-    return result.rows().isEmpty() ? "Nothing crashed.\n" : new LossTable(result, style).text();
+    return result.rows().isEmpty() ? "No crash tests ran.\n" : new LossTable(result, style).text();
   }
 
   private String text() {
@@ -81,11 +80,11 @@ public final class LossTable {
         && result.controls().stream().allMatch(CrashControl::asIntended)
         && result.rows().stream().anyMatch(CrashRow::broken)) { // they would push the cause away
       return List.of(
-          "%s All %s controls, whose result is known beforehand, had that result."
+          "%s All %s control tests had the expected result."
               .formatted(style.tick(), result.controls().size()));
     }
     if (!result.controls().isEmpty()) {
-      lines.add("Controls, whose result is known beforehand:");
+      lines.add("Control tests (cases with a known result):");
     }
     for (CrashControl control : result.controls()) {
       String name = control.name() + " on " + control.fileSystem() + ": " + control.seen();
@@ -106,34 +105,32 @@ public final class LossTable {
     define(
         lines,
         LossWords.NONE,
-        "Every acknowledged record was there, in at least %s states of %s runs."
+        "Every acknowledged record survived, in at least %s states from %s runs."
             .formatted(CrashOutcome.MIN_STATES, CrashOutcome.MIN_RUNS));
     define(lines, "a time", "The span from the oldest lost acknowledgement to the newest.");
     if (outcomes().anyMatch(CrashOutcome::lostAWholeRun)) {
       define(lines, LossWords.ALL_OF_RUN, LossWords.ALL_OF_RUN_MEANING);
     }
     if (result.rows().stream().anyMatch(LossWords::isUnbounded)) {
-      define(lines, LossWords.UNBOUNDED, "Nothing limits it: a longer run would have lost more.");
+      define(lines, LossWords.UNBOUNDED, "The loss has no limit: a longer run would have lost more.");
     }
     if (result.rows().stream().anyMatch(LossWords::isScaledDown)) {
       define(
           lines,
           LossWords.BOUNDED,
-          "It lost records, but kept its limit of bytes, which a simulation scales down. Time is"
-              + " not simulated.");
+          "The log lost records, but stayed within its byte limit, which the simulation scales down. Time is not simulated.");
     }
     if (has(CrashVerdict.BROKEN)) {
-      define(lines, LossWords.BROKEN, "It lost more than it may, or did not recover correctly.");
+      define(lines, LossWords.BROKEN, "The log lost more than allowed, or did not recover correctly.");
     }
     if (outcomes().anyMatch(outcome -> outcome.lostNothing() && !outcome.isConclusive())) {
-      define(lines, LossWords.TOO_FEW, "Nothing was lost, in too few crashes to say so.");
+      define(lines, LossWords.TOO_FEW, "Nothing was lost, but too few crashes were tested to be sure.");
     }
     if (!result.costs().isEmpty()) {
       define(
           lines,
           "p99",
-          "The 99th percentile of a commit on the disk of --dir, from the line 'begin' to the line"
-              + " 'ack'. It includes the overhead of driver and pipe.");
+          "The 99th percentile of commit latency on the --dir disk, from the driver's 'begin' line to its 'ack' line. It includes the overhead of driver and pipe.");
     }
     define(lines, "runs", "The recorded runs that the states come from." + bound());
     return lines;
@@ -141,7 +138,7 @@ public final class LossTable {
 
   private String bound() {
     return outcomes().anyMatch(CrashOutcome::isBounding)
-        ? " After n without a loss fewer than 3 in n lose anything, with 95 % confidence."
+        ? " After n runs without loss, the chance of loss per run is below 3/n, with 95 % confidence."
         : "";
   }
 

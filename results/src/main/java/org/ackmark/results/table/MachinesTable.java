@@ -10,7 +10,7 @@ import org.ackmark.results.text.Grid;
 import org.ackmark.results.text.TableStyle;
 
 /**
- * Renders ranked disks for a terminal: results, then their causes, then the hardware. Columns that
+ * Renders the disk ranking for a terminal: commit throughput first, then sync latency, then hardware details. Columns that
  * do not fit continue in a table below, which repeats the hosts. Disks that were measured
  * differently get separate tables. Immutable.
  */

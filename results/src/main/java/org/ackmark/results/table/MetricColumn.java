@@ -45,7 +45,7 @@ public record MetricColumn(
               "Acknowledged commits per second, of all writers together.",
               row -> row.cost().commitsPerSecond(),
               Quantities::rate,
-              _ -> "this work is not measured in commits"),
+              _ -> "this workload is not measured in commits"),
           new MetricColumn(
               "",
               Pace.GETS,
@@ -53,10 +53,10 @@ public record MetricColumn(
               "Reads per second, of all readers together.",
               row -> Pace.ofReads(row) ? Pace.of(row) : null,
               Quantities::rate,
-              _ -> "this work is not measured in reads"),
+              _ -> "this workload is not measured in reads"),
           ofTime(
               Quantile.P50,
-              "Time from submit to acknowledgement: half of the commits take no longer.",
+              "Median commit latency, from submission to acknowledgement.",
               Latency::p50Ns),
           ofTime(
               Quantile.P99,
@@ -78,15 +78,13 @@ public record MetricColumn(
               "effi-",
               "ciency",
               false,
-              "Commits/s as a share of what one write and one sync for the records of all writers"
-                  + " would give. 1 is ideal; above 1 several syncs were in flight at once, or the"
-                  + " device was faster than when it was probed.",
+              "Commits/s relative to the raw disk, given one write and one sync for all writers' records. 1 is ideal. Above 1, several syncs were in flight at once, or the device was faster than when it was probed.",
               row -> row.cost().efficiency(),
               Quantities::ratio,
               row ->
                   row.point().guarantee().compareTo(Guarantee.PROCESS_CRASH) > 0
-                      ? "the device floor was not measured beside this variant"
-                      : "acknowledged without a sync: the device does not bound it"));
+                      ? "raw write-and-sync latency was not measured for this variant"
+                      : "acknowledged without a sync: disk speed does not limit the rate"));
 
   /** The bytes that reached the device. A terminal shows them only where they explain a row. */
   public static final MetricColumn DEVICE_BYTES =
@@ -94,21 +92,20 @@ public record MetricColumn(
           "device/",
           "commit",
           false,
-          "Bytes that the kernel wrote to the device, per commit. A lone small commit costs one or"
-              + " two pages of 4 KiB. The journal and the writes of other processes count too.",
+          "Bytes that the kernel wrote to the device, per commit. A lone small commit costs one or two pages of 4 KiB. The journal and the writes of other processes count too.",
           row -> row.cost().deviceBytesPerCommit(),
           bytes -> Quantities.size(Math.round(bytes.doubleValue())),
-          _ -> "the kernel's count of bytes was not recorded");
+          _ -> "bytes written to the device were not recorded");
 
   private static final MetricColumn CPU_TIME =
       new MetricColumn(
           "CPU/",
           "commit",
           false,
-          "Processor time of the measured process, user and system, per commit.",
+          "CPU time of the measured process, user and system, per commit.",
           row -> row.cost().cpuNsPerCommit(),
           Quantities::time,
-          _ -> "the processor time was not recorded");
+          _ -> "CPU time was not recorded");
 
   private static MetricColumn ofTime(
       Quantile quantile, String meaning, Function<Latency, Long> percentile) {
@@ -122,7 +119,7 @@ public record MetricColumn(
         row ->
             row.latency().maxNs() == null
                 ? "latency was not measured"
-                : "%s needs %s commits, so that %s are beyond it"
+                : "%s needs %s commits, so that %s samples exceed it"
                     .formatted(
                         quantile.label(),
                         Quantities.number(quantile.minCount()),

@@ -10,7 +10,7 @@ import org.ackmark.results.summary.Summary;
 import org.ackmark.results.text.Columns;
 import org.ackmark.results.text.TableStyle;
 
-/** Renders several logs under the same open load, each measured several times, lowest p99 first. */
+/** Renders the response times of several logs under the same open-loop load, lowest p99 first. */
 public final class OpenLoadTable {
   private static final String P50 = "responseP50Ns";
   private static final String P99 = "responseP99Ns";
@@ -63,7 +63,7 @@ public final class OpenLoadTable {
             .toList();
     return "\n"
         + style.strong(
-            "Response times under an open load of " + Quantities.number(perSecond) + " commits/s")
+            "Response times under an open-loop load of " + Quantities.number(perSecond) + " commits/s")
         + "\n"
         + Columns.of(rows)
             .text("log", row -> row.summary.point().variant())

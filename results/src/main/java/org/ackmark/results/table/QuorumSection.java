@@ -24,7 +24,7 @@ import org.ackmark.results.text.Grid;
 import org.ackmark.results.text.Phrases;
 import org.ackmark.results.text.TableStyle;
 
-/** The table of one replicated workload: a row for each N, R and W, and columns for each level. */
+/** Renders the result table of one replicated workload, with a row per N/R/W quorum setting and columns for each durability level. */
 final class QuorumSection {
   private static final int MARK_WIDTH = 2;
   private static final String GETS_PER_SECOND = "getsPerSecond";

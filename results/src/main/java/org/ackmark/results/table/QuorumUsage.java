@@ -11,20 +11,20 @@ import org.ackmark.results.summary.Summary;
 import org.ackmark.results.text.Columns;
 import org.ackmark.results.text.TableStyle;
 
-/** What a commit takes of the processors and the network, over all replicas together. */
+/** A table column for the CPU time or network bytes per commit, summed over all replicas. */
 record QuorumUsage(
     String head, String meaning, Function<Summary, Double> value, Function<Double, String> words) {
   private static final QuorumUsage CPU =
       new QuorumUsage(
           "CPU/op",
-          "Processor time of all replicas and the writers for each acknowledged write.",
+          "CPU time of all replicas and the writers for each acknowledged write.",
           summary -> summary.cost().cpuNsPerCommit(),
           Quantities::time);
 
   private static final QuorumUsage WIRE =
       new QuorumUsage(
           "wire/op",
-          "Bytes between all replicas for each acknowledged write, without TCP and IP headers.",
+          "Bytes sent between all replicas for each acknowledged write, without TCP and IP headers.",
           summary -> summary.metrics().get(Cost.WIRE_BYTES_PER_COMMIT),
           bytes -> Quantities.size(Math.round(bytes)));
 

@@ -12,19 +12,19 @@ import org.ackmark.results.summary.Summary;
 import org.ackmark.results.summary.WriteAmplification;
 import org.ackmark.results.text.TableStyle;
 
-/** The remarks on points that did not run as intended or write too much, one line each. */
+/** Builds the warnings and notes below a result table: invalid measurements, excessive write amplification and bottlenecks. */
 final class Remarks {
-  /** A remark that applies to more variants than this is given once, with their number. */
+  /** A note that applies to more variants than this is given once, with their number. */
   private static final int MAX_NAMED = 3;
 
   private Remarks() {}
 
-  /** Returns the remarks for below a table, after a blank line; empty if there are none. */
+  /** Returns the notes for below a table, after a blank line; empty if there are none. */
   static List<String> below(List<Summary> summaries, TableStyle style) {
     return below(summaries, style, false);
   }
 
-  /** Returns the remarks; if {@code brief}, without limits and excluded blocks. */
+  /** Returns the notes; if {@code brief}, without bottlenecks and excluded blocks. */
   static List<String> below(List<Summary> summaries, TableStyle style, boolean brief) {
     List<String> lines = new ArrayList<>(marked(summaries, style));
     lines.addAll(amplified(summaries, style));
@@ -93,7 +93,7 @@ final class Remarks {
     for (Summary row : summaries) {
       if (row.limit() != null) {
         String text =
-            "limit of %s (writers %s): %s"
+            "bottleneck of %s (writers %s): %s"
                 .formatted(name(row), Cells.writers(row.point()), row.limit().details());
         lines.addAll(style.wrapped(text, 4));
       }
@@ -115,20 +115,20 @@ final class Remarks {
         .forEach((blocks, names) ->
             lines.addAll(
                 style.wrapped(
-                    "from %s, the rest was disturbed and left out: %s"
+                    "based on %s (disturbed blocks excluded): %s"
                         .formatted(blocks, String.join(", ", names)),
                     4)));
     return lines;
   }
 
-  /** A remark, which often applies to several numbers of writers. */
+  /** A note, which often applies to several numbers of writers. */
   private record Remark(String mark, String name, String guarantee, String fate, String reasons) {
     String text(List<String> writers) {
       return "%s %s (%s; writers %s) %s: %s"
           .formatted(mark, name, guarantee, String.join(", ", writers), fate, reasons);
     }
 
-    /** Returns the remark without its subject. */
+    /** Returns the note without its subject. */
     Remark unnamed() {
       return new Remark(mark, "", "", fate, reasons);
     }
@@ -165,6 +165,6 @@ final class Remarks {
     }
     return left == 0
         ? status + " in every block, shown anyway"
-        : status + ", no block ran as intended, the others shown anyway";
+        : status + ", no valid block, unreliable values shown anyway";
   }
 }

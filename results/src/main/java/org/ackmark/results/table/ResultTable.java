@@ -30,9 +30,9 @@ import org.ackmark.results.text.Wrapping;
  *
  * <p>The strongest guarantee comes first, because the guarantee is what one pays for. Rows of
  * different guarantees are kept apart and never ranked against each other. Within a guarantee, rows
- * are ordered by the number of writers, then fastest first. Replicated points get a row for each N,
- * R and W, with their levels side by side. Points that were skipped, failed, were disturbed or
- * missed their rate are listed below with the reason. A log that loses more than it promises is
+ * are ordered by the number of writers, then fastest first. Replicated benchmarks get a row for each N,
+ * R and W, with their levels side by side. Benchmarks that were skipped, failed, were disturbed or
+ * missed their rate are listed below with the reason. A log that loses more than its guarantee allows is
  * struck out, since its results are meaningless. Immutable.
  */
 public final class ResultTable {
@@ -71,7 +71,7 @@ public final class ResultTable {
     return new ResultTable(summaries, disk, losses, lost, brief);
   }
 
-  /** Returns this table with a legend of one line, and only the remarks that qualify a row. */
+  /** Returns this table with a legend of one line, and only the notes that qualify a row. */
   public ResultTable brief() {
     return new ResultTable(summaries, Optional.empty(), losses, ofReplicas, true);
   }
@@ -163,8 +163,8 @@ public final class ResultTable {
       terms.keySet().removeAll(withoutRoom);
       String reading =
           single.isEmpty()
-              ? "Each level makes another promise; compare down a column, not across:"
-              : "Each group of rows makes one promise; compare within a group, not across:";
+              ? "Each level has its own guarantee; compare down a column, not across:"
+              : "Each group of rows has one guarantee; compare within a group, not across:";
       List<String> lines = new ArrayList<>(Wrapping.lines(reading, width, 2));
       int termWidth =
           terms.keySet().stream().mapToInt(String::length).reduce(MIN_TERM_WIDTH, Math::max);
@@ -182,8 +182,8 @@ public final class ResultTable {
       List<ThreadKind> kinds = summaries.stream().map(s -> s.point().threadKind()).toList();
       terms.put(
           "writers",
-          "How many writes wait for acknowledgement at once; as threads, if nothing else is said"
-              + (kinds.contains(ThreadKind.CALLBACKS) ? ", or as callbacks to one thread." : ".")
+          "The number of concurrent writes in flight: one thread each by default"
+              + (kinds.contains(ThreadKind.CALLBACKS) ? ", or callbacks to a single thread." : ".")
               + (kinds.contains(ThreadKind.EVENT_LOOP)
                   ? " An event loop is one thread that takes acknowledgements from a queue."
                   : ""));

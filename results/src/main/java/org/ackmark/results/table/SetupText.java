@@ -9,7 +9,7 @@ import org.ackmark.results.systems.MeasuredSetting;
 import org.ackmark.results.systems.SettingCost;
 import org.ackmark.results.systems.Setup;
 
-/** Describes how a row of the table of systems was measured. Pure. */
+/** Describes the version, workload and settings with which a storage system was measured. Pure. */
 final class SetupText {
   private SetupText() {}
 
@@ -40,7 +40,7 @@ final class SetupText {
   private static String sentences(Setup setup) {
     return setup == null
         ? "Its setup was not recorded."
-        : sentence("Other settings", setup.settings()) + sentence("We add", setup.adds());
+        : sentence("Other settings", setup.settings()) + sentence("Added by Ackmark", setup.adds());
   }
 
   private static String sentence(String what, String text) {

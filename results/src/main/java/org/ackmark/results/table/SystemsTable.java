@@ -19,7 +19,7 @@ import org.ackmark.results.text.Markdown;
 import org.ackmark.results.text.TableStyle;
 import org.ackmark.results.text.Wrapping;
 
-/** Renders the costs and losses of storage systems, for a terminal and as Markdown. Pure. */
+/** Renders the commit performance and crash data loss of storage systems, for a terminal and as Markdown. Pure. */
 public final class SystemsTable {
   private static final List<String> FILE_SYSTEMS = List.of("ext4", "xfs", "btrfs");
   private static final int MARK_WIDTH = 2;
@@ -53,7 +53,7 @@ public final class SystemsTable {
     Columns<String> columns = Columns.of(List.copyOf(logs.keySet())).text("log", name -> name);
     FILE_SYSTEMS.forEach(type -> columns.number(type, name -> withRuns(logs.get(name), type)));
     return "\n"
-        + style.strong("Losses of the other logs in power cuts; ackmark systems explains it")
+        + style.strong("Data loss of third-party logs in power cuts; for details run ackmark systems")
         + "\n"
         + columns.render(style);
   }
@@ -97,7 +97,7 @@ public final class SystemsTable {
     addBeyondDocumented(lines);
     legend(lines);
     lines.add("");
-    lines.add("How each was run, with the settings that are not its defaults:");
+    lines.add("How each system was run, including non-default settings:");
     systems.values().forEach(all -> addSetups(lines, all));
     return String.join("\n", lines) + "\n";
   }
@@ -121,7 +121,7 @@ public final class SystemsTable {
               : rows.stream()
                   .map(row -> label(row, all))
                   .collect(Collectors.joining("; ", " (", ")"));
-      String what = text.isEmpty() ? "Nothing is stated." : text;
+      String what = text.isEmpty() ? "No setup details." : text;
       style
           .wrapped(all.getFirst().system() + which + ". " + what, INDENT)
           .forEach(line -> lines.add(style.faint(line)));
@@ -247,32 +247,30 @@ public final class SystemsTable {
     define(
         legend,
         "commits/s",
-        "Of one client" + disks() + ", as stated below; p99 is the time of a commit.");
-    define(legend, "may lose", "What a loss of power may take, according to the documentation.");
-    define(legend, "lost on", "The most that a loss of power took in any state of any run.");
+        "Throughput of one client" + disks() + ", set up as below; p99 is commit latency.");
+    define(legend, "may lose", "The data loss that the documentation allows in a power loss.");
+    define(legend, "lost on", "The largest data loss measured in any tested power loss.");
     if (settings.stream().anyMatch(each -> !each.faults().isEmpty())) {
       define(
           legend,
           "a fault",
-          "The disk was full, one write or flush failed (eio), or the device stood still for"
-              + " seconds. A cell is the worst of all file systems that were tried.");
+          "The disk was full, one write or flush failed (eio), or the device stalled for seconds. A cell is the worst of all file systems that were tried.");
     }
     define(
         legend,
         SettingLoss.NONE,
-        "Nothing, in at least %s states of %s runs. After n runs fewer than 3 in n lose anything, with 95 %% confidence."
+        "No loss in at least %s crash states from %s runs. After n such runs, the chance of loss per run is below 3/n, with 95 %% confidence."
             .formatted(CrashOutcome.MIN_STATES, CrashOutcome.MIN_RUNS));
-    defineIfShown(legend, SettingLoss.TOO_FEW, "Nothing yet, in fewer than that.");
+    defineIfShown(legend, SettingLoss.TOO_FEW, "No loss so far, but too few crashes were tested to be sure.");
     defineIfShown(legend, LossWords.ALL_OF_RUN, LossWords.ALL_OF_RUN_MEANING);
-    defineIfShown(legend, SettingLoss.UNBOUNDED, "It lost commits, and no limit is documented.");
+    defineIfShown(legend, SettingLoss.UNBOUNDED, "The system lost commits, and no limit is documented.");
     defineIfShown(
         legend,
         SettingLoss.TORN,
-        "All that was acknowledged was there, but so was a part of a write that was not: half a"
-            + " commit, or commits behind a gap.");
-    defineIfShown(legend, SettingLoss.TOO_SLOW, "It did not recover within the time limit.");
-    defineIfShown(legend, SettingLoss.NO_START, "It refused its files; a repair was not tried.");
-    defineIfShown(legend, SettingLoss.DAMAGED, "It held what was never written, or had gaps.");
+        "All acknowledged commits survived, but so did part of an unacknowledged write: a partial commit, or commits after a gap.");
+    defineIfShown(legend, SettingLoss.TOO_SLOW, "The system did not recover within the time limit.");
+    defineIfShown(legend, SettingLoss.NO_START, "The system refused to open its files; no repair was tried.");
+    defineIfShown(legend, SettingLoss.DAMAGED, "Recovered data had gaps, or values that were never written.");
     defineIfShown(
         legend,
         UNFINISHED,
@@ -281,8 +279,7 @@ public final class SystemsTable {
       define(
           legend,
           OLDER,
-          "Measured with older drivers and adapters, whose commits had other sizes: don't compare"
-              + " it with other rows.");
+          "Measured with older drivers and adapters, whose commits had other sizes: not comparable with other rows.");
     }
     legend.forEach(line -> lines.add(style.faint(line)));
   }
@@ -341,10 +338,10 @@ public final class SystemsTable {
     }
     List<List<SettingLoss>> beyond = beyondDocumented(settings);
     if (!beyond.isEmpty()) {
-      text.append("\nBeyond what is documented:\n\n");
+      text.append("\nLosses that exceed the documented limit:\n\n");
       beyond.forEach(each -> text.append("- " + Markdown.escaped(beyond(each)) + "\n"));
     }
-    text.append("\nWhat may be lost, where that is stated, and the command that repeats it:\n\n");
+    text.append("\nEach documented loss limit, its source, and the command to repeat the test:\n\n");
     settings.stream()
         .flatMap(each -> Stream.concat(inOrder(each), each.faults().stream()).limit(1))
         .forEach(loss -> text.append(source(loss)));

@@ -17,8 +17,7 @@ import org.ackmark.results.text.TableStyle;
 import org.ackmark.results.text.Wrapping;
 
 /**
- * Renders a run whose profile reports no measurements: which variants work on this machine, and why
- * the others do not. Pure.
+ * Renders the result of a smoke run, which lists the log variants that work on this machine and why the others do not. Pure.
  */
 public final class WorkingVariants {
   private static final int TERM_WIDTH = 13;
@@ -44,7 +43,7 @@ public final class WorkingVariants {
     lines.addAll(Remarks.below(broken, style));
     lines.add("");
     style
-        .wrapped("Each ran only for a moment, so no results are shown; ackmark run measures.", 0)
+        .wrapped("Each variant ran too briefly to measure; for results, use ackmark run.", 0)
         .forEach(line -> lines.add(style.faint(line)));
     return String.join("\n", lines) + "\n";
   }

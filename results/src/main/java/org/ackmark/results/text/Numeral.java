@@ -5,8 +5,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Finds what the digits and marks of a typed number can mean. A point and a comma each mark
- * decimals in some countries and thousands in others. Pure.
+ * Lists the possible values of a user-entered number. A point or comma is a decimal separator in some locales and a thousands separator in others. Pure.
  */
 public final class Numeral {
   private static final Pattern AMBIGUOUS = Pattern.compile("[1-9][0-9]{0,2}[.,][0-9]{3}");

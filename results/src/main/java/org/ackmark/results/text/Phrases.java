@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Builds sentences from parts that may be missing or too many. */
+/** Joins strings for messages, skipping blank parts or abbreviating long lists. */
 public final class Phrases {
   private Phrases() {}
 

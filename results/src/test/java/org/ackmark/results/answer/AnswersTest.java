@@ -56,7 +56,7 @@ class AnswersTest {
         If 20 ms and 4 MiB may be lost, take
             async: 530,000 commits/s with 64 writers, p99 800 µs;
             sync: 4,880 commits/s with 1 writer, p99 800 µs.
-        Loss: not measured with this code and these settings; ackmark crash does.
+        Loss: not measured with this code and these settings; run ackmark crash.
 
         """,
         text());
@@ -117,7 +117,7 @@ class AnswersTest {
   @Test
   void shouldSayThatOneBlockProvesLittle() {
     blocks("group", 64, 90_000);
-    assertTrue(text().contains("This rests on one block"), text());
+    assertTrue(text().contains("Each log was measured only once"), text());
   }
 
   @Test

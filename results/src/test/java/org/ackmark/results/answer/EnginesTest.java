@@ -44,7 +44,7 @@ class EnginesTest {
             List.of("etcd", "7,000", "6,000 to 8,000", "200 µs", "0.25")),
         engines.columns().cells());
     String said = String.join(" ", engines.differences());
-    assertTrue(said.contains("that client took 22 %"), said);
+    assertTrue(said.contains("the client used 22 %"), said);
     assertFalse(said.contains("Ratis"), said);
   }
 

@@ -135,14 +135,14 @@ class QuorumAnswersTest {
     blocks(point(3, 2, SYNCED, Map.of()), 10_000);
     blocks(point(3, 1, SYNCED, Map.of()), 40_000);
     assertEquals(MAJORITY, picks());
-    assertSays("3/3/1 SYNCED is 4.0 times as fast (one block can't tell)");
+    assertSays("3/3/1 SYNCED is 4.0 times as fast (measured only once)");
   }
 
   @Test
   void shouldRecommendNothingThatDoesNotSurvive() {
     steady(3, 2, WRITTEN, 10_000);
     assertEquals(List.of(), picks());
-    assertSays("To survive one machine failing: no setting with reliable results does");
+    assertSays("To survive one machine failing: no suitable setting has reliable results");
   }
 
   @Test
@@ -154,7 +154,7 @@ class QuorumAnswersTest {
     assertSays("take 3/2/2 SYNCED: 10,000 commits/s (9,000 to 12,000), p50 ");
     assertSays("If the leader's machine fails, writes wait until you start another leader.");
     assertSays("It lost nothing in 20 cuts when one replica lost power, and nothing in 20 cuts");
-    assertSays("3/2/2 WRITTEN is 2.5 times as fast, but lost up to 41 records when one lost");
+    assertSays("3/2/2 WRITTEN is 2.5 times as fast, but lost up to 41 records when one replica lost");
     String table =
         ResultTable.of(observations).with(new ReplicaLosses(losses)).render(TableStyle.plain());
     assertTrue(
@@ -166,7 +166,7 @@ class QuorumAnswersTest {
     steady(3, 2, SYNCED, 10_000);
     lost(SYNCED, 0, 3);
     assertEquals(List.of(), picks());
-    assertSays("Left out, because it lost what it promises: 3/2/2 SYNCED.");
+    assertSays("Excluded for losing more than the guarantee allows: 3/2/2 SYNCED.");
   }
 
   private void lost(String level, long byOne, long byAll) {

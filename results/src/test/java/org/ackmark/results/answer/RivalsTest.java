@@ -43,12 +43,12 @@ class RivalsTest {
     assertEquals(
         """
 
-        The fastest other log, and how many times as fast Ackmark's is
+        Ackmark's throughput relative to the fastest third-party log
         writers       other    commits/s  Ackmark  commits/s   times
         64 callbacks  artemis    100,000  group      150,000   ?1.50
         64 callbacks  artemis    100,000  sync         5,000  ?0.050
         1 platform    artemis      5,000  group        4,000   ?0.80
-        ? Not clear: under 5 %, or the blocks overlap, are disturbed, or are too few.
+        ? Inconclusive: under 5 % apart, or overlapping, disturbed or too few samples.
         """,
         text("artemis", "rocksdb"));
   }
@@ -63,7 +63,7 @@ class RivalsTest {
     }
 
     assertTrue(text("artemis").contains(" ?1.20\n"), text("artemis"));
-    assertTrue(text("artemis").contains("  2.40\n? Not clear"), text("artemis"));
+    assertTrue(text("artemis").contains("  2.40\n? Inconclusive"), text("artemis"));
   }
 
   @Test

@@ -59,7 +59,7 @@ class ZoneAnswersTest {
   void oneBlockDoesNotMakeALargeDifferenceNoise() {
     add(2, "far", null, 80_000_000L, 80_000);
     add(2, "near", null, 20_000_000L, 20_000);
-    assertSays("4.0 times as long; one block can't tell");
+    assertSays("4.0 times as long; measured only once");
   }
 
   @Test
@@ -67,7 +67,7 @@ class ZoneAnswersTest {
     add(2, "far", null, 2_000_000L, 2_200, 2_300);
     add(2, "near", null, 1_000_000L, 9_000, 9_100);
     assertSays("take the leader in far");
-    assertFalse(answer().contains("round trips decide"), answer());
+    assertFalse(answer().contains("ranked by round-trip time"), answer());
   }
 
   @Test
@@ -78,15 +78,15 @@ class ZoneAnswersTest {
     assertSays("at worst p50 5.00 ms");
     assertSays("with b down");
     assertSays(Zoning.ONE_PLACE);
-    assertFalse(answer().contains("emulated") || answer().contains("lie in one zone"), answer());
+    assertFalse(answer().contains("emulated") || answer().contains("be in one zone"), answer());
   }
 
   @Test
   void quorumsThatDoNotOutliveAZoneAreCalledSo() {
     add(1, "a", null, 0L, 300);
     add(3, "a", null, 2_000_000L, 2_300);
-    assertSays("can lie in one zone, because W is 1");
-    assertSays("writes stop if it is a: that leaves 2 of 3 replicas, and W is 3");
+    assertSays("can be in one zone, because W is 1");
+    assertSays("writes stop if that zone is a: that leaves 2 of 3 replicas, and W is 3");
   }
 
   @Test

@@ -77,7 +77,7 @@ class CalibratorIT {
     Comparison hidden = PairedComparison.of(run, Runs.CANDIDATE, margins);
     assertEquals(Verdict.INCONCLUSIVE, hidden.verdict());
     String note = hidden.judged().getFirst().note();
-    assertTrue(note.contains("a build that is a fifth slower as the same"), note);
+    assertTrue(note.contains("is too wide to detect a 20 % slowdown"), note);
     Margin chosen = new Margin(wild.entries().getFirst().marginPercent(), "--margin");
     assertEquals(Verdict.SAME, verdict(run, Runs.CANDIDATE, Margins.all(chosen)), "a user's word");
     assertTrue(CALIBRATOR.calibrate(aa(1, 0.05)).usable());

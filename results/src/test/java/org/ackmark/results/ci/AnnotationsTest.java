@@ -37,8 +37,7 @@ class AnnotationsTest {
         lines
             .get(1)
             .startsWith(
-                "::error title=sync%2C commit%2C 64 callbacks%2C 256 B%2C power loss"
-                    + "::commitsPerSecond -18.2 %25, interval -21.2 to -15.2 %25"),
+                "::error title=sync%2C commit%2C 64 callbacks%2C 256 B%2C power loss::commitsPerSecond -18.2 %25, interval -21.2 to -15.2 %25"),
         lines.get(1));
     assertTrue(lines.get(2).startsWith("::warning title=async"), lines.get(2));
   }
@@ -61,7 +60,7 @@ class AnnotationsTest {
   @Test
   void shouldWarnIfInconclusiveAndUseANoticeForAPass() {
     assertEquals(
-        "::warning title=Ackmark%3A inconclusive::no point was judged; only 4 blocks count",
+        "::warning title=Ackmark%3A inconclusive::no benchmark was evaluated; only 4 blocks count",
         lines(ComparisonSamples.undecided("only 4 blocks count")).getFirst());
     assertEquals(
         List.of("::warning title=Ackmark%3A inconclusive::there is no baseline"),

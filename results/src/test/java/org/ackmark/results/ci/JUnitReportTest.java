@@ -65,11 +65,10 @@ class JUnitReportTest {
         failure
             .getTextContent()
             .contains(
-                "commitsPerSecond -18.2 %, interval -21.2 to -15.2 %, margin -4.8 to +5.0 %, 12"
-                    + " samples"),
+                "commitsPerSecond -18.2 %, interval -21.2 to -15.2 %, margin -4.8 to +5.0 %, 12 samples"),
         failure.getTextContent());
     Element open = child(cases.get(PointName.of(OPEN.point())), "skipped");
-    assertTrue(open.getAttribute("message").endsWith("about 9 more samples would decide"));
+    assertTrue(open.getAttribute("message").endsWith("about 9 more samples needed for a verdict"));
     Element unsupported = child(cases.get(PointName.of(UNSUPPORTED.point())), "skipped");
     assertTrue(unsupported.getAttribute("message").endsWith("refuses O_DIRECT"));
     child(cases.get(PointName.of(SAME.point())), "system-out");

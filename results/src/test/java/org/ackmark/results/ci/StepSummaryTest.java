@@ -44,7 +44,7 @@ class StepSummaryTest {
     assertEquals(
         List.of("sync", "async", "mmap", "group"),
         rows(summary).stream().map(r -> variant(r)).toList());
-    assertTrue(summary.endsWith("- block 4 does not count: disturbed: the probe moved\n"), summary);
+    assertTrue(summary.endsWith("- block 4 is excluded: disturbed: the probe moved\n"), summary);
   }
 
   @Test
@@ -66,7 +66,7 @@ class StepSummaryTest {
     String summary = render(huge);
     int bytes = summary.getBytes(StandardCharsets.UTF_8).length;
     assertTrue(bytes <= StepSummary.MAX_BYTES && bytes > 900_000, bytes + " bytes");
-    assertTrue(summary.contains("</details>\n\nThe rest was left out"), "closed, and said");
+    assertTrue(summary.contains("</details>\n\nTruncated to fit the size limit"), "closed, and said");
     assertEquals(tags(summary, "<details>"), tags(summary, "</details>"));
   }
 
@@ -110,7 +110,7 @@ class StepSummaryTest {
   @Test
   void shouldSayWhyNothingCanBeConcluded() {
     String summary = render(ComparisonSamples.undecided("only 4 blocks count"));
-    assertTrue(summary.startsWith("## Ackmark: INCONCLUSIVE\n\nno point was judged; only 4"));
+    assertTrue(summary.startsWith("## Ackmark: INCONCLUSIVE\n\nno benchmark was evaluated; only 4"));
     assertFalse(summary.contains("| Verdict |"));
     assertEquals(
         "## Ackmark: INCONCLUSIVE\n\nthere is no baseline\n\n",

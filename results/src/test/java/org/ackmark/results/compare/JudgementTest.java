@@ -13,7 +13,7 @@ class JudgementTest {
     "-0.30, -0.11, 0.001, false, IMPROVED",
     "0.11, 0.30, 0.001, true, IMPROVED",
     "0.11, 0.30, 0.001, false, REGRESSED",
-    "-0.30, -0.11, 0.06, true, INCONCLUSIVE", // chance is not ruled out
+    "-0.30, -0.11, 0.06, true, INCONCLUSIVE", // not statistically significant
     "-0.30, -0.09, 0.001, true, INCONCLUSIVE", // the interval reaches into the margin
     "-0.09, 0.09, 0.9, true, SAME",
     "-0.10, 0.10, 0.001, true, SAME", // real, and too small to matter

@@ -40,7 +40,7 @@ class MissingBenchmarkTest {
       missed, 2, missed its rate in 2 of 12 blocks (why)
       skipped, 12, skipped in 12 of 12 blocks (why)
       skipped, 3, skipped in 3 of 12 blocks (why)
-      absent, 12, never ran it
+      absent, 12, never ran this benchmark
       absent, 1, did not run in 1 of 12 blocks
       """;
 
@@ -140,7 +140,7 @@ class MissingBenchmarkTest {
   @Test
   void shouldNameACandidateArmThatNeverRan() {
     StoredRun run = changed(both(), o -> "candidate".equals(o.arm()) ? null : o);
-    assertNamed(compared(run), Outcome.FAILED, "candidate never ran it");
+    assertNamed(compared(run), Outcome.FAILED, "candidate never ran this benchmark");
   }
 
   /** Each point must not look through all observations: at ten times the points it took minutes. */

@@ -103,7 +103,7 @@ class SessionComparisonTest {
             List.of());
     Comparison comparison = compared(FOUR_DAYS, List.of(other));
     assertNull(comparison.verdict());
-    assertTrue(comparison.noVerdict().contains("no point in common"), comparison::noVerdict);
+    assertTrue(comparison.noVerdict().contains("no benchmark in common"), comparison::noVerdict);
     assertEquals(2, comparison.notes().size(), comparison.notes()::toString);
   }
 

@@ -85,7 +85,7 @@ class CrashFileTest {
         "\"statesTried\" : 12400,||statesTried is missing",
         "\"p99\" : 980|\"p99\" : 980.5|expected a whole number",
         "\"independentRuns\" : 24|\"independentRuns\" : 0|independentRuns=0, must be at least 1",
-        "\"KEPT\"|\"NO_PROMISE\"|verdict=NO_PROMISE, but the outcome says KEPT",
+        "\"KEPT\"|\"NO_PROMISE\"|verdict=NO_PROMISE, but the outcome implies KEPT",
       })
   void shouldRejectMalformedInput(String from, String to, String problem) throws IOException {
     CrashRow row = CrashRow.of(SYNC, CrashClass.POWER, "ext4", CrashSamples.nothingLost(24));
@@ -109,6 +109,6 @@ class CrashFileTest {
     Files.writeString(file, text.replace("\"BROKEN\"", "\"KEPT\""));
     RunDirectory opened = RunDirectory.open(directory.path());
     ResultsException e = assertThrows(ResultsException.class, () -> CrashResult.read(opened));
-    assertTrue(e.getMessage().contains("the outcome says BROKEN"), e.getMessage());
+    assertTrue(e.getMessage().contains("the outcome implies BROKEN"), e.getMessage());
   }
 }

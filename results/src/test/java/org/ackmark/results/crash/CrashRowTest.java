@@ -40,9 +40,9 @@ class CrashRowTest {
     assertEquals(CrashVerdict.KEPT, async(CrashSamples.lost(900, 20)).verdict());
     CrashRow late = async(CrashSamples.lost(900, 21));
     assertEquals(CrashVerdict.BROKEN, late.verdict());
-    assertEquals("lost up to 21.0 ms, and promises at most 20.0 ms", late.reason());
+    assertEquals("lost up to 21.0 ms, but guarantees at most 20.0 ms", late.reason());
     CrashRow large = async(CrashSamples.lost(32_769, 5));
-    assertEquals("lost up to 4,194,432 bytes, and promises at most 4,194,304", large.reason());
+    assertEquals("lost up to 4,194,432 bytes, but guarantees at most 4,194,304", large.reason());
   }
 
   /** Even a log that may lose everything must not serve what was never written. */
@@ -70,7 +70,7 @@ class CrashRowTest {
             null);
     assertEquals(CrashVerdict.NO_PROMISE, power(BUFFERED, good).verdict());
     assertEquals(
-        "a record that should not be there in 1 state; a refused start in 2 states",
+        "a phantom record in 1 state; a failed recovery in 2 states",
         power(BUFFERED, phantoms).reason());
   }
 
@@ -95,7 +95,7 @@ class CrashRowTest {
         List.of(CrashVerdict.NOT_JUDGED, CrashVerdict.NOT_JUDGED, CrashVerdict.KEPT),
         result.rows().stream().map(CrashRow::verdict).toList());
     assertEquals("control \"lying flush\": lost nothing", result.rows().getFirst().reason());
-    assertTrue(result.rows().get(1).reason().startsWith("no control shows"));
+    assertTrue(result.rows().get(1).reason().startsWith("no control test shows"));
   }
 
   @Test

@@ -49,7 +49,7 @@ class GhaExporterTest {
     assertEquals("40200 to 40900", group.get("range").textValue());
     assertEquals(
         """
-        An acknowledged write survives a loss of power, on a device that honours flush.
+        An acknowledged write survives a power loss, if the device honours flushes.
         median of 12 observations
         run 2026-01-31T120000Z-quick, commit 0123456789abcdef0123456789abcdef01234567-dirty
         machine %s\

@@ -48,7 +48,7 @@ class DurableFileTest {
     Path disk = node("disk", "b", "240", "77"); // a number for experiments: no driver has it
     ResultsException refused =
         assertThrows(ResultsException.class, () -> DurableFile.replace(disk, TEXT));
-    assertEquals(disk + ": cannot be written: it is a disk", refused.getMessage());
+    assertEquals(disk + ": cannot be written: it is a block device", refused.getMessage());
   }
 
   @Test
@@ -134,7 +134,7 @@ class DurableFileTest {
   void shouldRejectAFolder() {
     ResultsException refused =
         assertThrows(ResultsException.class, () -> DurableFile.replace(folder, TEXT));
-    assertEquals(folder + ": cannot be written: it is a folder", refused.getMessage());
+    assertEquals(folder + ": cannot be written: it is a directory", refused.getMessage());
   }
 
   private static Path descriptorOf(Path file) throws IOException {

@@ -96,7 +96,7 @@ class RunArchiveTest {
   @Test
   void shouldRejectAnIncompleteOrInvalidArchive() throws Exception {
     byte[] whole = Files.readAllBytes(tar());
-    refused("ends too early", Arrays.copyOf(whole, 30_000));
+    refused("the archive is truncated", Arrays.copyOf(whole, 30_000));
     byte[] damaged = whole.clone();
     damaged[1]++;
     refused("damaged", damaged);

@@ -67,7 +67,7 @@ class RunDirectoryTest {
     RunDirectory.createAt(place, Redactor.none());
     Files.writeString(place.resolve("notes.txt"), "x");
     assertProblem(
-        place + ": not empty: results of two runs are not mixed",
+        place + ": not empty: each run needs a new or empty directory",
         () -> RunDirectory.createAt(place, Redactor.none()));
   }
 
@@ -83,7 +83,7 @@ class RunDirectoryTest {
   @Test
   void shouldRejectARunWithoutItsMainFile() {
     Path empty = RunDirectory.createAt(runs.resolve("empty"), Redactor.none()).path();
-    assertProblem(empty + ": no run: there is no run.json in it", () -> RunDirectory.open(empty));
+    assertProblem(empty + ": no run: run.json is missing", () -> RunDirectory.open(empty));
   }
 
   @Test
@@ -157,7 +157,7 @@ class RunDirectoryTest {
     RunDirectory directory = begun();
     append(directory, Samples.full());
     assertProblem(
-        directory.path() + ": not empty: results of two runs are not mixed",
+        directory.path() + ": not empty: each run needs a new or empty directory",
         () -> RunDirectory.createAt(directory.path(), Redactor.none()));
   }
 

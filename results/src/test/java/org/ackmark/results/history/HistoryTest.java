@@ -220,7 +220,7 @@ class HistoryTest {
                     + " cannot be read, only 1.x"),
             new LeftOut(name(damaged), null, "observations.jsonl:1: unknown field bench"),
             new LeftOut(name(noRun), null, "has no run.json"),
-            new LeftOut(name(arms), null, "holds only the arms of a comparison"),
+            new LeftOut(name(arms), null, "contains only a comparison of builds"),
             new LeftOut(
                 name(broken),
                 "group commit, 64 writers (callbacks)",
@@ -249,7 +249,7 @@ class HistoryTest {
     History history = History.read(folder, null);
 
     assertEquals(1, only(history).sessions().size());
-    assertEquals("the folder holds it twice", history.leftOut().getFirst().reason());
+    assertEquals("the directory contains this run twice", history.leftOut().getFirst().reason());
   }
 
   @Test
@@ -288,7 +288,7 @@ class HistoryTest {
     Path file = Files.writeString(folder.resolve("file"), "x");
     assertProblem(file + ": not a directory", file);
     Path run = runs.night(0, 40_000);
-    assertProblem(run + ": is one run; a history needs the folder that holds many", run);
+    assertProblem(run + ": is a single run; specify a directory that contains several runs", run);
   }
 
   private static void assertProblem(String message, Path path) {

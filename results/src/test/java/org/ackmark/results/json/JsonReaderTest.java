@@ -87,8 +87,7 @@ class JsonReaderTest {
         Arguments.of(
             "POWER_LOSS",
             "POWERLOSS",
-            "guarantee: expected one of NOTHING, PROCESS_CRASH, OS_CRASH, POWER_LOSS, found"
-                + " POWERLOSS"),
+            "guarantee: expected one of NOTHING, PROCESS_CRASH, OS_CRASH, POWER_LOSS, found POWERLOSS"),
         Arguments.of(
             "\"callbacks\"",
             "\"calls\"",
@@ -101,7 +100,7 @@ class JsonReaderTest {
             "yesterday",
             "startedAt: expected a time such as 2026-01-31T12:00:00Z, found yesterday"),
         Arguments.of(
-            "\"p999Ns\":3600000,", "", "a percentile is absent and percentilesSkipped too"),
+            "\"p999Ns\":3600000,", "", "percentilesSkipped is required when a percentile is absent"),
         Arguments.of(
             "\"histogram\":\"group-64-1\"}",
             "\"histogram\":\"gr",
@@ -109,7 +108,7 @@ class JsonReaderTest {
         Arguments.of(
             "\"histogram\":\"group-64-1\"}",
             "\"histogram\":\"a\"} {}",
-            "more text after the value"));
+            "unexpected text after the JSON value"));
   }
 
   @ParameterizedTest

@@ -92,9 +92,9 @@ class MachinesReaderTest {
             "left out "
                 + given
                 + "/db5.tar.zst: is packed with zstd: unpack it first, with tar -xf",
-            "left out of "
+            "left out entries of "
                 + given
-                + ", since no run that measured costs was found there: db3, db4.zip",
+                + " that contain no benchmark run: db3, db4.zip",
             "left out " + unpacked + ": it is the same run as " + given + "/db1.zip/db1"),
         reader.notes());
   }
@@ -150,7 +150,7 @@ class MachinesReaderTest {
     }
     reader.add(null, archive);
     assertTrue(reader.notes().getFirst().contains("too many archives"), reader.notes()::toString);
-    assertEquals(List.of(archive + ": holds no run that measured costs"), reader.leftOut());
+    assertEquals(List.of(archive + ": contains no benchmark run"), reader.leftOut());
     reader.add(null, folder.resolve("2/db.zip"));
     assertEquals(List.of("db"), rows());
   }
@@ -159,6 +159,6 @@ class MachinesReaderTest {
   void shouldSayThatAnEmptyArchiveHoldsNoRun() throws IOException {
     Path archive = Files.write(folder.resolve("empty.tar"), new byte[1024]);
     reader.add(null, archive);
-    assertEquals(List.of(archive + ": holds no run that measured costs"), reader.leftOut());
+    assertEquals(List.of(archive + ": contains no benchmark run"), reader.leftOut());
   }
 }

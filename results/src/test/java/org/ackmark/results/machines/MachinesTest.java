@@ -108,7 +108,7 @@ class MachinesTest {
     Files.deleteIfExists(crashes.resolve("observations.jsonl"));
     MachinesReader reader = new MachinesReader();
     reader.add(null, crashes);
-    assertEquals(List.of(crashes + ": holds no run that measured costs"), reader.leftOut());
+    assertEquals(List.of(crashes + ": contains no benchmark run"), reader.leftOut());
   }
 
   @Test
@@ -118,7 +118,7 @@ class MachinesTest {
     run("c").commits("group", 64, 1_000).written();
     List<RankedDisk> disks = machines().disks();
     assertEquals(
-        List.of(List.of(), List.of("measured by another Ackmark, 0.2.0, not 0.1.0"), List.of()),
+        List.of(List.of(), List.of("measured with Ackmark version 0.2.0, not 0.1.0"), List.of()),
         disks.stream().map(RankedDisk::remarks).toList());
   }
 

@@ -14,14 +14,14 @@ class DiskSpreadTest {
   @Test
   void shouldSayOnceHowFastTheDiskItselfWas() {
     assertEquals(
-        Optional.of("The disk itself varied between 4,100 and 7,300 syncs/s during the run."),
+        Optional.of("The raw disk varied between 4,100 and 7,300 syncs/s during the run."),
         sentence(around(243_000L, 200_000L), around(137_400L, 180_000L)));
   }
 
   @Test
   void shouldNotReportARangeForAStableDisk() {
     assertEquals(
-        Optional.of("The disk itself did 5,000 syncs/s throughout the run."),
+        Optional.of("The raw disk sustained 5,000 syncs/s throughout the run."),
         sentence(around(200_000L, 200_100L)));
   }
 
@@ -29,7 +29,7 @@ class DiskSpreadTest {
   void shouldReadOlderRunsWhichWereProbedAroundTheirBlocks() {
     Observation old = builder().probe(10_000_000L, 300_000_000L).ok();
     assertEquals(
-        Optional.of("The disk itself varied between 3.3 and 100 syncs/s during the run."),
+        Optional.of("The raw disk varied between 3.3 and 100 syncs/s during the run."),
         sentence(old, around(null, null)));
   }
 

@@ -37,7 +37,7 @@ class HistoryTableTest {
           2026-02-03 12:00  run-3            34,800  2026-02-03: kernel 6.19
           2026-02-04 12:00  run-4            34,800
           2026-02-05 12:00  run-5            34,800
-        ~ 2026-02-06 12:00  run-6            12,000  does not count: disturbed
+        ~ 2026-02-06 12:00  run-6            12,000  excluded: disturbed
           since the last run: 2026-03-01: moved
 
         1 change in 1 series: 1 worse, 0 better
@@ -52,7 +52,7 @@ class HistoryTableTest {
 
     String text = render(few, TableStyle.plain());
 
-    assertTrue(text.contains("change detection needs 6 runs or more; here 5 runs count"), text);
+    assertTrue(text.contains("change detection needs 6 runs or more; found 5 valid runs"), text);
     assertTrue(text.endsWith("\n0 changes in 0 series\n"), text);
   }
 

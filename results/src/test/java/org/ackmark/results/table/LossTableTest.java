@@ -35,7 +35,7 @@ class LossTableTest {
     CrashRow row = CrashRow.of(GROUP, CrashClass.POWER, "ext4", slow);
     String text = LossTable.render(CrashSamples.result(row), TableStyle.plain());
     assertTrue(text.matches("(?s).*not recovered\\n.* in 30.0 s\\n.*BROKEN +3 states\\n.*"), text);
-    assertFalse(text.contains("refused"), text);
+    assertFalse(text.contains("failed recovery"), text);
   }
 
   @Test
@@ -59,7 +59,7 @@ class LossTableTest {
   void shouldMatchTheExpectedText() {
     String text =
         """
-        x group, power lost on ext4: lost up to 3 acknowledged records, and promises to lose none
+        x group, power lost on ext4: lost up to 3 acknowledged records, but guarantees no loss
           Found     record 4711 was acknowledged and is missing
           ackmark crash --replay crash/group-ext4-4711.replay
 
@@ -76,18 +76,18 @@ class LossTableTest {
           runs      each              60         24      24
           states    each          11,870     11,870  11,870
 
-        [1] no control shows that this device loses what was not flushed
+        [1] no control test shows that this device loses unflushed writes
 
-        Controls, whose result is known beforehand:
+        Control tests (cases with a known result):
         ✓ lying flush on ext4: lost 412 records
 
         Each cell is the worst of its crash states:
-          none        Every acknowledged record was there, in at least 30 states of 2 runs.
+          none        Every acknowledged record survived, in at least 30 states from 2 runs.
           a time      The span from the oldest lost acknowledgement to the newest.
-          unbounded   Nothing limits it: a longer run would have lost more.
-          BROKEN      It lost more than it may, or did not recover correctly.
-          runs        The recorded runs that the states come from. After n without a loss fewer than 3 in n
-                      lose anything, with 95 % confidence.
+          unbounded   The loss has no limit: a longer run would have lost more.
+          BROKEN      The log lost more than allowed, or did not recover correctly.
+          runs        The recorded runs that the states come from. After n runs without loss, the chance of
+                      loss per run is below 3/n, with 95 % confidence.
         """;
     assertEquals(text, LossTable.render(result(), TableStyle.plain()));
   }
@@ -96,16 +96,16 @@ class LossTableTest {
   void shouldBeginWithTheCauseAndKeepWhatIsUnprovedApart() {
     String text =
         """
-        x app, kernel died on ext4: lost up to 1 acknowledged record, and promises to
-          lose none
+        x app, kernel died on ext4: lost up to 1 acknowledged record, but guarantees no
+          loss
           Found     record 4711 was acknowledged and is missing
           Cause     `ack 41` came before any sync of `wal/0.log`
           Dropped   512 bytes of `wal/0.log`
           Unproved  the folder `wal` was not synced after a rename
           ackmark crash --replay kernel.gz
 
-        x app, power lost on ext4: lost up to 1 acknowledged record, and promises to
-          lose none; the cause is the same
+        x app, power lost on ext4: lost up to 1 acknowledged record, but guarantees no
+          loss; the cause is the same
           ackmark crash --replay power.gz
 
         """;
@@ -148,7 +148,7 @@ class LossTableTest {
         """;
     String shown = LossTable.render(costing, TableStyle.plain());
     assertTrue(shown.contains(text), shown);
-    assertTrue(shown.contains("  p99         The 99th percentile of a commit"), shown);
+    assertTrue(shown.contains("  p99         The 99th percentile of commit latency"), shown);
   }
 
   @Test
@@ -190,10 +190,10 @@ class LossTableTest {
           ─────────────────────────────────────────────────────────────────────────────────────────
           memory    nothing              all  1        9,100,000    95 ns   190 ns   285 ns    1.00
 
-        x group (power loss) struck out: power lost on ext4: lost up to 3 acknowledged records, and promises
-            to lose none
+        x group (power loss) struck out: power lost on ext4: lost up to 3 acknowledged records, but
+            guarantees no loss
 
-        [1] its loss was not measured with this code and these settings: ackmark crash does
+        [1] loss was not measured with this code and these settings: run ackmark crash
         """;
     String shown =
         ResultTable.of(costs(), new Losses(List.of(result()))).render(TableStyle.plain());

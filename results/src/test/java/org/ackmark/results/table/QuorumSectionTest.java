@@ -68,8 +68,8 @@ class QuorumSectionTest {
             .limit(new Limit(Limit.Cause.PROCESSOR, "It used both.", null))
             .ok();
     ResultTable table = ResultTable.of(List.of(limited));
-    assertTrue(table.render(TableStyle.plain()).contains("limit of group 3/2/2"));
-    assertFalse(table.brief().render(TableStyle.plain()).contains("limit of"));
+    assertTrue(table.render(TableStyle.plain()).contains("bottleneck of group 3/2/2"));
+    assertFalse(table.brief().render(TableStyle.plain()).contains("bottleneck of"));
   }
 
   @Test
@@ -225,7 +225,7 @@ class QuorumSectionTest {
     String text = ResultTable.of(all).render(TableStyle.plain());
     assertEquals(2, text.split("records of 256 B", -1).length - 1, text);
     assertTrue(text.contains("fault down"), text);
-    assertTrue(squeezed(text).contains("do not compare them with others"), text);
+    assertTrue(squeezed(text).contains("do not compare them with other rows"), text);
     assertFalse(ResultTable.of(table()).render(TableStyle.plain()).contains("fault"), text);
   }
 }

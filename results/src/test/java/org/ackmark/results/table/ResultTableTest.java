@@ -47,25 +47,25 @@ class ResultTableTest {
         - direct (power loss; writers 1, 64 callbacks) skipped: O_DIRECT is refused by this file system
             (overlay)
         ! mmap-sync (power loss; writers 1) failed: no space left on the device after 214 MiB of 256 MiB
-        from 1 of 2 blocks, the rest was disturbed and left out: mmap-group (writers 64 callbacks)
+        based on 1 of 2 blocks (disturbed blocks excluded): mmap-group (writers 64 callbacks)
 
-        [1] p99.9 needs 10,000 commits, so that 10 are beyond it
-        [2] acknowledged without a sync: the device does not bound it
+        [1] p99.9 needs 10,000 commits, so that 10 samples exceed it
+        [2] acknowledged without a sync: disk speed does not limit the rate
 
-        Each group of rows makes one promise; compare within a group, not across:
-          power loss     An acknowledged write survives a loss of power, on a device that honours flush.
-          process crash  An acknowledged write survives a kill of the process; a kernel crash or a loss of
-                         power may take it.
+        Each group of rows has one guarantee; compare within a group, not across:
+          power loss     An acknowledged write survives a power loss, if the device honours flushes.
+          process crash  An acknowledged write survives a process crash, but may be lost in a kernel crash
+                         or power loss.
           nothing        An acknowledged write is lost when the process ends.
-          writers        How many writes wait for acknowledgement at once; as threads, if nothing else is
-                         said, or as callbacks to one thread.
+          writers        The number of concurrent writes in flight: one thread each by default, or callbacks
+                         to a single thread.
           commits/s      Acknowledged commits per second, of all writers together.
-          p50            Time from submit to acknowledgement: half of the commits take no longer.
+          p50            Median commit latency, from submission to acknowledgement.
           p99            The time within which 99 in 100 commits are acknowledged.
           p99.9          The time within which 999 in 1000 commits are acknowledged.
           syncs/commit   1: each commit has a sync of its own. 0.02: fifty commits share one.
-          efficiency     Commits/s as a share of what one write and one sync for the records of all writers
-                         would give. 1 is ideal; above 1 several syncs were in flight at once, or the device
+          efficiency     Commits/s relative to the raw disk, given one write and one sync for all writers'
+                         records. 1 is ideal. Above 1, several syncs were in flight at once, or the device
                          was faster than when it was probed.
         """;
     assertEquals(text, ResultTable.of(quick()).render(TableStyle.plain()));
@@ -126,9 +126,9 @@ class ResultTableTest {
     String text = ResultTable.of(blocks).render(TableStyle.plain());
     assertTrue(
         text.contains(
-            "limit of sync (writers 1): the device's sync time. It took 5 ms. Share syncs."),
+            "bottleneck of sync (writers 1): the device's sync time. It took 5 ms. Share syncs."),
         text);
-    assertFalse(ResultTable.of(blocks).brief().render(TableStyle.plain()).contains("limit"));
+    assertFalse(ResultTable.of(blocks).brief().render(TableStyle.plain()).contains("bottleneck"));
   }
 
   private static String briefTable(double deviceBytes) {

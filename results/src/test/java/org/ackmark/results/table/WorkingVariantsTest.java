@@ -24,7 +24,7 @@ class WorkingVariantsTest {
           power loss     group, sync
           nothing        memory
 
-        Each ran only for a moment, so no results are shown; ackmark run measures.
+        Each variant ran too briefly to measure; for results, use ackmark run.
         """;
     assertEquals(text, render(MEMORY, SYNC, GROUP));
   }
@@ -41,7 +41,7 @@ class WorkingVariantsTest {
         ! mmap (process crash; writers 1) failed: no space left
         - direct (power loss; writers 1) skipped: O_DIRECT refused
 
-        Each ran only for a moment, so no results are shown; ackmark run measures.
+        Each variant ran too briefly to measure; for results, use ackmark run.
         """;
     assertEquals(text, render(SYNC, failed, skipped));
   }
