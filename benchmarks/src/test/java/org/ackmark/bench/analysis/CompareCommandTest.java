@@ -212,7 +212,7 @@ class CompareCommandTest {
     String run = session("holed", Duration.ZERO, false).toString();
     Invocation gate = Invocation.of("gate", "--baseline", folder.resolve("none").toString(), run);
     assertEquals(ExitCode.FAILED.code(), gate.code());
-    assertTrue(gate.err().contains("6 of 12 observations failed, first sync (why)"), gate::err);
+    assertTrue(gate.err().contains("6 of 12 observations failed, starting with sync (why)"), gate::err);
   }
 
   @Test
@@ -247,7 +247,7 @@ class CompareCommandTest {
     assertFault("margin '0.05' needs a percent sign: 0.05% or 5%?", "gate", run, "--margin", "0.05");
     assertEquals(ExitCode.OK.code(), Invocation.of("gate", run, "--margin", "5").code());
     assertFault("compare it with stored runs using --baseline", "gate", single);
-    assertFault("a run is the folder in which", "compare", run + "/run.json", single);
+    assertFault("specify the results directory of a run", "compare", run + "/run.json", single);
   }
 
   @Test

@@ -159,7 +159,7 @@ class HistoryCommandTest {
     assertRefused(Invocation.of("history", absent.toString()), "no such directory");
     nights(1, 0);
     Path run = folder.resolve("2026-01-31T120000Z-nightly");
-    assertRefused(Invocation.of("history", run.toString()), "is one run");
+    assertRefused(Invocation.of("history", run.toString()), "is a single run");
   }
 
   @Test

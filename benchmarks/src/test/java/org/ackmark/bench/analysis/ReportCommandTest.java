@@ -63,7 +63,7 @@ class ReportCommandTest {
     Path run = run("a");
     Path empty = run("empty");
     Files.writeString(empty.resolve("observations.jsonl"), "");
-    refused("there is no run.json in it", folder.toString());
+    refused("run.json is missing", folder.toString());
     refused("no such directory", folder.resolve("absent").toString());
     refused("holds no complete observation", empty.toString());
     refused("not 3", run.toString(), run.toString(), run.toString());

@@ -48,10 +48,10 @@ class BadInputIT {
         "probe --variant sync --pairs 3   | --pairs is 3, must be from 4 to 10000",
         "probe --variant sync --writers 0 | --writers is 0, must be from 1",
         "probe --variant sync --record-bytes 1  | needs a unit",
-        "probe --variant sync --record-bytes 1GiB | the floor is one write",
+        "probe --variant sync --record-bytes 1GiB | each raw write holds one record",
         "probe --variant sync --replication x | --replication is x, must be like log-3-2-2-synced",
         "probe --variant sync --replication log-3-9-2-synced | --replication must have N from 1",
-        "probe --variant sync --replication log-3-2-2-synced | a floor exists only for logs on",
+        "probe --variant sync --replication log-3-2-2-synced | probe supports only protocol log",
         "load --rate 20k                  | unknown unit 'k'; valid values: /s, k/s, M/s",
         "load --rate 20.000/s             | did you mean '20/s' or '20000/s'?",
         "load --record-bytes 1,5MB        | has a comma in '1,5MB'",
@@ -103,7 +103,7 @@ class BadInputIT {
         "check postgres synchronous_commit | add a value: synchronous_commit=on",
         "check etcd --slo fast            | --slo must be bounds such as p99<2ms",
         "check etcd --time 5              | --time needs a unit",
-        "explain --file none.yaml         | none.yaml: there is no such file of systems",
+        "explain --file none.yaml         | none.yaml: there is no such systems file",
       })
   void wrongWordThatIsNotNamed(String words, String sentence) {
     Invocation invocation = Invocation.of(words.split(" +"));
@@ -149,7 +149,7 @@ class BadInputIT {
   @Test
   void directoryOfSomebodyElse() throws IOException {
     Files.writeString(directory.resolve("file"), "x");
-    assertRefused(runIn(directory), ExitCode.USAGE, "not ackmark's");
+    assertRefused(runIn(directory), ExitCode.USAGE, "ackmark did not create");
     assertTrue(Files.exists(directory.resolve("file")));
   }
 

@@ -60,7 +60,7 @@ class DryRunTest {
     "run gate --against nosuchref, nosuchref",
     "run gate --against no-such.jar, no such jar",
     "crash --fs zfs, unknown file system",
-    "crash --replay nowhere, holds no stored crash state",
+    "crash --replay nowhere, contains no saved crash state",
     "calibrate --blocks 1, at least 2"
   })
   void shouldRefuseWhatTheRunRefuses(String words, String cause) {

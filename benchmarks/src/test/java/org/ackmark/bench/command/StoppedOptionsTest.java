@@ -120,7 +120,7 @@ class StoppedOptionsTest {
   void shouldSayWhatToNameWhereNoRunIs(String command) {
     Invocation invocation = Invocation.of(command, "--resume", folder.toString());
     assertEquals(ExitCode.USAGE.code(), invocation.code(), invocation.err());
-    String sentence = "no run: there is no run.json in it; name the folder in which ackmark kept";
+    String sentence = "no run: run.json is missing; specify the results directory of a run";
     assertTrue(invocation.err().contains(sentence), invocation.err());
   }
 }

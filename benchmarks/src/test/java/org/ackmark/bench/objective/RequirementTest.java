@@ -49,7 +49,7 @@ class RequirementTest {
         "rate 0/s        | must be from 1/s to 100M/s, but is 0/s",
         "lose much       | must be 'nothing', a time such as 10ms or a size such as 1MiB, not 'much'",
         "lose -1ms       | must be 'nothing', a time such as 10ms or a size such as 1MiB, not '-1ms'",
-        "survive fire    | has 'survive fire', which can't be 'fire'; valid are process, kernel, power",
+        "survive fire    | has 'survive fire', which can't be 'fire'; valid values: process, kernel, power",
         "survive pwoer   | can't be 'pwoer'; did you mean 'power'?",
       })
   void shouldAnswerWhatIsWrongWithTheNearestValidForm(String text, String sentence) {

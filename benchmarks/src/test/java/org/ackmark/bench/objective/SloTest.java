@@ -41,7 +41,7 @@ class SloTest {
       value = {
         "p98<2ms     | has unsupported statistic 'p98'; only p50, p90, p95, p99, p99.9, max are supported",
         "mxa<2ms     | did you mean 'max'?",
-        "mean<2ms    | valid are p50, p90, p95, p99, p99.9, max",
+        "mean<2ms    | valid values: p50, p90, p95, p99, p99.9, max",
         "p99         | must be bounds such as p99<2ms",
         "p99>2ms     | must be bounds such as p99<2ms",
         "p99<2       | bound of p99 that needs a unit",

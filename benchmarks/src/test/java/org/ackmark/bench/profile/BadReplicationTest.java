@@ -29,7 +29,7 @@ class BadReplicationTest {
         Refusals.of(
             "a log that is read from too few",
             "variants: [sync]\nworkloads: [{benchmark: commit, quorum: 3/1/2}]\n",
-            "2:33: 'quorum' has r=1, but a log with n=3 w=2 is read, when its leader starts, from r=2"),
+            "2:33: 'quorum' has r=1, but a replicated log with n=3 w=2 requires r=2, the number of replicas that a new leader reads"),
         Refusals.of(
             "registers under a benchmark of logs",
             "extends: quick\nworkloads:\n  - {benchmark: commit, quorum: 3/2/2, protocol: abd}\n",
@@ -41,19 +41,19 @@ class BadReplicationTest {
         Refusals.of(
             "Ratis without a majority",
             "extends: quick\nworkloads: [{benchmark: store-put, quorum: 3/1/3, protocol: ratis}]\n",
-            "2:36: 'quorum' has r=1 w=3, but with n=3 protocol 'ratis' always takes a majority: 3/2/2"),
+            "2:36: 'quorum' has r=1 w=3, but with n=3 protocol 'ratis' always uses a majority: 3/2/2"),
         Refusals.of(
             "Ratis on hosts",
             "variants: [sync]\nworkloads: [{benchmark: store-put, quorum: 3/2/2, protocol: ratis, placement: hosts}]\n",
-            "2:36: 'quorum' has placement 'hosts', but replicas of protocol 'ratis' prove nothing to each other, so they stay on one machine: one-process or processes"),
+            "2:36: 'quorum' has placement 'hosts', but replicas of protocol 'ratis' do not authenticate each other, so they must run on one machine: use one-process or processes"),
         Refusals.of(
             "a disk of Ratis' that is slowed",
             "variants: [sync]\nworkloads: [{benchmark: store-put, quorum: 3/2/2, protocol: ratis, placement: processes, fault: slow}]\n",
-            "2:36: 'quorum' has fault 'slow', which does not reach the files of protocol 'ratis': take down or back"),
+            "2:36: 'quorum' has fault 'slow', which protocol 'ratis' does not support: use fault 'down' or 'back'"),
         Refusals.of(
             "links of Ratis' that are held up",
             "variants: [sync]\nworkloads: [{benchmark: store-put, quorum: 3/2/2, protocol: ratis, placement: processes, delay: 1ms}]\n",
-            "2:36: 'quorum' has delay or loss, which do not reach the connections of protocol 'ratis'"),
+            "2:36: 'quorum' has delay or loss, which protocol 'ratis' does not support"),
         Refusals.of(
             "reads of Ratis' where nothing is read",
             "variants: [sync]\nworkloads: [{benchmark: store-put, quorum: 3/2/2, protocol: ratis, reads: default}]\n",
@@ -85,7 +85,7 @@ class BadReplicationTest {
         Refusals.of(
             "Ratis alone in memory",
             "variants: [sync]\nworkloads: [{benchmark: store-put, quorum: 1/1/1, protocol: ratis, sync: in-memory}]\n",
-            "2:36: 'quorum' has sync 'in-memory' with n=1: without other replicas, Ratis never acknowledges from memory"),
+            "2:36: 'quorum' has sync 'in-memory' with n=1: a single in-memory Ratis replica never acknowledges a write"),
         Refusals.of(
             "a sync of Ratis' under another protocol",
             "variants: [sync]\nworkloads: [{benchmark: store-put, quorum: 3/2/2, sync: forced}]\n",

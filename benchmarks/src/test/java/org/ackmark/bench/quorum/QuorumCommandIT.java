@@ -65,9 +65,9 @@ class QuorumCommandIT {
       assertEquals(
           List.of("0", "0"),
           new JsonMapper().readTree(out.resolve("jmh.json").toFile()).findValuesAsText("forks"));
-      assertTrue(run.out().contains("at once, take\n    2/2/1 SYNCED: "), run.out());
+      assertTrue(run.out().contains("on all replicas, take\n    2/2/1 SYNCED: "), run.out());
       assertFalse(run.out().contains(" 0 ns"), run.out());
-      assertTrue(Files.readString(out.resolve("report.html")).contains("what is survived"));
+      assertTrue(Files.readString(out.resolve("report.html")).contains("Throughput and fault tolerance"));
     }
   }
 
@@ -185,8 +185,8 @@ class QuorumCommandIT {
     "check --processes 8, '--processes is 8, must be from 1 to 7'",
     "check --replication abd-5-3-3-synced --processes 3, '5 replicas, but --processes is 3'",
     "check --replication abd-3-2-2-synced-hosts, requires a hosts file: specify --hosts FILE",
-    "check --replication abd-3-2-2-synced-processes --namespaces 3, name different places",
-    "stale --processes 3 --namespaces 3, name one",
+    "check --replication abd-3-2-2-synced-processes --namespaces 3, specify conflicting replica placements",
+    "stale --processes 3 --namespaces 3, specify only one",
     "stale --delay 1ms, '--delay works only between processes: add --processes 3'",
     "stale --after 3, needs a unit",
     "stale --samples 0, --samples is 0",
@@ -197,7 +197,7 @@ class QuorumCommandIT {
     "run quorum --engine ratis, only Ratis itself appends to its log",
     "run --engine ratis --quorum 3/1/3, always uses a majority",
     "run --engine ratis --namespaces 3, do not authenticate each other",
-    "run --engine ratis --handicap slow:syncDelay=1ms, slows the syncs of Ackmark's own logs",
+    "run --engine ratis --handicap slow:syncDelay=1ms, slows only the syncs of Ackmark's own logs",
     "check --engine ratis --replication abd-3-2-2-synced, name different protocols",
     "check --replication ratis-3-3-1-synced, always uses a majority"
   })

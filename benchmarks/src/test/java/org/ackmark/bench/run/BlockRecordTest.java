@@ -45,7 +45,7 @@ class BlockRecordTest {
     assertEquals(0, table.lines().filter(line -> line.startsWith("~ ")).count(), table);
     assertTrue(
         table.contains(
-            "from 1 of 2 blocks, the rest was disturbed and left out: group (writers 1)"),
+            "based on 1 of 2 blocks (disturbed blocks excluded): group (writers 1)"),
         table);
   }
 

@@ -37,7 +37,7 @@ class LimitNotesTest {
   @Test
   void shouldNameTheLimitOfTheBestSettingOnly() {
     assertEquals(
-        List.of("Limit: the log's queue. Evidence."),
+        List.of("Bottleneck: the log's queue. Evidence."),
         notes(Cause.QUEUE, Cause.SYNC_TIME, Cause.SYNC_TIME, Cause.PAUSED_MACHINE));
   }
 

@@ -33,9 +33,9 @@ class TuneCommandTest {
         "--rate -5k/s                  | --rate must not be negative, but is -5k/s; did you mean '5k/s'?",
         "--lose nothing                | no objective given; specify a latency limit such as --slo 'p99<2ms'",
         "--rate 1k/s --lose 5          | --lose must be 'nothing', a time such as 10ms or a size",
-        "--rate 1k/s --survive flood   | --survive can't be 'flood'; valid are process, kernel, power",
+        "--rate 1k/s --survive flood   | --survive can't be 'flood'; valid values: process, kernel, power",
         "--rate 1k/s --time 5s       | --time 5s is too short: the search and 5 verification rounds",
-        "--rate 1k/s --threads many    | --threads can't be 'many'; valid are platform, virtual",
+        "--rate 1k/s --threads many    | --threads can't be 'many'; valid values: platform, virtual",
         "--rate 1k/s --writers 0       | --writers must be from 1 to 1048576, but is 0",
         "--rate 1k/s --current group   | --current has 'group', which is not of the form variant=async",
         "--rate 1k/s --current lagNs=1 | --current is invalid: variant is missing",
@@ -45,7 +45,7 @@ class TuneCommandTest {
         "--rate 1k/s --quorum some   | --quorum must be a number such as 3, or N/R/W",
         "--rate 1k/s --recover-within 5 | --recover-within needs a unit",
         "--rate 1k/s --log mine        | there is no log 'mine'",
-        "--rate 1k/s --log-path a.jar  | --log-path a.jar: there is no such jar or folder",
+        "--rate 1k/s --log-path a.jar  | --log-path a.jar: there is no such jar or directory",
         "--rate 1k/s --log plain-file --quorum 3 | --log does not support replication",
       })
   void shouldNameTheErrorAndItsFix(String words, String sentence) {
@@ -99,7 +99,7 @@ class TuneCommandTest {
     assertEquals("log-3-2-2-received", load.get("replications").get(0).textValue());
     Invocation both =
         Invocation.of("load", "--tuned", file.toString(), "--quorum", "3/2/2", "--dry-run");
-    assertTrue(both.err().contains("leave out --quorum"), both.err());
+    assertTrue(both.err().contains("omit --quorum"), both.err());
     Files.writeString(file, "# replication: many\nvariant: async\n");
     Invocation wrong = Invocation.of("load", "--tuned", file.toString(), "--dry-run");
     assertEquals(ExitCode.USAGE.code(), wrong.code(), wrong.err());
@@ -117,7 +117,7 @@ class TuneCommandTest {
     }
     Invocation both =
         Invocation.of("load", "--tuned", file.toString(), "--variant", "group", "--dry-run");
-    assertTrue(both.err().contains("leave out --variant"), both.err());
+    assertTrue(both.err().contains("omit --variant"), both.err());
     Invocation missing = Invocation.of("load", "--tuned", "nowhere.yaml", "--dry-run");
     assertTrue(missing.err().contains("there is no file nowhere.yaml"), missing.err());
   }

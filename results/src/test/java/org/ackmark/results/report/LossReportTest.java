@@ -67,7 +67,7 @@ class LossReportTest {
     assertFalse(loss.contains("group"), loss);
     Element costs = page.byId("pareto").orElseThrow();
     assertFalse(ParsedPage.cells(costs).contains("group"), "it is on no axis but that of losses");
-    assertTrue(page.words().contains("promises to lose none"));
+    assertTrue(page.words().contains("guarantees no loss"));
   }
 
   /** On a slow disk the safest log has the fewest commits; it must not seem forgotten. */

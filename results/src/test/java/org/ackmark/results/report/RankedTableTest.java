@@ -26,11 +26,11 @@ class RankedTableTest {
         List.of(
             "device/commitCPU/commit",
             "570 KiB12.4 µs",
-            "writes 549 times what it logs",
+            "writes 549 times the logged bytes",
             "none simulated",
             "unbounded simulated")) {
       assertTrue(table.contains(part), part + " is not in " + table);
     }
-    assertEquals(table.indexOf("what it logs"), table.lastIndexOf("what it logs"), table);
+    assertEquals(table.indexOf("the logged bytes"), table.lastIndexOf("the logged bytes"), table);
   }
 }

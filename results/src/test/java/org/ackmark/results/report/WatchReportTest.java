@@ -80,7 +80,7 @@ class WatchReportTest {
     ParsedPage page = page(SampleWatch.named("\"><img src=x>\u001b"));
     assertEquals(0, page.all("img").count());
     assertTrue(page.words().contains("\"><img src=x>"));
-    assertTrue(page.words().contains("The kernel dropped 1,234 events"));
+    assertTrue(page.words().contains("The kernel dropped 1,234 trace events"));
   }
 
   @Test
