@@ -31,7 +31,6 @@ class RatisProcessesIT {
   private static final long SEED = Long.getLong("seed", 20_261_123);
   private static final long MEASURED_NS = TimeUnit.SECONDS.toNanos(6);
   private static final int PUTS = 20;
-  private static final int TRIES = 10;
 
   private static Replicas replicas(DiskFolder folder, Fault fault, RatisReads reads)
       throws Exception {
@@ -48,16 +47,9 @@ class RatisProcessesIT {
     return new Replicas(replication, unused, folder.path(), PosixDisk::new, null);
   }
 
-  /** On a busy machine, new processes may elect a leader later than the store waits for one. */
+  /** The first write returns only when a leader has been elected. */
   private static void awaitLeader(KeyValue store) throws IOException, InterruptedException {
-    for (int i = 1; i < TRIES; i++) {
-      try {
-        store.put(Bytes.utf8("first"), Bytes.EMPTY);
-        return;
-      } catch (IOException e) {
-        System.out.println("tries again: " + e.getMessage());
-      }
-    }
+
     store.put(Bytes.utf8("first"), Bytes.EMPTY);
   }
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.EnumSource.Mode;
  * -Dseed=}: nothing acknowledged is lost, and every broken rule is noticed on the same seeds.
  */
 class LogScheduleIT {
-  private static final int SCHEDULES = Integer.getInteger("quorum.schedules", 60);
+  private static final int SCHEDULES = Integer.getInteger("quorum.schedules", 100);
 
   /** More than it takes; a mutant that survives them all is a hole in the checks. */
   private static final int MAX_SCHEDULES = Math.max(SCHEDULES, 600);

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
  * -Dseed=} one.
  */
 class ScheduleIT {
-  private static final int SCHEDULES = Integer.getInteger("quorum.schedules", 60);
+  private static final int SCHEDULES = Integer.getInteger("quorum.schedules", 120);
   private static final int FEW = 60;
 
   private static LongStream seeds(int count) {

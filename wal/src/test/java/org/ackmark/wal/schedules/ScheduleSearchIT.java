@@ -17,8 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * No order of threads breaks a promise of the log or the store. Each build tries the same seeds,
- * which take about 15 s.
+ * No order of threads breaks a promise of the log or the store. Each build tries the same seeds.
  *
  * <ul>
  *   <li>{@code -Dschedules.minutes=60} searches for that long, from {@code -Dseed} on
@@ -28,13 +27,13 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class ScheduleSearchIT {
   private static final long FIRST_SEED = Long.getLong("seed", 1);
-  private static final int SCHEDULES = 400;
+  private static final int SCHEDULES = 1500;
 
   /** The limit of a search for a known race, which ends as soon as it finds it. */
   private static final int MAX_SCHEDULES = 7500;
 
-  /** On a slow day the usual search ends early, and says how far it came. */
-  private static final int MAX_SECONDS = 50;
+  /** Only a guard against hangs: a search that ends here before its last schedule fails. */
+  private static final int MAX_SECONDS = 900;
 
   /** Fray itself can't end a thread that spins without a hook. */
   private static final int GRACE_SECONDS = 120;
@@ -110,7 +109,7 @@ class ScheduleSearchIT {
   @MethodSource("bugs")
   void shouldFind(Bug bug, @TempDir Path classes) throws Exception {
     bug.compile(classes);
-    String output = search(List.of(fray.withHooks(classes)), 1, MAX_SCHEDULES, 18L * MAX_SECONDS);
+    String output = search(List.of(fray.withHooks(classes)), 1, MAX_SCHEDULES, MAX_SECONDS);
 
     assertTrue(output.contains(Search.FOUND), output);
     System.out.println(

@@ -15,11 +15,12 @@ import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.machine.Mount;
 import org.ackmark.bench.machine.doctor.WorkDirectory;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("alone") // every crash lab removes these leftovers when it starts
 class LeftoverMountsIT {
-  private static final int TRIES = 10;
 
   @TempDir private Path work;
 
@@ -83,21 +84,13 @@ class LeftoverMountsIT {
     assertFalse(Files.exists(lab));
   }
 
-  /**
-   * Kills processes until the leftovers of one are seen: other test JVMs remove them too when they
-   * open their devices.
-   */
+  /** Kills a process, and checks that it has left something to remove. */
   private static Process killed(Class<?> program, String expected, Path folder, Remains remains)
       throws Exception {
-    for (int i = 0; i < TRIES; i++) {
-      Process killed = start(program, expected, folder);
-      killed.destroyForcibly();
-      if (remains.areThere(killed)) {
-        return killed;
-      }
-      FuseBlockDevices.removeLeftovers();
-    }
-    throw new AssertionError("a killed process leaves nothing");
+    Process killed = start(program, expected, folder);
+    killed.destroyForcibly();
+    assertTrue(remains.areThere(killed), "the killed process left nothing");
+    return killed;
   }
 
   /** Images, a served device and one in memory, beside other mounts; both devices are mounted. */
