@@ -35,9 +35,11 @@
     <ackmark.target>target</ackmark.target>
     <!-- The commit that is built; `ackmark package` names it, and git tells it in a checkout. -->
     <ackmark.commit/>
-    <!-- Of the JVMs that run tests, and of the processes that these start: the optimising compiler costs them more than it earns,
-         and a quarter of each start would go into verifying classes that javac has made. -->
-    <ackmark.test-flags>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</ackmark.test-flags>
+    <!-- The JUnit tags of the tests that run; the profile deep runs all. -->
+    <ackmark.unit-tests>!deep</ackmark.unit-tests>
+    <ackmark.integration-tests>quick</ackmark.integration-tests>
+    <!-- Short tests end before the optimising compiler pays off. The profile deep removes these flags. -->
+    <ackmark.test-flags>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</ackmark.test-flags>
     <!-- jvm.options holds the flags that the launcher uses too. The class DiskWait explains the last one. -->
     <ackmark.test-jvm>@"${maven.multiModuleProjectDirectory}/jvm.options" -Xmx2g ${ackmark.test-flags} -Dackmark.longestDiskWaitMs=100</ackmark.test-jvm>
     <!-- Failsafe itself does not heed -DskipTests. -->
@@ -59,6 +61,7 @@
     <picocli.version>4.7.7</picocli.version>
     <ratis.version>3.3.0</ratis.version>
     <slf4j.version>2.0.18</slf4j.version>
+    <snakeyaml.version>2.5</snakeyaml.version>
     <surefire.version>3.6.1</surefire.version>
 
     <!-- Logs of other projects that `ackmark run peers` measures; only the profile peers needs them. -->
@@ -71,8 +74,6 @@
     <rocksdb.version>11.8.1</rocksdb.version>
 
     <error-prone.version>2.52.0</error-prone.version>
-    <error-prone.skip>false</error-prone.skip>
-    <error-prone.javac>${maven.multiModuleProjectDirectory}/.mvn/background-javac</error-prone.javac>
     <error-prone.matters-of-taste>-Xep:NonApiType:OFF -Xep:OperatorPrecedence:OFF -Xep:StringSplitter:OFF -Xep:ThreadPriorityCheck:OFF</error-prone.matters-of-taste>
     <!-- Text is the same wherever it is made: %s writes whole numbers, Locale.ROOT is for other formats and for case. -->
     <error-prone.one-locale>-Xep:DefaultLocale:ERROR -Xep:StringCaseLocaleUsage:ERROR</error-prone.one-locale>
@@ -265,6 +266,11 @@
         <artifactId>slf4j-nop</artifactId>
         <version>${slf4j.version}</version>
       </dependency>
+      <dependency>
+        <groupId>org.yaml</groupId>
+        <artifactId>snakeyaml</artifactId>
+        <version>${snakeyaml.version}</version>
+      </dependency>
     </dependencies>
   </dependencyManagement>
 
@@ -326,13 +332,14 @@
           <artifactId>maven-enforcer-plugin</artifactId>
           <version>3.7.0</version>
         </plugin>
-        <!-- Integration tests, *IT: processes, sockets, mounts, whole runs and long searches. `mvn verify` adds them. -->
+        <!-- Integration tests, *IT: processes, sockets, mounts, whole runs and long searches. -->
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>${surefire.version}</version>
           <configuration>
             <argLine>${ackmark.test-jvm}</argLine>
+            <groups>${ackmark.integration-tests}</groups>
             <!-- Fewer than for unit tests: these start JVMs of their own, which have deadlines to keep. -->
             <forkCount>2</forkCount>
             <!-- The same on every machine, and the longest classes do not come last. -->
@@ -381,6 +388,7 @@
           <version>${surefire.version}</version>
           <configuration>
             <argLine>${ackmark.test-jvm}</argLine>
+            <groups>${ackmark.unit-tests}</groups>
             <!-- More than two cores can run at once: many tests wait, for a thread or a disk. -->
             <forkCount>3</forkCount>
             <trimStackTrace>false</trimStackTrace>
@@ -463,7 +471,43 @@
       </properties>
     </profile>
 
-    <!-- `mvn verify -Dit.test=FaultIT`: that class, without the unit tests and Error Prone before it. -->
+    <!-- `mvn verify -Pdeep`: every test, with only the launcher's JVM flags, and the adapters of the peers. -->
+    <profile>
+      <id>deep</id>
+      <modules>
+        <module>benchmarks/peers</module>
+      </modules>
+      <properties>
+        <ackmark.unit-tests>any() | none()</ackmark.unit-tests>
+        <ackmark.integration-tests>any() | none()</ackmark.integration-tests>
+        <ackmark.test-flags/>
+      </properties>
+    </profile>
+
+    <!-- `mvn verify -Pdeep,rest`: only the tests that `mvn verify` leaves out. Those tagged concurrent run again,
+         because the optimising compiler may reorder their memory accesses. -->
+    <profile>
+      <id>rest</id>
+      <properties>
+        <ackmark.unit-tests>deep | concurrent</ackmark.unit-tests>
+        <ackmark.integration-tests>!quick</ackmark.integration-tests>
+      </properties>
+    </profile>
+
+    <!-- `mvn test -Dtest=TunerTest`: that class, whatever its tags. -->
+    <profile>
+      <id>one-unit-test</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <ackmark.unit-tests>any() | none()</ackmark.unit-tests>
+      </properties>
+    </profile>
+
+    <!-- `mvn verify -Dit.test=FaultIT`: that class, without the unit tests before it. -->
     <profile>
       <id>one-integration-test</id>
       <activation>
@@ -472,7 +516,7 @@
         </property>
       </activation>
       <properties>
-        <error-prone.skip>true</error-prone.skip>
+        <ackmark.integration-tests>any() | none()</ackmark.integration-tests>
       </properties>
       <build>
         <plugins>
@@ -616,71 +660,42 @@
               <groupId>org.apache.maven.plugins</groupId>
               <artifactId>maven-compiler-plugin</artifactId>
               <configuration>
-                <fork>true</fork>
                 <showWarnings>true</showWarnings>
                 <compilerArgs>
                   <arg>-Xlint:all</arg>
                   <!-- No faults: annotations without a processor, jars that name others in their manifests. -->
                   <arg>-Xlint:-processing,-path</arg>
                   <arg>-Werror</arg>
-                  <!-- A short life on few cores: the optimising compiler costs more than it earns. -->
+                  <arg>-XDcompilePolicy=simple</arg>
+                  <arg>--should-stop=ifError=FLOW</arg>
+                  <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                  <arg>-Xplugin:ErrorProne ${error-prone.matters-of-taste} ${error-prone.one-locale} -XepExcludedPaths:.*/generated(-test)?-sources/.*</arg>
+                  <!-- For the javac that Maven forks if it runs on an older Java itself; otherwise .mvn/jvm.config applies. -->
                   <arg>-J-XX:TieredStopAtLevel=1</arg>
-                  <arg>-J-XX:+UseSerialGC</arg>
-                  <!-- Few collections, few page faults (huge pages are Linux's alone), and no check of the compiler's own classes. -->
+                  <arg>-J-XX:+UseParallelGC</arg>
                   <arg>-J-Xms1g</arg>
-                  <arg>-J-Xmn600m</arg>
                   <arg>-J-XX:+IgnoreUnrecognizedVMOptions</arg>
                   <arg>-J-XX:+UseTransparentHugePages</arg>
-                  <arg>-J-XX:+UnlockDiagnosticVMOptions</arg>
-                  <arg>-J-XX:-BytecodeVerificationRemote</arg>
+                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
+                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
+                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
+                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
+                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
+                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
+                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
+                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
+                  <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
+                  <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
+                  <arg>-J--sun-misc-unsafe-memory-access=allow</arg>
                 </compilerArgs>
+                <annotationProcessorPaths>
+                  <path>
+                    <groupId>com.google.errorprone</groupId>
+                    <artifactId>error_prone_core</artifactId>
+                    <version>${error-prone.version}</version>
+                  </path>
+                </annotationProcessorPaths>
               </configuration>
-              <executions>
-                <!-- Error Prone takes twice as long as the compiler, so it runs beside the integration tests: `mvn test`
-                     does not wait for it. It reads a module and its tests at once, and nothing uses its classes. -->
-                <execution>
-                  <id>error-prone</id>
-                  <phase>pre-integration-test</phase>
-                  <goals>
-                    <goal>testCompile</goal>
-                  </goals>
-                  <configuration>
-                    <skip>${error-prone.skip}</skip>
-                    <executable>${error-prone.javac}</executable>
-                    <compileSourceRoots>
-                      <root>${project.build.sourceDirectory}</root>
-                      <root>${project.build.testSourceDirectory}</root>
-                    </compileSourceRoots>
-                    <outputDirectory>${project.build.directory}/error-prone</outputDirectory>
-                    <proc>none</proc>
-                    <compilerArgs combine.children="append">
-                      <arg>-J-Dclasses=${project.build.directory}/error-prone</arg>
-                      <arg>-XDcompilePolicy=simple</arg>
-                      <arg>--should-stop=ifError=FLOW</arg>
-                      <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                      <arg>-Xplugin:ErrorProne ${error-prone.matters-of-taste} ${error-prone.one-locale} -XepExcludedPaths:.*/generated(-test)?-sources/.*</arg>
-                      <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-                      <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-                      <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-                      <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-                      <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-                      <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-                      <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-                      <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-                      <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-                      <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
-                      <arg>-J--sun-misc-unsafe-memory-access=allow</arg>
-                    </compilerArgs>
-                    <annotationProcessorPaths combine.self="override">
-                      <path>
-                        <groupId>com.google.errorprone</groupId>
-                        <artifactId>error_prone_core</artifactId>
-                        <version>${error-prone.version}</version>
-                      </path>
-                    </annotationProcessorPaths>
-                  </configuration>
-                </execution>
-              </executions>
             </plugin>
           </plugins>
         </pluginManagement>
@@ -715,27 +730,6 @@
                   <goal>integration-test</goal>
                   <goal>verify</goal>
                 </goals>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>await-error-prone</id>
-                <phase>post-integration-test</phase>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
-                <configuration>
-                  <skip>${error-prone.skip}</skip>
-                  <executable>${error-prone.javac}</executable>
-                  <arguments>
-                    <argument>--await</argument>
-                    <argument>${project.build.directory}/error-prone</argument>
-                  </arguments>
-                </configuration>
               </execution>
             </executions>
           </plugin>

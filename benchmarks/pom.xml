@@ -32,6 +32,11 @@
     <dependency>
       <groupId>com.fasterxml.jackson.dataformat</groupId>
       <artifactId>jackson-dataformat-yaml</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.yaml</groupId>
+      <artifactId>snakeyaml</artifactId>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>
@@ -90,6 +95,34 @@
   <build>
     <!-- target/ackmark.jar finds its dependencies in target/lib: JMH's forks inherit that class path. -->
     <finalName>ackmark</finalName>
+    <pluginManagement>
+      <plugins>
+        <!-- Tests tagged alone run after the others, in one JVM: a test beside them would change what they observe. -->
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-failsafe-plugin</artifactId>
+          <executions>
+            <execution>
+              <id>default</id>
+              <configuration>
+                <excludedGroups>alone</excludedGroups>
+              </configuration>
+            </execution>
+            <execution>
+              <id>alone</id>
+              <phase>post-integration-test</phase>
+              <goals>
+                <goal>integration-test</goal>
+              </goals>
+              <configuration>
+                <groups>alone &amp; (${ackmark.integration-tests})</groups>
+                <forkCount>1</forkCount>
+              </configuration>
+            </execution>
+          </executions>
+        </plugin>
+      </plugins>
+    </pluginManagement>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
