@@ -3,7 +3,9 @@ package org.ackmark.quorum;
 import org.ackmark.wal.Level;
 
 /**
- * A quorum configuration: the number of replicas, the read and write quorum sizes, and the acknowledgement level. Replication results depend on this configuration and on the replicas' log variant. Immutable.
+ * A quorum configuration: the number of replicas, the read and write quorum sizes, and the
+ * acknowledgement level. Replication results depend on this configuration and on the replicas' log
+ * variant. Immutable.
  *
  * @param n number of replicas
  * @param r number of replicas that must answer a read

@@ -1,4 +1,5 @@
 /**
- * Quorum configuration for a replicated key-value store: quorum sizes, acknowledgement level, and the resulting guarantees.
+ * Quorum configuration for a replicated key-value store: quorum sizes, acknowledgement level, and
+ * the resulting guarantees.
  */
 package org.ackmark.quorum;

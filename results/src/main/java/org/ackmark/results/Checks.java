@@ -3,7 +3,8 @@ package org.ackmark.results;
 import java.util.regex.Pattern;
 
 /**
- * Validates the constructor arguments of result records. Each exception names the field and its value. Pure.
+ * Validates the constructor arguments of result records. Each exception names the field and its
+ * value. Pure.
  */
 public final class Checks {
   private static final Pattern FIELD_NAME = Pattern.compile("[a-z][A-Za-z0-9]*");

@@ -1,13 +1,13 @@
 package org.ackmark.results;
 
 /**
- * The disk latency and withheld CPU time around one benchmark measurement (observation). Values that were not measured are absent: an
- * observation that never syncs has no disk times.
+ * The disk latency and withheld CPU time around one benchmark measurement (observation). Values
+ * that were not measured are absent: an observation that never syncs has no disk times.
  *
  * @param diskBeforeP50Ns median time of one small write and its sync, just before the observation
  * @param diskAfterP50Ns that median just after the observation
- * @param lostCpuPercent the share of the requested CPU time that the hypervisor or a cgroup
- *     limit withheld during the observation
+ * @param lostCpuPercent the share of the requested CPU time that the hypervisor or a cgroup limit
+ *     withheld during the observation
  */
 public record Conditions(Long diskBeforeP50Ns, Long diskAfterP50Ns, Double lostCpuPercent) {
   private static final Conditions UNKNOWN = new Conditions(null, null, null);
@@ -17,7 +17,8 @@ public record Conditions(Long diskBeforeP50Ns, Long diskAfterP50Ns, Double lostC
     Checks.atLeast(1, "diskAfterP50Ns", diskAfterP50Ns);
     Checks.quantity("lostCpuPercent", lostCpuPercent);
     if ((diskBeforeP50Ns == null) != (diskAfterP50Ns == null)) {
-      throw new IllegalArgumentException("diskBeforeP50Ns and diskAfterP50Ns must both be present or both absent");
+      throw new IllegalArgumentException(
+          "diskBeforeP50Ns and diskAfterP50Ns must both be present or both absent");
     }
   }
 

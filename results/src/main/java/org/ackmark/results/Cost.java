@@ -1,7 +1,8 @@
 package org.ackmark.results;
 
 /**
- * The commit throughput and per-commit resource usage of one benchmark measurement. Ratios are absent where they were not measured.
+ * The commit throughput and per-commit resource usage of one benchmark measurement. Ratios are
+ * absent where they were not measured.
  *
  * @param commits acknowledged commits
  * @param commitsPerSecond acknowledged commits per second of the measured time
@@ -14,8 +15,7 @@ package org.ackmark.results;
  * @param allocatedBytesPerCommit bytes of heap allocated per commit
  * @param deviceBytesPerCommit bytes that the kernel wrote to the block device, per commit: whole
  *     pages, the file system's journal and the writes of other processes included. Since 1.3
- * @param cpuNsPerCommit CPU time, user and system, of the measured processes per commit.
- *     Since 1.3
+ * @param cpuNsPerCommit CPU time, user and system, of the measured processes per commit. Since 1.3
  */
 public record Cost(
     Long commits,
@@ -45,7 +45,8 @@ public record Cost(
     Checks.quantity("deviceBytesPerCommit", deviceBytesPerCommit);
     Checks.quantity("cpuNsPerCommit", cpuNsPerCommit);
     if ((commits == null) != (commitsPerSecond == null)) {
-      throw new IllegalArgumentException("commits and commitsPerSecond must both be present or both absent");
+      throw new IllegalArgumentException(
+          "commits and commitsPerSecond must both be present or both absent");
     }
   }
 

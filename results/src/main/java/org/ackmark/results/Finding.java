@@ -4,7 +4,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The result of one environment check by {@code ackmark doctor}, such as whether the directory is on a real disk.
+ * The result of one environment check by {@code ackmark doctor}, such as whether the directory is
+ * on a real disk.
  *
  * @param id stable name of the check, for filters and documents
  * @param severity whether it matters

@@ -1,20 +1,21 @@
 package org.ackmark.results;
 
 /**
- * A durability guarantee: the most severe failure that an acknowledged write survives. The constants are ordered from weakest to strongest. Results
- * with different guarantees answer different questions and are not ranked together.
+ * A durability guarantee: the most severe failure that an acknowledged write survives. The
+ * constants are ordered from weakest to strongest. Results with different guarantees answer
+ * different questions and are not ranked together.
  */
 public enum Guarantee {
   NOTHING("nothing", "An acknowledged write is lost when the process ends."),
   PROCESS_CRASH(
       "process crash",
-      "An acknowledged write survives a process crash, but may be lost in a kernel crash or power loss."),
+      "An acknowledged write survives a process crash, but may be lost in a kernel crash or power"
+          + " loss."),
   OS_CRASH(
       "OS crash",
       "An acknowledged write survives a kernel crash, but may be lost in a power loss."),
   POWER_LOSS(
-      "power loss",
-      "An acknowledged write survives a power loss, if the device honours flushes.");
+      "power loss", "An acknowledged write survives a power loss, if the device honours flushes.");
 
   private final String label;
   private final String sentence;

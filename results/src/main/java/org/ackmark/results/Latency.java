@@ -37,7 +37,8 @@ public record Latency(
     // Older runs lack p90 and p95 without saying why.
     boolean partial = present.length > 0 && present(p50Ns, p99Ns, p999Ns, maxNs).length < 4;
     if (partial && percentilesSkipped == null) {
-      throw new IllegalArgumentException("percentilesSkipped is required when a percentile is absent");
+      throw new IllegalArgumentException(
+          "percentilesSkipped is required when a percentile is absent");
     }
   }
 

@@ -8,7 +8,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * One measurement of one benchmark configuration ({@link Point}), and the sample unit of all statistics. It is stored as one line of {@code observations.jsonl}, with the fields of point, cost and latency inlined.
+ * One measurement of one benchmark configuration ({@link Point}), and the sample unit of all
+ * statistics. It is stored as one line of {@code observations.jsonl}, with the fields of point,
+ * cost and latency inlined.
  *
  * @param point what was measured
  * @param arm which build or configuration, in runs that compare several; absent otherwise

@@ -1,7 +1,8 @@
 package org.ackmark.results;
 
 /**
- * A benchmark configuration: one log variant under one workload. Measurements are aggregated and compared only if their points are equal.
+ * A benchmark configuration: one log variant under one workload. Measurements are aggregated and
+ * compared only if their points are equal.
  *
  * @param benchmark the kind of work, such as {@code commit}, {@code store} or {@code recovery}
  * @param variant the name of the log's variant, or of another subject of the measurement

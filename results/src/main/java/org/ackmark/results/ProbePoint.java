@@ -4,7 +4,8 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.time.Instant;
 
 /**
- * One result of the raw disk probe: the rate and latency of one sync method without a log, or the reason why the method was skipped.
+ * One result of the raw disk probe: the rate and latency of one sync method without a log, or the
+ * reason why the method was skipped.
  *
  * @param method how the bytes were made durable, such as {@code fdatasync}
  * @param sizeBytes bytes of one operation
@@ -40,7 +41,8 @@ public record ProbePoint(
       throw new IllegalArgumentException("exactly one of opsPerSecond and skipped must be present");
     }
     if (opsPerSecond != null && opsPerSecond == 0) {
-      throw new IllegalArgumentException("opsPerSecond=0: omit it and give the reason in the field skipped");
+      throw new IllegalArgumentException(
+          "opsPerSecond=0: omit it and give the reason in the field skipped");
     }
   }
 

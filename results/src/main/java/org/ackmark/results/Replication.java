@@ -7,7 +7,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The replication settings of a benchmark: protocol, replica count, quorums, durability level and placement. Immutable.
+ * The replication settings of a benchmark: protocol, replica count, quorums, durability level and
+ * placement. Immutable.
  *
  * @param protocol the replication protocol
  * @param replicas N

@@ -134,8 +134,8 @@ public record Run(
   }
 
   /**
-   * Returns the metric by which a variant is evaluated: declared in the profile before anything ran,
-   * else commits per second.
+   * Returns the metric by which a variant is evaluated: declared in the profile before anything
+   * ran, else commits per second.
    */
   public Metric primaryMetric(String variant) {
     for (JsonNode declared : profile.path("variants")) {

@@ -1,6 +1,9 @@
 package org.ackmark.results;
 
-/** The outcome of one benchmark measurement. Tables flag results with any status other than {@link #OK}. */
+/**
+ * The outcome of one benchmark measurement. Tables flag results with any status other than {@link
+ * #OK}.
+ */
 public enum Status implements Labelled {
   /** Ran as intended. */
   OK,

@@ -30,7 +30,8 @@ public record Zoning(
     int fullestReplicas) {
   /** Explains why only one leader zone is measured on real hosts. */
   public static final String ONE_PLACE =
-      "With real hosts the leader runs in the measuring process, so other leader zones and an outage of the leader's zone are not measured; run this command in each zone.";
+      "With real hosts the leader runs in the measuring process, so other leader zones and an"
+          + " outage of the leader's zone are not measured; run this command in each zone.";
 
   /** Warns that the measured effect of a zone outage excludes leader failover. */
   public static final String NEW_LEADER =
@@ -73,7 +74,9 @@ public record Zoning(
     return Optional.empty();
   }
 
-  /** Returns a point without the parameters that depend on the leader's zone or on a zone outage. */
+  /**
+   * Returns a point without the parameters that depend on the leader's zone or on a zone outage.
+   */
   public static Point anywhere(Point point) {
     return point.with(point.params().without(AXES));
   }

@@ -1,6 +1,6 @@
 /**
- * The data model of a benchmark run, with the same field names and units as the result files: {@link
- * org.ackmark.results.Run}, {@link org.ackmark.results.Observation} and their parts. {@link
+ * The data model of a benchmark run, with the same field names and units as the result files:
+ * {@link org.ackmark.results.Run}, {@link org.ackmark.results.Observation} and their parts. {@link
  * org.ackmark.results.Quantities} formats their values for people.
  *
  * <p>The packages of this module form layers. Each may use this package and those listed before it.
@@ -35,8 +35,9 @@
  *   report        the HTML report
  * </pre>
  *
- * <p>This package depends only on Jackson's annotations and tree model, not on any log implementation: a variant
- * is just a name here. Every record is immutable and thread-safe. An optional field is documented
- * as "absent" and is null then; an absent value is never written as zero.
+ * <p>This package depends only on Jackson's annotations and tree model, not on any log
+ * implementation: a variant is just a name here. Every record is immutable and thread-safe. An
+ * optional field is documented as "absent" and is null then; an absent value is never written as
+ * zero.
  */
 package org.ackmark.results;

@@ -3,7 +3,8 @@ package org.ackmark.wal;
 import java.io.IOException;
 
 /**
- * A callback that is invoked once, when a log record reaches the requested durability level or can no longer reach it.
+ * A callback that is invoked once, when a log record reaches the requested durability level or can
+ * no longer reach it.
  *
  * <p>Listeners run on the log's <em>completion thread</em>, one per log, in LSN order per level.
  * They do not delay commits: other threads write and sync while a listener runs. (In the group
@@ -11,8 +12,9 @@ import java.io.IOException;
  * appended their next records; another thread takes over if this takes longer than a sync.)
  *
  * <p>A listener may call every method of the log. It should not block, because every later listener
- * waits for it. An exception thrown by a listener goes to the completion thread's uncaught-exception handler and
- * the next listener runs as usual. {@link Wal#close} completes every listener before it returns.
+ * waits for it. An exception thrown by a listener goes to the completion thread's
+ * uncaught-exception handler and the next listener runs as usual. {@link Wal#close} completes every
+ * listener before it returns.
  */
 @FunctionalInterface
 public interface AckListener {
@@ -25,7 +27,11 @@ public interface AckListener {
   void completed(long lsn, IOException failure);
 
   /**
-   * A non-blocking listener that only sets a flag or hands work to another thread. The log may call it before other listeners, on any thread that advances a watermark, while holding internal locks. The listener must therefore not append or block; a log call that would block throws {@link IllegalStateException}. Use this type to avoid waking the completion thread when the listener wakes another thread anyway.
+   * A non-blocking listener that only sets a flag or hands work to another thread. The log may call
+   * it before other listeners, on any thread that advances a watermark, while holding internal
+   * locks. The listener must therefore not append or block; a log call that would block throws
+   * {@link IllegalStateException}. Use this type to avoid waking the completion thread when the
+   * listener wakes another thread anyway.
    */
   @FunctionalInterface
   interface Brief extends AckListener {}

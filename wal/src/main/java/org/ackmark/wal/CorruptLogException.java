@@ -3,7 +3,8 @@ package org.ackmark.wal;
 import java.io.IOException;
 
 /**
- * Thrown when a log record that was known to be durable is corrupt, or a segment header is invalid. The log files are left unchanged.
+ * Thrown when a log record that was known to be durable is corrupt, or a segment header is invalid.
+ * The log files are left unchanged.
  */
 public class CorruptLogException extends IOException {
   private static final long serialVersionUID = 1L;

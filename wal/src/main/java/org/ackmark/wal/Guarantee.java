@@ -1,6 +1,9 @@
 package org.ackmark.wal;
 
-/** The kind of failure that an acknowledged commit survives. Each guarantee includes the preceding guarantees. */
+/**
+ * The kind of failure that an acknowledged commit survives. Each guarantee includes the preceding
+ * guarantees.
+ */
 public enum Guarantee {
   /** Lost when the process ends. */
   NOTHING,

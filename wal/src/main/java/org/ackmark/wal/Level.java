@@ -1,7 +1,8 @@
 package org.ackmark.wal;
 
 /**
- * The durability level that one copy of a log record has reached. Each level implies all lower levels.
+ * The durability level that one copy of a log record has reached. Each level implies all lower
+ * levels.
  */
 public enum Level {
   /** The log holds a copy in its own memory; a crash of the process loses it. */

@@ -6,9 +6,11 @@ import java.nio.ByteBuffer;
 /**
  * Receives records during a replay, in LSN order, on the thread that replays.
  *
- * <p>A visitor may block, and may call the log: to append, commit, replay, or to discard processed records with {@link Wal#truncateBefore}. Calls that would wait for its own replay, or keep it
- * from ending, throw {@link IllegalStateException}: {@link Wal#truncateAfter}, {@link
- * Wal#skipTo}, {@link Wal#follow} and {@link Wal#close}. An exception thrown by the visitor ends only the replay.
+ * <p>A visitor may block, and may call the log: to append, commit, replay, or to discard processed
+ * records with {@link Wal#truncateBefore}. Calls that would wait for its own replay, or keep it
+ * from ending, throw {@link IllegalStateException}: {@link Wal#truncateAfter}, {@link Wal#skipTo},
+ * {@link Wal#follow} and {@link Wal#close}. An exception thrown by the visitor ends only the
+ * replay.
  */
 @FunctionalInterface
 public interface RecordVisitor {

@@ -11,7 +11,9 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Parses a log settings file with one {@code key: value} pair per line. The format is flat YAML, so no library is needed. Blank lines, {@code #} comments, quotes and YAML document markers are ignored. Not thread-safe.
+ * Parses a log settings file with one {@code key: value} pair per line. The format is flat YAML, so
+ * no library is needed. Blank lines, {@code #} comments, quotes and YAML document markers are
+ * ignored. Not thread-safe.
  */
 final class SettingsFile {
   private static final int MAX_BYTES = 1 << 16;
@@ -49,8 +51,8 @@ final class SettingsFile {
   }
 
   /**
-   * Detects the encoding from the byte order mark or the zeros of the first letter, as YAML does. Keys
-   * and values are ASCII, so UTF-8 also serves for the code pages of Windows.
+   * Detects the encoding from the byte order mark or the zeros of the first letter, as YAML does.
+   * Keys and values are ASCII, so UTF-8 also serves for the code pages of Windows.
    */
   private static Charset charset(byte[] bytes) {
     String first = HexFormat.of().formatHex(bytes, 0, Math.min(bytes.length, 4));

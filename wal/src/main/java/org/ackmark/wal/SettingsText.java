@@ -6,7 +6,8 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Converts {@link WalOptions} to and from a string map keyed by field name. {@code knownDurableLsn} is excluded, because it describes one log's data and is not a setting.
+ * Converts {@link WalOptions} to and from a string map keyed by field name. {@code knownDurableLsn}
+ * is excluded, because it describes one log's data and is not a setting.
  */
 final class SettingsText {
   private static final String VARIANT = "variant";

@@ -7,14 +7,17 @@ import java.util.Optional;
 import org.ackmark.wal.io.FileMethod;
 
 /**
- * A log variant: a named combination of a commit policy (when to sync) and a file method (how to write and sync). Use {@link #GROUP} if
- * unsure, and {@link #ASYNC} only if the newest writes may be lost when the kernel crashes or the
- * power fails. {@link #GROUP_DIRECT} can be faster than {@link #GROUP} on a device that completes
- * several synced writes at the same time; {@code ackmark run} measures both.
+ * A log variant: a named combination of a commit policy (when to sync) and a file method (how to
+ * write and sync). Use {@link #GROUP} if unsure, and {@link #ASYNC} only if the newest writes may
+ * be lost when the kernel crashes or the power fails. {@link #GROUP_DIRECT} can be faster than
+ * {@link #GROUP} on a device that completes several synced writes at the same time; {@code ackmark
+ * run} measures both.
  *
  * <p>{@link #MEMORY}, {@link #BUFFERED}, {@link #SYNC}, {@link #SYNC_FULL}, {@link #GROUP} and
- * {@link #ASYNC} run on every system. The others need Linux and foreign functions, and the memory-mapped variants also need the chronicle-bytes library (a dependency of {@code ackmark-wal-mmap}) and JVM flags that open JDK packages to that library. Opening a log without them fails with a message
- * that names what is missing.
+ * {@link #ASYNC} run on every system. The others need Linux and foreign functions, and the
+ * memory-mapped variants also need the chronicle-bytes library (a dependency of {@code
+ * ackmark-wal-mmap}) and JVM flags that open JDK packages to that library. Opening a log without
+ * them fails with a message that names what is missing.
  *
  * <p>To add a variant, add a constant. The compiler and the tests then name the other places,
  * except {@code .ci/check-smoke.py} and the lists in {@code wal/README.md}. A new policy also needs
@@ -44,7 +47,8 @@ public enum Variant {
   /** One {@code fdatasync} for all waiting commits. */
   GROUP(Policy.GROUP, FileMethod.FDATASYNC, Guarantee.POWER_LOSS),
   /**
-   * One {@code O_DIRECT | O_DSYNC} write for each group, acknowledged in LSN order. Several groups are written concurrently when that reduces the measured latency.
+   * One {@code O_DIRECT | O_DSYNC} write for each group, acknowledged in LSN order. Several groups
+   * are written concurrently when that reduces the measured latency.
    */
   GROUP_DIRECT(Policy.PIPELINED_GROUP, FileMethod.DIRECT_DSYNC, Guarantee.POWER_LOSS),
   /** Acknowledged when written; {@code fdatasync} at an interval, with a bounded lag. */

@@ -7,13 +7,15 @@ import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.io.PosixDisk;
 
 /**
- * A write-ahead log. Records are appended, acknowledged when they reach the requested durability level,
- * and replayed in order after a crash.
+ * A write-ahead log. Records are appended, acknowledged when they reach the requested durability
+ * level, and replayed in order after a crash.
  *
- * <p>Any number of threads may append and await. LSNs are consecutive and start at 1. An LSN is reused if its record was truncated or lost in a crash; an acknowledged record is lost only in a
- * crash that {@link #guarantee} does not cover. Three watermarks track progress:
- * {@code appendedLsn >= writtenLsn >= durableLsn}; 0 means "no record yet". Records are
- * acknowledged in LSN order. {@link #durableLsn} never exceeds what is on the device, and decreases only through {@link #truncateAfter} and {@link #skipTo}.
+ * <p>Any number of threads may append and await. LSNs are consecutive and start at 1. An LSN is
+ * reused if its record was truncated or lost in a crash; an acknowledged record is lost only in a
+ * crash that {@link #guarantee} does not cover. Three watermarks track progress: {@code appendedLsn
+ * >= writtenLsn >= durableLsn}; 0 means "no record yet". Records are acknowledged in LSN order.
+ * {@link #durableLsn} never exceeds what is on the device, and decreases only through {@link
+ * #truncateAfter} and {@link #skipTo}.
  *
  * <p>The first failed write or sync fails the log permanently: waiters at or below the durable LSN
  * succeed, and every other waiter and every later append or await gets a {@link
@@ -55,7 +57,8 @@ public interface Wal extends AutoCloseable {
   }
 
   /**
-   * Copies a record into the log. Gives no durability guarantee; call {@link #commit} or {@link #await} to wait for durability.
+   * Copies a record into the log. Gives no durability guarantee; call {@link #commit} or {@link
+   * #await} to wait for durability.
    *
    * <p>Blocks while the log's buffer is full. The position of {@code record} does not change.
    *
@@ -72,13 +75,13 @@ public interface Wal extends AutoCloseable {
    * reaches it.
    *
    * <p>After a truncation, LSNs are reused. This call waits for the record that has {@code lsn}
-   * when the call begins: it fails when that record is truncated, whatever happens to a later record
-   * with the same LSN.
+   * when the call begins: it fails when that record is truncated, whatever happens to a later
+   * record with the same LSN.
    *
    * @throws IllegalArgumentException when no record has {@code lsn}, or this log can never reach
    *     {@code level}
-   * @throws IOException when the log fails, is closed, or loses the record to a truncation before the
-   *     level is reached
+   * @throws IOException when the log fails, is closed, or loses the record to a truncation before
+   *     the level is reached
    * @throws InterruptedException when interrupted while waiting; the record may still become
    *     durable
    */
@@ -91,7 +94,8 @@ public interface Wal extends AutoCloseable {
   void await(long lsn, Level level, AckListener listener) throws IOException;
 
   /**
-   * Blocks until the record is acknowledged at the log's own {@link #level}; throws the same exceptions as {@link #await(long, Level)}.
+   * Blocks until the record is acknowledged at the log's own {@link #level}; throws the same
+   * exceptions as {@link #await(long, Level)}.
    */
   default void commit(long lsn) throws IOException, InterruptedException {
     await(lsn, level());
@@ -103,7 +107,8 @@ public interface Wal extends AutoCloseable {
   }
 
   /**
-   * Returns whether the current thread runs this log's listeners, and therefore must not wait for a listener. Returns false if unknown.
+   * Returns whether the current thread runs this log's listeners, and therefore must not wait for a
+   * listener. Returns false if unknown.
    */
   default boolean isCompletionThread() {
     return false;
@@ -133,8 +138,8 @@ public interface Wal extends AutoCloseable {
   /**
    * Visits every record from {@code fromLsn} to the LSN that was written when the call began. These
    * can include records whose commit never returned, also after a crash. Other threads may append
-   * meanwhile. Blocks only to read, and while the log is being truncated. {@link RecordVisitor} says
-   * which calls the visitor may make.
+   * meanwhile. Blocks only to read, and while the log is being truncated. {@link RecordVisitor}
+   * says which calls the visitor may make.
    *
    * @return the LSN of the last record visited, {@code fromLsn - 1} when there was none
    * @throws IllegalArgumentException when {@code fromLsn < firstLsn()}
@@ -144,7 +149,8 @@ public interface Wal extends AutoCloseable {
   long replay(long fromLsn, RecordVisitor visitor) throws IOException;
 
   /**
-   * Like {@link #replay(long, RecordVisitor)}, but ends after {@code toLsn} even if later records exist. {@code replay(lsn, lsn, visitor)} reads one record, and {@code replay(fromLsn,
+   * Like {@link #replay(long, RecordVisitor)}, but ends after {@code toLsn} even if later records
+   * exist. {@code replay(lsn, lsn, visitor)} reads one record, and {@code replay(fromLsn,
    * durableLsn(), visitor)} reads only durable records.
    *
    * <p>This default reads to the end and skips the rest; Ackmark's logs stop at {@code toLsn}.
@@ -164,11 +170,12 @@ public interface Wal extends AutoCloseable {
 
   /**
    * Visits every record from {@code fromLsn} on as soon as it is at {@code level}, on the calling
-   * thread, and sleeps when there is none. Triggers no write or sync. Blocks until the
-   * log is closed or an exception is thrown. Records not visited by then can be replayed after the log is reopened.
+   * thread, and sleeps when there is none. Triggers no write or sync. Blocks until the log is
+   * closed or an exception is thrown. Records not visited by then can be replayed after the log is
+   * reopened.
    *
-   * <p>This default polls for new records every millisecond, and does not notice a truncation; Ackmark's
-   * logs wake the thread.
+   * <p>This default polls for new records every millisecond, and does not notice a truncation;
+   * Ackmark's logs wake the thread.
    *
    * @param fromLsn from {@code firstLsn()} to {@code appendedLsn() + 1}
    * @param level {@link Level#WRITTEN} or {@link Level#SYNCED}
@@ -176,9 +183,9 @@ public interface Wal extends AutoCloseable {
    *     there was none; also if a call of the visitor was refused because the log is being closed
    * @throws IllegalArgumentException when {@code fromLsn} is outside that range, or no record of
    *     this log can be read at {@code level}
-   * @throws IOException when the log has failed and its durable records were visited; when a truncation
-   *     removes a record that was visited, or the low-water mark passes an unvisited record; and for the same
-   *     reasons as a replay
+   * @throws IOException when the log has failed and its durable records were visited; when a
+   *     truncation removes a record that was visited, or the low-water mark passes an unvisited
+   *     record; and for the same reasons as a replay
    * @throws InterruptedException when the thread is interrupted
    */
   default long follow(long fromLsn, Level level, RecordVisitor visitor)
@@ -218,7 +225,8 @@ public interface Wal extends AutoCloseable {
    * that no thread appends during the call.
    *
    * @throws IllegalArgumentException unless {@code firstLsn() - 1 <= lsn <= appendedLsn()}
-   * @throws UnsupportedOperationException when this log can't be truncated, such as an in-memory log
+   * @throws UnsupportedOperationException when this log can't be truncated, such as an in-memory
+   *     log
    * @throws IOException when the log has failed or is closed, or fails during the call
    */
   void truncateAfter(long lsn) throws IOException;
@@ -241,8 +249,9 @@ public interface Wal extends AutoCloseable {
   WalCounters counters();
 
   /**
-   * Syncs all appended records, writes and syncs a clean-shutdown marker (seal), completes every listener and releases the
-   * files. On a failed log it only completes the listeners and releases the files. Idempotent.
+   * Syncs all appended records, writes and syncs a clean-shutdown marker (seal), completes every
+   * listener and releases the files. On a failed log it only completes the listeners and releases
+   * the files. Idempotent.
    *
    * <p>As soon as this call begins, every new append, await, replay and truncation is refused with
    * a {@link WalClosedException}, even on a failed log and for records that are durable. Watermarks

@@ -4,7 +4,8 @@ import java.io.IOException;
 import org.ackmark.wal.io.Disk;
 
 /**
- * The internal service that {@link Wal#open} uses to create the built-in logs. Keeps the API package independent of the implementation packages. Thread-safe.
+ * The internal service that {@link Wal#open} uses to create the built-in logs. Keeps the API
+ * package independent of the implementation packages. Thread-safe.
  *
  * <p>Applications neither call nor implement it. To benchmark a third-party log, implement {@link
  * org.ackmark.wal.spi.LogProvider}.

@@ -8,8 +8,8 @@ import org.ackmark.wal.format.EntryHeader;
 import org.ackmark.wal.format.SegmentHeader;
 
 /**
- * The immutable configuration of a log: its variant and settings. {@link #of(Variant)} returns the defaults, and each {@code
- * with…} method returns a changed copy.
+ * The immutable configuration of a log: its variant and settings. {@link #of(Variant)} returns the
+ * defaults, and each {@code with…} method returns a changed copy.
  *
  * <p>A setting has no effect on variants that do not use it: {@code groupDelayNs} and {@code
  * groupSiblings} are for the group policies, {@code groupsInFlight} is for the pipelined one, and
@@ -30,7 +30,9 @@ import org.ackmark.wal.format.SegmentHeader;
  * @param groupDelayNs how long the group policies wait for more commits before they write a group;
  *     0, the default, for natural batching
  * @param groupSiblings the delay applies only when at least this many commits wait (default: 5)
- * @param groupsInFlight the maximum number of concurrent writes for the pipelined policy. The policy writes one group at a time when that measures as lower latency, and always on a copy-on-write file system (default: 4)
+ * @param groupsInFlight the maximum number of concurrent writes for the pipelined policy. The
+ *     policy writes one group at a time when that measures as lower latency, and always on a
+ *     copy-on-write file system (default: 4)
  * @param intervalNs how long the interval policy delays a sync after the first unsynced record; it
  *     syncs earlier when half of {@code lagNs} or {@code lagBytes} is reached (default: 10 ms)
  * @param lagNs while the oldest acknowledged and unsynced record is older than this, no further
@@ -39,7 +41,9 @@ import org.ackmark.wal.format.SegmentHeader;
  *     is acknowledged only when it is synced (default: 4 MiB)
  * @param idleMarkNs how long the log must be idle before it writes a mark with its durable LSN
  *     (default: 100 ms)
- * @param knownDurableLsn an LSN known to be durable from external evidence, such as a snapshot taken after the log was synced up to this LSN; a log that ends below it fails to open (default: 0, for none)
+ * @param knownDurableLsn an LSN known to be durable from external evidence, such as a snapshot
+ *     taken after the log was synced up to this LSN; a log that ends below it fails to open
+ *     (default: 0, for none)
  */
 public record WalOptions(
     Variant variant,

@@ -50,7 +50,8 @@ final class BaselineCommand extends CommandGroup {
         names = "--name",
         defaultValue = MAIN,
         description =
-            "Name of the baseline, such as a release, if a machine has several (default: ${DEFAULT-VALUE}).")
+            "Name of the baseline, such as a release, if a machine has several (default:"
+                + " ${DEFAULT-VALUE}).")
     private String name;
 
     @Override

@@ -15,7 +15,9 @@ import org.ackmark.results.files.DurableFile;
 import picocli.CommandLine.Option;
 
 /**
- * Publishes the result of a regression gate to a CI system. Writes JUnit XML if {@code --junit} is given. Under GitHub Actions, detected from environment variables, also writes annotations and a step summary.
+ * Publishes the result of a regression gate to a CI system. Writes JUnit XML if {@code --junit} is
+ * given. Under GitHub Actions, detected from environment variables, also writes annotations and a
+ * step summary.
  */
 final class CiOptions {
 

@@ -29,7 +29,8 @@ import picocli.CommandLine.Parameters;
       "         ackmark compare before/ after/",
       "         ackmark compare --across environment nvme/ network-disk/",
       "",
-      "A run that measured two builds side by side (run --against) is compared block by block. For runs made at different times, a verdict requires several base runs from several days."
+      "A run that measured two builds side by side (run --against) is compared block by block. For"
+          + " runs made at different times, a verdict requires several base runs from several days."
     })
 final class CompareCommand extends AckmarkCommand {
   @Mixin private ComparisonOptions options;
@@ -38,14 +39,16 @@ final class CompareCommand extends AckmarkCommand {
       arity = "1..2",
       paramLabel = "RUN",
       description =
-          "One run that measured several builds; or a base and a candidate, each a run or a directory of runs.")
+          "One run that measured several builds; or a base and a candidate, each a run or a"
+              + " directory of runs.")
   private List<Path> runs = new ArrayList<>();
 
   @Option(
       names = "--across",
       paramLabel = "environment",
       description =
-          "Compare two environments: list their differences and the changes in the results, without a verdict.")
+          "Compare two environments: list their differences and the changes in the results, without"
+              + " a verdict.")
   private String across;
 
   @Override

@@ -15,7 +15,9 @@ import org.ackmark.results.table.ComparisonTable;
 import picocli.CommandLine.Option;
 
 /**
- * Command-line options shared by the commands that compare runs: the tolerance margin and the output destination. */
+ * Command-line options shared by the commands that compare runs: the tolerance margin and the
+ * output destination.
+ */
 public final class ComparisonOptions {
   private static final String FILE = "compare.json";
 
@@ -23,10 +25,13 @@ public final class ComparisonOptions {
       names = "--margin",
       paramLabel = "PERCENT",
       description =
-          "Largest change to treat as negligible, such as 5%%; covers an increase by this amount and the inverse decrease (default: the machine's calibration, else 10%%).")
+          "Largest change to treat as negligible, such as 5%%; covers an increase by this amount"
+              + " and the inverse decrease (default: the machine's calibration, else 10%%).")
   private String margin;
 
-  @Option(names = "--calibration", description = "Read the tolerance margins from this calibration file.")
+  @Option(
+      names = "--calibration",
+      description = "Read the tolerance margins from this calibration file.")
   private Path calibration;
 
   @Option(
@@ -37,7 +42,8 @@ public final class ComparisonOptions {
   @Option(
       names = "--out",
       description =
-          "Write the comparison to this file, as JSON (default: compare.json in a run that measured several builds, else no file).")
+          "Write the comparison to this file, as JSON (default: compare.json in a run that measured"
+              + " several builds, else no file).")
   private Path out;
 
   @Option(names = "--json", description = "Print JSON on standard output.")
@@ -65,7 +71,8 @@ public final class ComparisonOptions {
    * Writes the comparisons. If only the default file can't be written, this causes a note: the run
    * may be in a directory without write permission.
    *
-   * @param run the run whose directory gets the file if {@code --out} is not given; null for no file
+   * @param run the run whose directory gets the file if {@code --out} is not given; null for no
+   *     file
    * @throws ResultsException if the file of {@code --out} can't be written
    */
   public void write(List<Comparison> comparisons, Path run, Terminal terminal) {

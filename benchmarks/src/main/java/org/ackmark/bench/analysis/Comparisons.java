@@ -21,7 +21,8 @@ import org.ackmark.results.text.Numeral;
  * Compares the stored runs given on the command line, using the chosen tolerance margin.
  *
  * @param margin the user's margin, such as {@code 5%}; null to use the calibrated margin
- * @param calibration the calibration to use; null to use the calibration of the run's machine, or the default margin if there is none
+ * @param calibration the calibration to use; null to use the calibration of the run's machine, or
+ *     the default margin if there is none
  */
 record Comparisons(String margin, Path calibration) {
 
@@ -76,7 +77,8 @@ record Comparisons(String margin, Path calibration) {
   }
 
   /**
-   * Parses the percentage of {@code --margin}, which is above 0. The percent sign is required only below 1, where the number could be meant as a fraction.
+   * Parses the percentage of {@code --margin}, which is above 0. The percent sign is required only
+   * below 1, where the number could be meant as a fraction.
    *
    * @throws UsageException if the text is invalid
    */
@@ -92,7 +94,8 @@ record Comparisons(String margin, Path calibration) {
   /**
    * Parses a percentage, with or without the percent sign.
    *
-   * @throws UsageException if it lies between 0 and 1 without a sign, because it could be a fraction
+   * @throws UsageException if it lies between 0 and 1 without a sign, because it could be a
+   *     fraction
    * @throws NumberFormatException if it is no number
    */
   static double number(String name, String text) {

@@ -41,7 +41,8 @@ import picocli.CommandLine.Parameters;
       "            list, so a file without entries is left out, with a message.",
       "  otava     CSV for Apache Otava, a row per run",
       "",
-      "Observations that failed, were skipped, were disturbed or missed their rate are left out and counted on standard error.",
+      "Observations that failed, were skipped, were disturbed or missed their rate are left out and"
+          + " counted on standard error.",
       "",
       "Example: ackmark export results/runs/nightly --format benchfmt --out quick.txt",
       "         ackmark export runs/* --format otava --arm base --out history.csv"
@@ -65,16 +66,20 @@ final class ExportCommand extends AckmarkCommand {
   @Option(
       names = "--out",
       paramLabel = "PATH",
-      description = "Write to this file or directory (default: standard output; gha needs a directory).")
+      description =
+          "Write to this file or directory (default: standard output; gha needs a directory).")
   private Path out;
 
-  @Option(names = "--arm", description = "Export this build (arm) of a run that compared several builds.")
+  @Option(
+      names = "--arm",
+      description = "Export this build (arm) of a run that compared several builds.")
   private String arm;
 
   @Option(
       names = "--include-doubtful",
       description =
-          "Also export observations that were disturbed or missed their rate. The export formats can't flag them as unreliable.")
+          "Also export observations that were disturbed or missed their rate. The export formats"
+              + " can't flag them as unreliable.")
   private boolean includeUnreliable;
 
   @Override
@@ -95,7 +100,8 @@ final class ExportCommand extends AckmarkCommand {
       return ExitCode.INCONCLUSIVE;
     }
     if (differ(exported.stream().map(run -> run.environment().fingerprint()))) {
-      terminal.note("the runs come from different machines, or from a machine whose settings changed.");
+      terminal.note(
+          "the runs come from different machines, or from a machine whose settings changed.");
     }
     write(to.export(exported), folder);
     return ExitCode.OK;
@@ -135,7 +141,10 @@ final class ExportCommand extends AckmarkCommand {
     if (arm == null) {
       if (arms.size() > 1) {
         throw new UsageException(
-            run + " compared several builds: " + String.join(", ", arms) + "; choose one with --arm");
+            run
+                + " compared several builds: "
+                + String.join(", ", arms)
+                + "; choose one with --arm");
       }
       return arms.isEmpty() ? null : arms.getFirst();
     }
@@ -163,11 +172,13 @@ final class ExportCommand extends AckmarkCommand {
       throw new UsageException("--format gha writes two files; specify a directory with --out");
     }
     if (severalFiles && Files.exists(out) && !Files.isDirectory(out)) {
-      throw new UsageException("--out " + out + " is not a directory; --format gha writes two files");
+      throw new UsageException(
+          "--out " + out + " is not a directory; --format gha writes two files");
     }
     boolean folder = out != null && (severalFiles || Files.isDirectory(out));
     if (out != null && !folder && ownFile(out)) {
-      throw new UsageException("--out " + out + " belongs to a stored run and must not be overwritten");
+      throw new UsageException(
+          "--out " + out + " belongs to a stored run and must not be overwritten");
     }
     return folder;
   }

@@ -32,7 +32,8 @@ import picocli.CommandLine.Parameters;
       "",
       "Under GitHub Actions the result is also shown as annotations and in the step's summary.",
       "",
-      "Fail the build on exit codes 1, 2 and 5. Treat exit code 3 as a warning: it does not rule out a regression."
+      "Fail the build on exit codes 1, 2 and 5. Treat exit code 3 as a warning: it does not rule"
+          + " out a regression."
     })
 final class GateCommand extends AckmarkCommand {
   @Mixin private ComparisonOptions options;
@@ -45,7 +46,8 @@ final class GateCommand extends AckmarkCommand {
       names = "--baseline",
       paramLabel = "DIR",
       description =
-          "Compare the run with the baselines in this directory (see ackmark baseline); without this option, the builds measured within the run are compared.")
+          "Compare the run with the baselines in this directory (see ackmark baseline); without"
+              + " this option, the builds measured within the run are compared.")
   private Path baselines;
 
   @Option(
@@ -55,7 +57,9 @@ final class GateCommand extends AckmarkCommand {
           "Name of the baseline for the run's machine and profile (default: ${DEFAULT-VALUE}).")
   private String name;
 
-  @Option(names = "--advisory", description = "Print the verdict, but exit with code 0 for any verdict.")
+  @Option(
+      names = "--advisory",
+      description = "Print the verdict, but exit with code 0 for any verdict.")
   private boolean advisory;
 
   @Override

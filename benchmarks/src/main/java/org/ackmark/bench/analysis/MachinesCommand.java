@@ -41,7 +41,9 @@ import picocli.CommandLine.Parameters;
       "         ackmark machines db1=db1.tar.gz db2=db2.zip --prices prices.txt",
       "         ackmark machines db1/ db2/ db3/ --out disks.html",
       "",
-      "Measure each machine with the same profile, such as ackmark run quick. Disks that were measured in different ways are listed separately, and are not ranked against each other. If a HOST and disk have several runs, the newest is shown.",
+      "Measure each machine with the same profile, such as ackmark run quick. Disks that were"
+          + " measured in different ways are listed separately, and are not ranked against each"
+          + " other. If a HOST and disk have several runs, the newest is shown.",
       "",
       "The price file has one line per host, in any currency:",
       "  db1: 40 € a month",
@@ -52,7 +54,8 @@ final class MachinesCommand extends ResultCommand {
       arity = "1..*",
       paramLabel = "[HOST=]RUN",
       description =
-          "A run directory, a directory of runs, or an archive of either (.tar, .tar.gz or .zip). The prefix HOST= sets the machine's name in the table.")
+          "A run directory, a directory of runs, or an archive of either (.tar, .tar.gz or .zip)."
+              + " The prefix HOST= sets the machine's name in the table.")
   private List<Path> runs;
 
   @Option(
@@ -64,7 +67,8 @@ final class MachinesCommand extends ResultCommand {
       names = "--format",
       paramLabel = "FORMAT",
       description =
-          "Format to write: text, html, csv, json or markdown (default: from the file extension of --out, else text).")
+          "Format to write: text, html, csv, json or markdown (default: from the file extension of"
+              + " --out, else text).")
   @Formerly("--to")
   private String to;
 
@@ -101,7 +105,9 @@ final class MachinesCommand extends ResultCommand {
     Machines machines = Machines.of(reader.disks(), reader.pricesOfHosts(known));
     if (!machines.groups().isEmpty()) {
       warnOfUnknownHosts(known, machines, reader);
-      if (json || format == Format.CSV || format == Format.JSON) { // the other formats include this warning
+      if (json
+          || format == Format.CSV
+          || format == Format.JSON) { // the other formats include this warning
         DiskWords.differentUnits(machines)
             .ifPresent(
                 units -> terminal.note("do not compare prices in different units: " + units));
@@ -113,7 +119,8 @@ final class MachinesCommand extends ResultCommand {
 
   private Format format() {
     if (json && to != null && out == null) {
-      throw new UsageException("--json and --format both write to standard output; use only one of them");
+      throw new UsageException(
+          "--json and --format both write to standard output; use only one of them");
     }
     List<Format> formats = List.of(Format.values());
     return to != null

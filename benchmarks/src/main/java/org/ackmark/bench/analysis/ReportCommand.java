@@ -20,7 +20,8 @@ import picocli.CommandLine.Parameters;
       "Example: ackmark report results/runs/2026-01-31T120000Z-quick",
       "         ackmark report before after --out comparison.html",
       "",
-      "Without --out the file is report.html in the directory of the run; for two runs it is comparison.html in the directory of the first run."
+      "Without --out the file is report.html in the directory of the run; for two runs it is"
+          + " comparison.html in the directory of the first run."
     })
 final class ReportCommand extends AckmarkCommand {
 

@@ -105,7 +105,8 @@ public final class Ackmark extends CommandGroup {
     if (watched.loss() == null) {
       return code;
     }
-    terminal.error("standard output can't be written (" + watched.loss() + "); redirect it elsewhere");
+    terminal.error(
+        "standard output can't be written (" + watched.loss() + "); redirect it elsewhere");
     return code == ExitCode.OK.code() ? ExitCode.USAGE.code() : code;
   }
 

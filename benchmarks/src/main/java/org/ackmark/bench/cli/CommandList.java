@@ -12,7 +12,9 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
 /**
- * Renders the command list in {@code ackmark --help}, grouped by task, with the commands for new users first. */
+ * Renders the command list in {@code ackmark --help}, grouped by task, with the commands for new
+ * users first.
+ */
 final class CommandList implements IModelTransformer, IHelpSectionRenderer {
   private record Task(String heading, List<String> commands) {}
 

@@ -9,8 +9,7 @@ import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/**
- * Renders the help of one command as a manual page in man(7) format. */
+/** Renders the help of one command as a manual page in man(7) format. */
 record ManPage(CommandSpec command) {
   /** Returns a name such as {@code ackmark-quorum-run}. */
   String name() {
@@ -97,7 +96,10 @@ record ManPage(CommandSpec command) {
     codes.forEach((code, meaning) -> lines.addAll(List.of(".TP", ".B " + code, escaped(meaning))));
   }
 
-  /** Escapes text so that roff does not parse it as a request, and so that quotes and hyphens can be pasted into a shell. */
+  /**
+   * Escapes text so that roff does not parse it as a request, and so that quotes and hyphens can be
+   * pasted into a shell.
+   */
   static String escaped(String help) {
     StringBuilder text = new StringBuilder(help.startsWith(".") ? "\\&" : "");
     help.replace("%%", "%")

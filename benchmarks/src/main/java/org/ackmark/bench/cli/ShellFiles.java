@@ -10,7 +10,9 @@ import picocli.AutoComplete;
 import picocli.CommandLine;
 
 /**
- * Generates the bash and zsh completion scripts and the manual pages from the picocli command model. The Maven profile {@code package} runs this class to fill the {@code share} directory of the release archives.
+ * Generates the bash and zsh completion scripts and the manual pages from the picocli command
+ * model. The Maven profile {@code package} runs this class to fill the {@code share} directory of
+ * the release archives.
  */
 final class ShellFiles {
   /** Lets zsh call the function for bash, which it loads at the first use. */

@@ -6,7 +6,9 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Option;
 
 /**
- * Base class of the {@code ackmark} commands. To add a command, write a subclass that declares its options, and register it in {@code Ackmark} or another command group. Exceptions are reported as a one-sentence error and an exit code.
+ * Base class of the {@code ackmark} commands. To add a command, write a subclass that declares its
+ * options, and register it in {@code Ackmark} or another command group. Exceptions are reported as
+ * a one-sentence error and an exit code.
  */
 public abstract class AckmarkCommand implements Callable<Integer> {
   protected Terminal terminal; // set by CommandLines

@@ -15,7 +15,8 @@ public final class DirectoryOption {
       names = "--dir",
       paramLabel = "DIR",
       description =
-          "Use the disk that holds this directory (default: ackmark-data in the current directory).")
+          "Use the disk that holds this directory (default: ackmark-data in the current"
+              + " directory).")
   private Path directory;
 
   boolean given() {
@@ -23,7 +24,8 @@ public final class DirectoryOption {
   }
 
   /**
-   * Claims the directory for a measurement that stores no results. Ctrl-C stops the measurement with a one-line message.
+   * Claims the directory for a measurement that stores no results. Ctrl-C stops the measurement
+   * with a one-line message.
    *
    * @param name name of the measurement in that message
    */

@@ -3,12 +3,18 @@ package org.ackmark.bench.command;
 import picocli.CommandLine.Option;
 
 /**
- * Command-line options that control which findings of the environment checks ({@code ackmark doctor}) prevent a measurement. */
+ * Command-line options that control which findings of the environment checks ({@code ackmark
+ * doctor}) prevent a measurement.
+ */
 public final class DoctorStrictness {
-  @Option(names = "--strict", description = "Refuse to measure if the environment checks report warnings.")
+  @Option(
+      names = "--strict",
+      description = "Refuse to measure if the environment checks report warnings.")
   public boolean strict;
 
-  @Option(names = "--allow-busy", description = "Measure even if other processes use the disk, with a warning.")
+  @Option(
+      names = "--allow-busy",
+      description = "Measure even if other processes use the disk, with a warning.")
   public boolean allowBusy;
 
   /** Also sets each option that is set in {@code others}. */

@@ -6,7 +6,9 @@ import org.ackmark.bench.replicas.Protocol;
 import picocli.CommandLine.Option;
 
 /**
- * The {@code --engine} option, which selects a third-party replication engine (Apache Ratis) instead of Ackmark's own replication. */
+ * The {@code --engine} option, which selects a third-party replication engine (Apache Ratis)
+ * instead of Ackmark's own replication.
+ */
 public final class EngineOption {
   @Option(
       names = "--engine",

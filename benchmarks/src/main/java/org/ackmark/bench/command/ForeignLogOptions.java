@@ -15,7 +15,9 @@ import org.ackmark.wal.spi.LogProvider;
 import picocli.CommandLine.Option;
 
 /**
- * The {@code --log} and {@code --log-path} options, which load and select third-party log implementations. */
+ * The {@code --log} and {@code --log-path} options, which load and select third-party log
+ * implementations.
+ */
 public final class ForeignLogOptions {
   private static final String NO_LOG =
       "no jar or directory in --log-path contains a file "
@@ -25,7 +27,9 @@ public final class ForeignLogOptions {
   @Option(
       names = "--log",
       description =
-          "Also use the third-party log with this LogProvider name: your own, or one from the peers profile; repeatable (default: all logs in --log-path and the plugins directories).")
+          "Also use the third-party log with this LogProvider name: your own, or one from the peers"
+              + " profile; repeatable (default: all logs in --log-path and the plugins"
+              + " directories).")
   private List<String> names = new ArrayList<>();
 
   @Option(
@@ -38,8 +42,8 @@ public final class ForeignLogOptions {
   private final List<Path> known = new ArrayList<>();
 
   /**
-   * Returns the third-party logs that are named by {@code --log} or among the variants. Adds
-   * their classes to the class path of this JVM and of those that it starts.
+   * Returns the third-party logs that are named by {@code --log} or among the variants. Adds their
+   * classes to the class path of this JVM and of those that it starts.
    *
    * @throws UsageException if {@code --log} names none, or a log can't be loaded
    */
@@ -124,7 +128,9 @@ public final class ForeignLogOptions {
     return places.stream().map(place -> " --log-path " + place).collect(Collectors.joining());
   }
 
-  /** Copies the log paths from another command line, because a stored run may have redacted its own. */
+  /**
+   * Copies the log paths from another command line, because a stored run may have redacted its own.
+   */
   void usePlacesOf(ForeignLogOptions others) {
     if (!places.isEmpty() && others.places.isEmpty()) {
       throw new UsageException(

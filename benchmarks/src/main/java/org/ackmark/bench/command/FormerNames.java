@@ -10,7 +10,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * Replaces {@linkplain Formerly former option names} with the current names before the arguments are parsed, so that no other code has to handle the old names.
+ * Replaces {@linkplain Formerly former option names} with the current names before the arguments
+ * are parsed, so that no other code has to handle the old names.
  *
  * @param current maps each former name to the current name
  */

@@ -12,7 +12,9 @@ import org.ackmark.bench.process.Checkout;
 import org.ackmark.wal.spi.LogProvider;
 
 /**
- * Finds the jars and directories that may contain third-party logs. Searches the paths given on the command line, and the {@code plugins} directories next to the {@code ackmark} launcher and in the current directory. Loads no classes.
+ * Finds the jars and directories that may contain third-party logs. Searches the paths given on the
+ * command line, and the {@code plugins} directories next to the {@code ackmark} launcher and in the
+ * current directory. Loads no classes.
  */
 final class LogPlaces {
   static final String SERVICE = "META-INF/services/" + LogProvider.class.getName();
@@ -45,7 +47,8 @@ final class LogPlaces {
       throw new UsageException("--log-path " + place + ": there is no such jar or directory");
     }
     if (!Files.isDirectory(place) && !isJar(place)) {
-      throw new UsageException("--log-path " + place + " is neither a jar nor a directory of classes");
+      throw new UsageException(
+          "--log-path " + place + " is neither a jar nor a directory of classes");
     }
     List<Path> jars = Files.isDirectory(place) ? jars(place) : List.of(place);
     jars.forEach(LogPlaces::offersLog); // fails for a broken jar, which class loaders ignore
@@ -53,8 +56,8 @@ final class LogPlaces {
   }
 
   /**
-   * Returns the contents of the {@code plugins} directories and their subdirectories. A directory without a log
-   * is ignored, because other programs have plugins too.
+   * Returns the contents of the {@code plugins} directories and their subdirectories. A directory
+   * without a log is ignored, because other programs have plugins too.
    */
   private static Stream<Path> plugins(List<Path> homes) {
     return homes.stream()

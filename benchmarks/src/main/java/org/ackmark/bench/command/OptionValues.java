@@ -6,15 +6,15 @@ import java.util.function.Function;
 import org.ackmark.bench.input.NearestName;
 import org.ackmark.bench.input.UsageException;
 
-/**
- * Parses and validates command-line option values. Each error names the option and the value. */
+/** Parses and validates command-line option values. Each error names the option and the value. */
 public final class OptionValues {
   private OptionValues() {}
 
   /**
    * Parses the value of an option.
    *
-   * @param reader throws an {@link IllegalArgumentException} whose message is printed after the option name
+   * @param reader throws an {@link IllegalArgumentException} whose message is printed after the
+   *     option name
    */
   public static <T> T read(String option, String text, Function<String, T> reader) {
     try {

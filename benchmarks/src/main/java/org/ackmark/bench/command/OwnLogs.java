@@ -27,7 +27,8 @@ import org.ackmark.wal.Variant;
 import org.ackmark.wal.spi.LogProvider;
 
 /**
- * Loads and validates user-supplied log implementations before a measurement starts. They are third-party code, so any exception or error must be expected.
+ * Loads and validates user-supplied log implementations before a measurement starts. They are
+ * third-party code, so any exception or error must be expected.
  */
 final class OwnLogs {
   private static final Pattern CLASS_FILE = Pattern.compile("(\\S+) has been .*?version (\\d+).*");
@@ -96,7 +97,8 @@ final class OwnLogs {
       attempt.cancel(true); // its trials will fail with a thread dump, and the others can go on
     } catch (ExecutionException e) {
       throw new UsageException(
-          "log '%s' can't be opened in a new directory: %s".formatted(log.name(), why(e.getCause())),
+          "log '%s' can't be opened in a new directory: %s"
+              .formatted(log.name(), why(e.getCause())),
           e);
     }
   }
@@ -106,12 +108,14 @@ final class OwnLogs {
     String type = log.getClass().getName();
     if (name == null || name.isBlank() || name.matches(".*[/\\p{Cntrl}].*")) { // it names files
       throw new UsageException(
-          "%s returns the name '%s'; a log name must not be blank or contain '/' or control characters".formatted(type, name));
+          "%s returns the name '%s'; a log name must not be blank or contain '/' or control characters"
+              .formatted(type, name));
     }
     if (Stream.concat(Variant.labels().stream(), Stream.of(LogSpec.RATIS))
         .anyMatch(name::equalsIgnoreCase)) {
       throw new UsageException(
-          "%s is named '%s', which is reserved for a built-in log; choose another name".formatted(type, name));
+          "%s is named '%s', which is reserved for a built-in log; choose another name"
+              .formatted(type, name));
     }
     if (log.guarantee() == null) {
       throw new UsageException(type + " returns null from guarantee()");

@@ -7,7 +7,8 @@ import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.process.Checkout;
 
 /**
- * Locates the optional module of third-party log adapters and its benchmark profile, {@code peers}. The {@code ackmark} launcher builds the module when that profile is requested.
+ * Locates the optional module of third-party log adapters and its benchmark profile, {@code peers}.
+ * The {@code ackmark} launcher builds the module when that profile is requested.
  *
  * @param profile the path of the profile
  * @param logs the directory of the adapter jars
@@ -37,6 +38,7 @@ record Peers(String profile, Path logs) {
     return built()
         .orElseThrow(() ->
             new UsageException(
-                "the third-party log adapters are not built; run ./ackmark run peers in a source checkout (requires Maven)"));
+                "the third-party log adapters are not built; run ./ackmark run peers in a source"
+                    + " checkout (requires Maven)"));
   }
 }

@@ -15,8 +15,7 @@ import org.ackmark.bench.replicas.Replication;
 import org.ackmark.quorum.Quorum;
 import picocli.CommandLine.Option;
 
-/**
- * Command-line options that select where replicas run and how they are connected. */
+/** Command-line options that select where replicas run and how they are connected. */
 public final class PlaceOptions {
   private static final String PROCESSES = "--processes";
   private static final String NAMESPACES = "--namespaces";
@@ -33,20 +32,23 @@ public final class PlaceOptions {
   @Option(
       names = NAMESPACES,
       description =
-          "Run N replicas on this machine, each in its own network namespace. Needs root and iproute2.")
+          "Run N replicas on this machine, each in its own network namespace. Needs root and"
+              + " iproute2.")
   private Integer namespaces;
 
   @Option(
       names = HOSTS,
       description =
-          "Run the replicas on the hosts in this YAML file. Start ackmark quorum node on each of them first.")
+          "Run the replicas on the hosts in this YAML file. Start ackmark quorum node on each of"
+              + " them first.")
   Path hostsFile;
 
   @Option(
       names = "--bandwidth",
       paramLabel = "RATE",
       description =
-          "Limit the links between network namespaces to this rate in each direction, such as 8MiB/s.")
+          "Limit the links between network namespaces to this rate in each direction, such as"
+              + " 8MiB/s.")
   String bandwidth;
 
   @Option(
@@ -103,7 +105,8 @@ public final class PlaceOptions {
   }
 
   /**
-   * Checks that {@code n} replicas are available. The number of processes or namespaces must match exactly. Surplus hosts at the end of the list are ignored.
+   * Checks that {@code n} replicas are available. The number of processes or namespaces must match
+   * exactly. Surplus hosts at the end of the list are ignored.
    *
    * @param words the option that asks for {@code n} replicas, for the error message
    */

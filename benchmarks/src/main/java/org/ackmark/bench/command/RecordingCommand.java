@@ -25,7 +25,8 @@ import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
 
 /**
- * Base class of the commands that store their results as a run and can resume an interrupted run. */
+ * Base class of the commands that store their results as a run and can resume an interrupted run.
+ */
 public abstract class RecordingCommand extends ResultCommand {
   @Spec private CommandSpec spec;
 
@@ -36,14 +37,16 @@ public abstract class RecordingCommand extends ResultCommand {
       names = "--out",
       paramLabel = "DIR",
       description =
-          "Store the results in this directory, which must be empty or new (default: results/runs/<time>-<name> in the checkout).")
+          "Store the results in this directory, which must be empty or new (default:"
+              + " results/runs/<time>-<name> in the checkout).")
   private Path out;
 
   @Option(
       names = "--resume",
       paramLabel = "RUN",
       description =
-          "Resume an interrupted run with its original options. Only --dir and a profile file must be specified again.")
+          "Resume an interrupted run with its original options. Only --dir and a profile file must"
+              + " be specified again.")
   private Path resume;
 
   @Option(names = "--seed", description = "Seed for all random choices.")
@@ -95,8 +98,9 @@ public abstract class RecordingCommand extends ResultCommand {
   }
 
   /**
-   * Returns the command that started the stopped run, as described by its own command line. Takes from the current command only the values that the run did not store, such as the directory. Other options may be
-   * repeated, but not changed.
+   * Returns the command that started the stopped run, as described by its own command line. Takes
+   * from the current command only the values that the run did not store, such as the directory.
+   * Other options may be repeated, but not changed.
    */
   protected final <C extends RecordingCommand> C stopped(Class<C> type) {
     Run run = resumedRun();

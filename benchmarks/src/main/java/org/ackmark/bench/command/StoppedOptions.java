@@ -16,7 +16,9 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
 /**
- * Validates the options given with {@code --resume} against the interrupted run's options. Options may be repeated, but not changed. Values that were redacted in the stored command line, such as the home directory, are taken from the new options.
+ * Validates the options given with {@code --resume} against the interrupted run's options. Options
+ * may be repeated, but not changed. Values that were redacted in the stored command line, such as
+ * the home directory, are taken from the new options.
  */
 record StoppedOptions(Run run, Path results, ParseResult stored, List<String> words) {
   /** Options that are checked elsewhere, or below. */

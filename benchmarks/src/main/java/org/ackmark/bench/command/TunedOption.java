@@ -14,8 +14,7 @@ import org.ackmark.bench.replicas.Replication;
 import org.ackmark.wal.WalOptions;
 import picocli.CommandLine.Option;
 
-/**
- * The {@code --tuned} option, which reads a log variant and its settings from a file. */
+/** The {@code --tuned} option, which reads a log variant and its settings from a file. */
 public final class TunedOption {
   @Option(
       names = "--tuned",

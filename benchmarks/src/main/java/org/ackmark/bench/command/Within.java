@@ -6,7 +6,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Declares the valid range of a size, duration or rate option, in command-line syntax such as {@code 100ms}. The annotated field receives the value in bytes, nanoseconds or units per second.
+ * Declares the valid range of a size, duration or rate option, in command-line syntax such as
+ * {@code 100ms}. The annotated field receives the value in bytes, nanoseconds or units per second.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.FIELD)

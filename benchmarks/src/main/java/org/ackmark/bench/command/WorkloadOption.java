@@ -18,7 +18,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /**
- * The {@code --workload} option, which reads the record rate and record size from a workload file. */
+ * The {@code --workload} option, which reads the record rate and record size from a workload file.
+ */
 public final class WorkloadOption {
   static final String NAME = "--workload";
 
@@ -32,7 +33,8 @@ public final class WorkloadOption {
   @Option(
       names = NAME,
       description =
-          "Read the defaults for --rate and --record-bytes from this workload.yaml, written by ackmark watch.")
+          "Read the defaults for --rate and --record-bytes from this workload.yaml, written by"
+              + " ackmark watch.")
   private Path file;
 
   /** The values that come from the file. Immutable. */

@@ -7,14 +7,15 @@ import org.ackmark.bench.replicas.Hosts;
 import org.ackmark.bench.replicas.Zones;
 import picocli.CommandLine.Option;
 
-/**
- * Command-line options that assign replicas and their leader to availability zones. */
+/** Command-line options that assign replicas and their leader to availability zones. */
 public final class ZoneOptions {
   @Option(
       names = "--zones",
       paramLabel = "NAME|FILE",
       description =
-          "Run each replica in its own process, and emulate the network between their zones: rack, three-zones, three-regions, or a YAML file. For real hosts, set the zones in the --hosts file.")
+          "Run each replica in its own process, and emulate the network between their zones: rack,"
+              + " three-zones, three-regions, or a YAML file. For real hosts, set the zones in the"
+              + " --hosts file.")
   private String source;
 
   @Option(
@@ -31,7 +32,8 @@ public final class ZoneOptions {
   Optional<String> source(Path hostsFile) {
     if (source != null && hostsFile != null) {
       throw new UsageException(
-          "--zones emulates a network and can't be combined with --hosts; give each host a 'zone' in "
+          "--zones emulates a network and can't be combined with --hosts; give each host a 'zone'"
+              + " in "
               + hostsFile);
     }
     return hostsFile == null
@@ -47,7 +49,8 @@ public final class ZoneOptions {
   public Optional<Zones> zones(Path hostsFile) {
     Optional<Zones> zones = source(hostsFile).map(Zones::read);
     if (source != null && !zones.orElseThrow().emulated()) {
-      throw new UsageException("--zones %s lists real hosts; use --hosts instead".formatted(source));
+      throw new UsageException(
+          "--zones %s lists real hosts; use --hosts instead".formatted(source));
     }
     return zones;
   }

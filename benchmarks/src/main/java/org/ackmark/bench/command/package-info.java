@@ -1,5 +1,6 @@
 /**
- * Base classes for commands, and the command-line options shared by several commands. This package does not depend on any feature package.
+ * Base classes for commands, and the command-line options shared by several commands. This package
+ * does not depend on any feature package.
  *
  * <pre>
  *   AckmarkCommand ── ResultCommand ── RecordingCommand     add --verbose; --json; --dir, --out, --resume

@@ -20,8 +20,8 @@ import org.ackmark.results.crash.CrashClass;
  * @param driver the program to test instead of logs
  * @param costNs for how long to time the driver's commits on the real disk; 0 for not at all
  * @param classes crash classes to test; empty for all that are possible here
- * @param fileSystems file systems for kernel crashes and power losses; empty for all that
- *     are available
+ * @param fileSystems file systems for kernel crashes and power losses; empty for all that are
+ *     available
  * @param like a directory whose file system to imitate
  * @param diskBytes size of the disk for each file system; empty for the smallest
  * @param states number of states for each log and class, instead of the extent's budget

@@ -82,7 +82,9 @@ record CrashPlan(List<String> subjects, List<Step> steps, Long timeNs, String le
     String time =
         timeNs == null
             ? "with no time limit"
-            : "for about " + Quantities.duration(timeNs) + ", plus time for control experiments and fault injection";
+            : "for about "
+                + Quantities.duration(timeNs)
+                + ", plus time for control experiments and fault injection";
     List<String> lines = new ArrayList<>();
     lines.addAll(style.wrapped("Would crash " + String.join(", ", subjects) + " " + time + ".", 0));
     steps.forEach(step -> lines.add("  " + step.text()));

@@ -133,7 +133,10 @@ final class CrashSession implements Experiment {
 
   /** Stores the findings so far, so that a crash of this process loses at most one row. */
   private void keepSoFar() {
-    keep(recording.run().ended(RunStatus.INTERRUPTED, "the process was terminated externally", Instant.now()));
+    keep(
+        recording
+            .run()
+            .ended(RunStatus.INTERRUPTED, "the process was terminated externally", Instant.now()));
   }
 
   private CrashResult keep(Run run) {

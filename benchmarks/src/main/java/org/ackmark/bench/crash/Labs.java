@@ -34,7 +34,8 @@ final class Labs {
   static void require(CrashOptions options) throws IOException {
     if (options.driver().isPresent() && options.classes().contains(CrashClass.SIMULATED)) {
       throw new UsageException(
-          "an external program cannot run on a simulated disk; --class must be kill, kernel, power, full, eio or stall");
+          "an external program cannot run on a simulated disk; --class must be kill, kernel, power,"
+              + " full, eio or stall");
     }
     if (options.classes().contains(CrashClass.KERNEL)
         || options.classes().contains(CrashClass.POWER)

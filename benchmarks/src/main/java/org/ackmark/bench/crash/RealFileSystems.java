@@ -149,7 +149,8 @@ final class RealFileSystems {
         .map(name ->
             FileSystemType.named(name)
                 .orElseThrow(() ->
-                    new UsageException("unknown file system '" + name + "'; use ext4, xfs or btrfs")))
+                    new UsageException(
+                        "unknown file system '" + name + "'; use ext4, xfs or btrfs")))
         .toList();
   }
 }

@@ -33,20 +33,23 @@ final class ReplayOptions {
       names = "--replay",
       paramLabel = "STATE",
       description =
-          "Rerun recovery on a crash state saved by a failed test. Accepts a directory that contains exactly one saved state.")
+          "Rerun recovery on a crash state saved by a failed test. Accepts a directory that"
+              + " contains exactly one saved state.")
   private Path replay;
 
   @Option(
       names = "--mount",
       description =
-          "With --replay, mount the crash state for inspection instead of recovering it. Press Enter to unmount.")
+          "With --replay, mount the crash state for inspection instead of recovering it. Press"
+              + " Enter to unmount.")
   private boolean mount;
 
   @Option(
       names = "--before",
       paramLabel = "EVENT",
       description =
-          "When replaying a driver test, move the power loss to just before the device event with this number. All unflushed writes are lost.")
+          "When replaying a driver test, move the power loss to just before the device event with"
+              + " this number. All unflushed writes are lost.")
   private Integer event;
 
   boolean wanted() {
@@ -147,7 +150,8 @@ final class ReplayOptions {
       throws IOException {
     requireNothingOfDrivers(program);
     if (mount) {
-      throw new UsageException("--mount is not needed for this crash state; its files are in " + state);
+      throw new UsageException(
+          "--mount is not needed for this crash state; its files are in " + state);
     }
     SavedState saved = SavedState.read(state);
     logs.require(saved.subject().foreignLog());

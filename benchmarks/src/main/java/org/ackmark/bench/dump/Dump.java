@@ -168,7 +168,9 @@ public record Dump(
         return "data that is not a valid entry";
       }
       if (EntryHeader.epoch(head, 0) != header.epoch()) {
-        return "an entry of epoch " + EntryHeader.epoch(head, 0) + ", which is not this segment's epoch";
+        return "an entry of epoch "
+            + EntryHeader.epoch(head, 0)
+            + ", which is not this segment's epoch";
       }
       if (!place.headerCounts(head, 0, offset)) {
         return "header CRC mismatch: torn, corrupt, or left over in a recycled file";

@@ -18,7 +18,8 @@ final class DumpText {
     SegmentHeader header = dump.header();
     return String.format(
         Locale.ROOT,
-        "%s: segment %d of log %s, %d bytes%nfollows segment %d; epoch %d, which keeps older records up to lsn %d; low-water mark %d; writes start at multiples of %d%n",
+        "%s: segment %d of log %s, %d bytes%nfollows segment %d; epoch %d, which keeps older"
+            + " records up to lsn %d; low-water mark %d; writes start at multiples of %d%n",
         dump.name(),
         header.number(),
         header.logId(),
@@ -52,7 +53,9 @@ final class DumpText {
   private static String foot(Dump dump) {
     boolean broken = dump.entries().stream().anyMatch(Dump.Entry::isGap);
     String after =
-        broken ? "; valid entries follow it, which indicates corruption or writes reordered by a crash" : "";
+        broken
+            ? "; valid entries follow it, which indicates corruption or writes reordered by a crash"
+            : "";
     return String.format(
         Locale.ROOT,
         "contiguous entries end at offset %d: %s%s%n",

@@ -157,7 +157,8 @@ final class FioCheck {
       throw new FioException(
           switch (e.reason()) {
             case NOT_STARTED ->
-                "fio is not installed (Debian and Ubuntu: apt-get install fio; Fedora: dnf install fio)";
+                "fio is not installed (Debian and Ubuntu: apt-get install fio; Fedora: dnf install"
+                    + " fio)";
             case EXIT_CODE -> "fio failed: " + e.firstLine().orElse("no output");
             case KILLED -> e.getMessage();
           });

@@ -8,9 +8,7 @@ import org.ackmark.results.text.Columns;
 import org.ackmark.results.text.Paragraphs;
 import org.ackmark.results.text.TableStyle;
 
-/**
- * Formats the network probe's round-trip times and bandwidth for the terminal.
- */
+/** Formats the network probe's round-trip times and bandwidth for the terminal. */
 final class NicText {
   private NicText() {}
 

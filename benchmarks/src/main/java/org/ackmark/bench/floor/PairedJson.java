@@ -5,9 +5,7 @@ import java.util.Map;
 import org.ackmark.bench.floor.Pairing.CommitParts;
 import org.ackmark.results.json.JsonText;
 
-/**
- * Formats the result of {@code ackmark probe --variant} as JSON.
- */
+/** Formats the result of {@code ackmark probe --variant} as JSON. */
 final class PairedJson {
   private PairedJson() {}
 

@@ -41,15 +41,16 @@ final class PairedOptions {
 
   @Option(
       names = "--variant",
-      description = "Compare this log variant with raw writes and syncs (the floor), in alternating time slices.")
+      description =
+          "Compare this log variant with raw writes and syncs (the floor), in alternating time"
+              + " slices.")
   @Formerly("--against")
   private Variant variant;
 
   @Option(
       names = "--writers",
       defaultValue = "1",
-      description =
-          "With --variant: number of concurrent commits (default: ${DEFAULT-VALUE}).")
+      description = "With --variant: number of concurrent commits (default: ${DEFAULT-VALUE}).")
   private int writers;
 
   @Option(
@@ -57,13 +58,16 @@ final class PairedOptions {
       paramLabel = "KIND",
       defaultValue = "callbacks",
       description =
-          "With --variant: threading model of the writers: platform, virtual (threads), callbacks or event-loop (default: ${DEFAULT-VALUE}).")
+          "With --variant: threading model of the writers: platform, virtual (threads), callbacks"
+              + " or event-loop (default: ${DEFAULT-VALUE}).")
   private ThreadKind threads;
 
   @Option(
       names = "--pairs",
       defaultValue = "20",
-      description = "With --variant: number of times to alternate between the log and raw writes (default: ${DEFAULT-VALUE}).")
+      description =
+          "With --variant: number of times to alternate between the log and raw writes (default:"
+              + " ${DEFAULT-VALUE}).")
   private int pairs;
 
   @Option(
@@ -77,7 +81,9 @@ final class PairedOptions {
   @Option(
       names = "--replication",
       description =
-          "With --variant: replication setup, such as log-3-2-2-synced-processes. The log is then compared with one round trip plus a parallel sync on all replicas, and commit latency is split into network, sync and queueing time.")
+          "With --variant: replication setup, such as log-3-2-2-synced-processes. The log is then"
+              + " compared with one round trip plus a parallel sync on all replicas, and commit"
+              + " latency is split into network, sync and queueing time.")
   private String replication;
 
   @Spec(Spec.Target.MIXEE)
@@ -89,12 +95,14 @@ final class PairedOptions {
     for (String option :
         List.of("--writers", "--threads", "--pairs", "--record-bytes", "--replication")) {
       if (variant == null && parsed.hasMatchedOption(option)) {
-        throw new UsageException(option + " needs --variant NAME, because it applies only when a log is measured");
+        throw new UsageException(
+            option + " needs --variant NAME, because it applies only when a log is measured");
       }
     }
     for (String option : List.of("--time", "--verify")) {
       if (variant != null && parsed.hasMatchedOption(option)) {
-        throw new UsageException(option + " can't be combined with --variant; remove one of the options");
+        throw new UsageException(
+            option + " can't be combined with --variant; remove one of the options");
       }
     }
     return variant != null;
@@ -124,13 +132,15 @@ final class PairedOptions {
         .orElseThrow(() ->
             new IllegalArgumentException(
                 label
-                    + ": probe supports only protocol log with several replicas in processes or namespaces, such as log-3-2-2-synced-processes"));
+                    + ": probe supports only protocol log with several replicas in processes or"
+                    + " namespaces, such as log-3-2-2-synced-processes"));
   }
 
   ProbeEstimate estimate(PairedLoad load) {
 
     return new ProbeEstimate(
-        "%s against raw writes and syncs, in %s pairs of time slices".formatted(load.variant().label(), pairs),
+        "%s against raw writes and syncs, in %s pairs of time slices"
+            .formatted(load.variant().label(), pairs),
         PairedRun.durationNs(load, pairs, SLICE_NS),
         null,
         Sides.occupiedBytes(load));
@@ -143,7 +153,9 @@ final class PairedOptions {
     Path folder = work.folder("against");
     requireDirect(load.variant(), folder);
     long seconds = estimate.timeNs() / 1_000_000_000 + 1;
-    terminal.err().println("warming up, then " + pairs + " pairs of time slices: about " + seconds + " s");
+    terminal
+        .err()
+        .println("warming up, then " + pairs + " pairs of time slices: about " + seconds + " s");
     Pairing pairing;
     try (Sides sides = Sides.open(folder, load, WarmUp.AUTO, PosixDisk::new)) {
       pairing =

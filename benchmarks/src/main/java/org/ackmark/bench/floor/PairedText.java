@@ -12,9 +12,7 @@ import org.ackmark.results.text.Paragraphs;
 import org.ackmark.results.text.TableStyle;
 import org.ackmark.wal.io.FileMethod;
 
-/**
- * Formats the result of {@code ackmark probe --variant} for the terminal.
- */
+/** Formats the result of {@code ackmark probe --variant} for the terminal. */
 final class PairedText {
   private PairedText() {}
 
@@ -115,9 +113,13 @@ final class PairedText {
     }
     if (!pairing.parts().isEmpty()) {
       notes.add(
-          "network: p50 of a single commit that W replicas write without syncing (messages, threads, writes)");
-      notes.add("sync: latency added when the replicas sync; queue: latency added by concurrent writers");
-      notes.add("latency components are derived from adjacent time slices, so noise can make a component negative");
+          "network: p50 of a single commit that W replicas write without syncing (messages,"
+              + " threads, writes)");
+      notes.add(
+          "sync: latency added when the replicas sync; queue: latency added by concurrent writers");
+      notes.add(
+          "latency components are derived from adjacent time slices, so noise can make a component"
+              + " negative");
     }
     return notes;
   }

@@ -83,9 +83,10 @@ record Pairing(List<Pair> pairs, List<CommitParts> parts) {
   }
 
   /**
-   * A replicated log's commit latency, broken down into network, sync and queueing time. All values are medians of the time from
-   * submit to acknowledgement, from neighbouring slices. The three parts add up to the time with
-   * all writers. A negative part is smaller than the difference between slices.
+   * A replicated log's commit latency, broken down into network, sync and queueing time. All values
+   * are medians of the time from submit to acknowledgement, from neighbouring slices. The three
+   * parts add up to the time with all writers. A negative part is smaller than the difference
+   * between slices.
    *
    * @param manyNs time with all writers
    * @param aloneNs time with one commit in flight

@@ -27,7 +27,8 @@ import picocli.CommandLine.Option;
 @Command(
     name = "probe",
     description =
-        "Measure the disk's write-and-sync latency for each I/O method, and the network round-trip time. Takes about 25 s.",
+        "Measure the disk's write-and-sync latency for each I/O method, and the network round-trip"
+            + " time. Takes about 25 s.",
     exitCodeList = {"0:measured", "3:with --verify, fio did not confirm the results"},
     footer = {
       "",

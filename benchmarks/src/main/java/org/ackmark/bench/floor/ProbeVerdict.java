@@ -90,7 +90,8 @@ final class ProbeVerdict {
         Locale.ROOT,
         percent <= STEADY_PERCENT
             ? "steady: repeated measurements differ by %.0f %%"
-            : "UNSTEADY: repeated measurements differ by %.0f %%; is something else using the disk?",
+            : "UNSTEADY: repeated measurements differ by %.0f %%; is something else using the"
+                + " disk?",
         percent);
   }
 }

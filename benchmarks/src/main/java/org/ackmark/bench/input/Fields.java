@@ -12,7 +12,8 @@ import org.ackmark.bench.input.YamlNode.Scalar;
 import org.ackmark.bench.input.YamlNode.Sequence;
 
 /**
- * Reads and validates the keys of a YAML mapping. Unknown keys, values of the wrong type or out of range, empty lists and duplicate values are reported with their source location. Immutable.
+ * Reads and validates the keys of a YAML mapping. Unknown keys, values of the wrong type or out of
+ * range, empty lists and duplicate values are reported with their source location. Immutable.
  */
 public record Fields(Mapping mapping) {
   /** Creates the fields of a mapping. Fails if it has other keys than these. */

@@ -6,7 +6,8 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
- * Suggests a correction for a mistyped rate or latency bound, by applying small fixes in sequence until the text parses. Has no side effects.
+ * Suggests a correction for a mistyped rate or latency bound, by applying small fixes in sequence
+ * until the text parses. Has no side effects.
  */
 public final class NearestForm {
   /** Messages with these words already contain a suggestion. */

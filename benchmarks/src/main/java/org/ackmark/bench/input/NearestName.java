@@ -7,7 +7,8 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Finds the valid name closest to a mistyped name, by case-insensitive Damerau-Levenshtein distance. A unique prefix of at least three letters also matches. Has no side effects.
+ * Finds the valid name closest to a mistyped name, by case-insensitive Damerau-Levenshtein
+ * distance. A unique prefix of at least three letters also matches. Has no side effects.
  */
 public final class NearestName {
   /** One error in three letters is a typing error; more make another word. */

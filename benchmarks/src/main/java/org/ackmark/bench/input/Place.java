@@ -1,7 +1,8 @@
 package org.ackmark.bench.input;
 
 /**
- * A source location for error messages: a file with a 1-based line and column, or a command-line option, which has no line or column. Immutable.
+ * A source location for error messages: a file with a 1-based line and column, or a command-line
+ * option, which has no line or column. Immutable.
  */
 public record Place(String source, int line, int column) {
 

@@ -13,10 +13,13 @@ import java.util.stream.Stream;
 import org.ackmark.results.text.Numeral;
 
 /**
- * Parses and formats sizes, durations and rates: {@code 1KiB}, {@code 64 MiB}, {@code 200us}, {@code
- * 1.5s}, {@code 32MiB/s}. The unit is always required, even for zero. A number such as 20.000 is rejected, because the dot could be a decimal point or a thousands separator. Has no side effects.
+ * Parses and formats sizes, durations and rates: {@code 1KiB}, {@code 64 MiB}, {@code 200us},
+ * {@code 1.5s}, {@code 32MiB/s}. The unit is always required, even for zero. A number such as
+ * 20.000 is rejected, because the dot could be a decimal point or a thousands separator. Has no
+ * side effects.
  *
- * <p>For an invalid text, throws an {@link IllegalArgumentException} whose message is printed after the name of the key or option.
+ * <p>For an invalid text, throws an {@link IllegalArgumentException} whose message is printed after
+ * the name of the key or option.
  */
 public final class Quantity {
   private static final Pattern NUMBER_AND_UNIT =
@@ -142,7 +145,9 @@ public final class Quantity {
     requireOneReading(typed);
     if (COMMA.matcher(typed).matches()) {
       throw new IllegalArgumentException(
-          "has a comma in '" + text + "'; use a decimal point, as in 1.5, and no thousands separator");
+          "has a comma in '"
+              + text
+              + "'; use a decimal point, as in 1.5, and no thousands separator");
     }
     Matcher matcher = NUMBER_AND_UNIT.matcher(typed);
     if (!matcher.matches()) {

@@ -10,7 +10,8 @@ import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
 /**
- * Parses and validates one configuration value. An invalid value causes an {@link IllegalArgumentException}, whose message is printed after the name of the key.
+ * Parses and validates one configuration value. An invalid value causes an {@link
+ * IllegalArgumentException}, whose message is printed after the name of the key.
  */
 @FunctionalInterface
 public interface Rule<T> {

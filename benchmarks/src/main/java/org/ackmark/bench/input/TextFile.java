@@ -13,7 +13,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Reads a user-written text file, detecting its encoding: UTF-8, UTF-16, UTF-32 or Windows-1252. */
+ * Reads a user-written text file, detecting its encoding: UTF-8, UTF-16, UTF-32 or Windows-1252.
+ */
 public final class TextFile {
   /** Larger than any such file; the limit rejects files named by mistake, such as segments. */
   private static final int MAX_BYTES = 1 << 20;
@@ -52,7 +53,9 @@ public final class TextFile {
     }
   }
 
-  /** Detects the encoding from the byte order mark or the zeros of the first letter, as YAML does. */
+  /**
+   * Detects the encoding from the byte order mark or the zeros of the first letter, as YAML does.
+   */
   private static Charset unicode(byte[] bytes) {
     String first = HexFormat.of().formatHex(bytes, 0, Math.min(bytes.length, 4));
     if (first.matches("0000(feff|00[0-7].)")) {

@@ -1,7 +1,6 @@
 package org.ackmark.bench.input;
 
-/**
- * Signals invalid user input, such as an unknown name. The message is one sentence. */
+/** Signals invalid user input, such as an unknown name. The message is one sentence. */
 public final class UsageException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

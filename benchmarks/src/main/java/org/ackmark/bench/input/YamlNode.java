@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A parsed YAML node with its source location. Scalars are kept as text, without type conversion. Immutable. */
+ * A parsed YAML node with its source location. Scalars are kept as text, without type conversion.
+ * Immutable.
+ */
 public sealed interface YamlNode {
 
   Place place();
@@ -14,7 +16,10 @@ public sealed interface YamlNode {
   /** Describes this node for messages. */
   String kind();
 
-  /** Returns this node as a mapping, or fails if it is not a mapping; {@code what} names it in the message. */
+  /**
+   * Returns this node as a mapping, or fails if it is not a mapping; {@code what} names it in the
+   * message.
+   */
   default Mapping mapping(String what) {
     if (this instanceof Mapping mapping) {
       return mapping;

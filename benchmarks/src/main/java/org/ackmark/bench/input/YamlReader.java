@@ -21,7 +21,8 @@ import org.yaml.snakeyaml.nodes.SequenceNode;
 import org.yaml.snakeyaml.nodes.Tag;
 
 /**
- * Parses YAML text into {@link YamlNode}s. Does not infer types, so {@code off} remains a string. Rejects anchors and tags, which also rules out cyclic nodes. Not thread-safe; single use.
+ * Parses YAML text into {@link YamlNode}s. Does not infer types, so {@code off} remains a string.
+ * Rejects anchors and tags, which also rules out cyclic nodes. Not thread-safe; single use.
  */
 public record YamlReader(String file, String noun) {
   private static final int MAX_DEPTH = 50;
@@ -60,7 +61,8 @@ public record YamlReader(String file, String noun) {
       throw new UsageException(
           place(e.getProblemMark()),
           odd
-              ? "this or the previous line contains a no-break space, perhaps copied from a web page; replace it with a normal space"
+              ? "this or the previous line contains a no-break space, perhaps copied from a web"
+                  + " page; replace it with a normal space"
               : "invalid YAML: " + oneLine(context + e.getProblem()));
     } catch (YAMLException e) {
       throw new UsageException(

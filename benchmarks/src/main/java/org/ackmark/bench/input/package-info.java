@@ -7,6 +7,7 @@
  *   NearestName, NearestForm                         the hint in an error message
  * </pre>
  *
- * <p>Invalid input causes a {@link UsageException}, with the source location if it is in a file. The program then prints a one-sentence error and exits with code 2.
+ * <p>Invalid input causes a {@link UsageException}, with the source location if it is in a file.
+ * The program then prints a one-sentence error and exits with code 2.
  */
 package org.ackmark.bench.input;

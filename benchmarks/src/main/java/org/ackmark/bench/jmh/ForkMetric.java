@@ -6,7 +6,9 @@ import org.ackmark.results.Cost;
 import org.ackmark.results.answer.Engines;
 
 /**
- * The metrics that a benchmark iteration reports as JMH secondary results, in addition to the primary score. */
+ * The metrics that a benchmark iteration reports as JMH secondary results, in addition to the
+ * primary score.
+ */
 public enum ForkMetric {
   COMMITS("commits", "commits"),
   /** Operations without a commit: gets, and appends without waiting for the acknowledgement. */

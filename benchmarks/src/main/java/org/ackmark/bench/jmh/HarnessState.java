@@ -23,7 +23,10 @@ import org.openjdk.jmh.infra.IterationParams;
 import org.openjdk.jmh.runner.IterationType;
 
 /**
- * Base class of the JMH benchmark states, which drives a {@link Trial} from JMH's iteration callbacks. Its settings come from the {@link Assignment} passed to this JVM, or from JMH parameters in a manual run. An iteration runs either continuously or in time slices that alternate with other JVMs.
+ * Base class of the JMH benchmark states, which drives a {@link Trial} from JMH's iteration
+ * callbacks. Its settings come from the {@link Assignment} passed to this JVM, or from JMH
+ * parameters in a manual run. An iteration runs either continuously or in time slices that
+ * alternate with other JVMs.
  */
 class HarnessState {
   /** The directory for benchmarks that are started by hand; default is the current directory. */

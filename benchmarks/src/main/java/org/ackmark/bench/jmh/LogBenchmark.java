@@ -18,8 +18,8 @@ import org.openjdk.jmh.infra.Control;
 import org.openjdk.jmh.infra.ThreadParams;
 
 /**
- * JMH benchmark of log commits and appends, with one blocking platform thread per writer. JMH's threads
- * are the writers.
+ * JMH benchmark of log commits and appends, with one blocking platform thread per writer. JMH's
+ * threads are the writers.
  *
  * <pre>
  *   ackmark jmh LogBenchmark.commit -p variant=group -t 8 -prof org.ackmark.bench.jmh.MeterProfiler

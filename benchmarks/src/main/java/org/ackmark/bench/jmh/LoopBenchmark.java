@@ -12,7 +12,8 @@ import org.openjdk.jmh.annotations.Warmup;
 import org.openjdk.jmh.infra.Control;
 
 /**
- * JMH benchmark for writers that use callbacks, an event loop or virtual threads. The writers run in their own closed loop, and JMH's single thread only counts completed operations.
+ * JMH benchmark for writers that use callbacks, an event loop or virtual threads. The writers run
+ * in their own closed loop, and JMH's single thread only counts completed operations.
  *
  * <pre>
  *   ackmark jmh LoopBenchmark -p variant=group -p threadKind=callbacks -p writers=64

@@ -17,8 +17,7 @@ import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.infra.Control;
 import org.openjdk.jmh.infra.IterationParams;
 
-/**
- * JMH state for {@link LoopBenchmark}: the log or store under test, and its load generator. */
+/** JMH state for {@link LoopBenchmark}: the log or store under test, and its load generator. */
 @State(Scope.Benchmark)
 public class LoopState extends HarnessState {
   /** Number of operations that JMH's thread claims at once. */

@@ -17,8 +17,9 @@ import org.openjdk.jmh.results.ScalarResult;
 import org.openjdk.jmh.runner.IterationType;
 
 /**
- * JMH profiler that reports Ackmark's metrics as secondary results and writes the latency histogram files. To use it
- * by hand: {@code ackmark jmh LogBenchmark -prof org.ackmark.bench.jmh.MeterProfiler}.
+ * JMH profiler that reports Ackmark's metrics as secondary results and writes the latency histogram
+ * files. To use it by hand: {@code ackmark jmh LogBenchmark -prof
+ * org.ackmark.bench.jmh.MeterProfiler}.
  */
 public final class MeterProfiler implements InternalProfiler {
   /** Static because JMH's profilers can't access a benchmark's state. */

@@ -7,7 +7,9 @@ import org.ackmark.results.Latency;
 import org.ackmark.results.latency.Timing;
 
 /**
- * Converts the results of a benchmark iteration to named numbers, the only form in which JMH can report them. */
+ * Converts the results of a benchmark iteration to named numbers, the only form in which JMH can
+ * report them.
+ */
 record SampleMetrics(Sample sample) {
   /** Returns the results as named numbers; unknown ones are absent. */
   Map<ForkMetric, Double> metrics() {

@@ -19,7 +19,8 @@ import org.openjdk.jmh.infra.Control;
 import org.openjdk.jmh.infra.ThreadParams;
 
 /**
- * JMH benchmark of puts and gets on the key-value store, showing the cost of the underlying log's durability guarantee. JMH's threads are the writers.
+ * JMH benchmark of puts and gets on the key-value store, showing the cost of the underlying log's
+ * durability guarantee. JMH's threads are the writers.
  *
  * <pre>
  *   ackmark jmh StoreBenchmark.put -p variant=group -t 8

@@ -17,7 +17,8 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /**
- * Coordinates several benchmark JVMs so that they run in alternating time slices. If one JVM exits or fails, the others continue. Not thread-safe; single use.
+ * Coordinates several benchmark JVMs so that they run in alternating time slices. If one JVM exits
+ * or fails, the others continue. Not thread-safe; single use.
  */
 public final class TurnTable implements AutoCloseable {
   public static final long SLICE_NS = 100_000_000;

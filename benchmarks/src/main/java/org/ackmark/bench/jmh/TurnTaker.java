@@ -13,7 +13,9 @@ import java.util.concurrent.locks.LockSupport;
 import org.ackmark.wal.io.Joining;
 
 /**
- * Runs, in a benchmark JVM, the time slices that the {@link TurnTable} coordinator grants. Created when the log is warmed up and idle. A separate thread runs the slices from {@link #start} to {@link #close}.
+ * Runs, in a benchmark JVM, the time slices that the {@link TurnTable} coordinator grants. Created
+ * when the log is warmed up and idle. A separate thread runs the slices from {@link #start} to
+ * {@link #close}.
  */
 final class TurnTaker implements AutoCloseable {
   static final String READY = "ready";
@@ -39,7 +41,8 @@ final class TurnTaker implements AutoCloseable {
     String word = taker.words.readLine();
     if (!BEGIN.equals(word)) {
       taker.channel.close();
-      throw new IOException("the time slice coordinator sent '" + word + "' instead of '" + BEGIN + "'");
+      throw new IOException(
+          "the time slice coordinator sent '" + word + "' instead of '" + BEGIN + "'");
     }
     return taker;
   }

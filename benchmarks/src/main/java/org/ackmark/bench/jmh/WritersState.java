@@ -22,7 +22,9 @@ import org.openjdk.jmh.infra.IterationParams;
 import org.openjdk.jmh.infra.ThreadParams;
 
 /**
- * JMH state that holds the log or store shared by all writers, for benchmarks in which each JMH thread is a writer. */
+ * JMH state that holds the log or store shared by all writers, for benchmarks in which each JMH
+ * thread is a writer.
+ */
 @State(Scope.Benchmark)
 public abstract class WritersState extends HarnessState {
   /** Label of a variant, or another name if an assignment is given. */
@@ -95,8 +97,8 @@ public abstract class WritersState extends HarnessState {
   }
 
   /**
-   * Parks JMH's threads while the group is closed: because the iteration has reached its size
-   * limit before JMH's time is over, or because it is another log's turn.
+   * Parks JMH's threads while the group is closed: because the iteration has reached its size limit
+   * before JMH's time is over, or because it is another log's turn.
    */
   private static final class IdleThreads implements Load {
     private static final long POLL_INTERVAL_MS =

@@ -4,8 +4,7 @@ import java.util.SplittableRandom;
 import java.util.function.LongSupplier;
 import org.ackmark.bench.input.Label;
 
-/**
- * The distribution of the inter-arrival times of records in an open-loop load. */
+/** The distribution of the inter-arrival times of records in an open-loop load. */
 enum Arrival implements Label {
   /** Exponentially distributed, as from many independent clients. */
   POISSON,

@@ -11,7 +11,9 @@ import org.ackmark.bench.measure.Target;
 import org.ackmark.bench.measure.WriterGroup;
 
 /**
- * Sends the records of an open-loop load through blocking threads, one per in-flight record. Each thread appends a record and waits for its acknowledgement, so the response time includes the delay until the thread is scheduled again.
+ * Sends the records of an open-loop load through blocking threads, one per in-flight record. Each
+ * thread appends a record and waits for its acknowledgement, so the response time includes the
+ * delay until the thread is scheduled again.
  */
 final class BlockedCallers implements InFlight.Callers {
   private static final long NOTHING = Long.MIN_VALUE;

@@ -8,7 +8,9 @@ import java.util.OptionalLong;
 import java.util.stream.IntStream;
 
 /**
- * Supplies the target rates of a load test from a fixed list, in order. A rate that is listed twice must pass twice. */
+ * Supplies the target rates of a load test from a fixed list, in order. A rate that is listed twice
+ * must pass twice.
+ */
 final class GivenRates implements Rates {
   /** Closer together where the curve of response times rises. */
   private static final int[] SWEEP_PERCENT = {10, 25, 40, 55, 70, 80, 90, 95, 100, 110};

@@ -12,9 +12,12 @@ import org.ackmark.results.latency.LatencyRecorder;
 import org.ackmark.wal.AckListener;
 
 /**
- * Tracks the in-flight records of an open-loop load, and records their latency on acknowledgement. The sender blocks when the in-flight limit is reached. Records scheduled meanwhile are sent late, but are timed from their scheduled send time.
+ * Tracks the in-flight records of an open-loop load, and records their latency on acknowledgement.
+ * The sender blocks when the in-flight limit is reached. Records scheduled meanwhile are sent late,
+ * but are timed from their scheduled send time.
  *
- * <p>Only the sender calls {@link #send}, {@link #giveUp} and {@link #drain}. The threads that receive acknowledgements call {@link #completed}. Allocates nothing per record.
+ * <p>Only the sender calls {@link #send}, {@link #giveUp} and {@link #drain}. The threads that
+ * receive acknowledgements call {@link #completed}. Allocates nothing per record.
  */
 final class InFlight implements OpenLoop.Sender, AutoCloseable {
 

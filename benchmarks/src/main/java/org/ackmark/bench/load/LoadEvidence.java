@@ -13,7 +13,8 @@ import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.Quantities;
 
 /**
- * Machine and disk measurements taken during a load test, used to identify its bottleneck. Immutable.
+ * Machine and disk measurements taken during a load test, used to identify its bottleneck.
+ * Immutable.
  *
  * @param slow the commits beyond each percentile that had enough values, and the slowest one
  */
@@ -32,7 +33,9 @@ record LoadEvidence(
   }
 
   /**
-   * Returns the bottleneck of a load that sustained its rate. Analyses the lowest percentile that violates the objective, otherwise the p99, or the median if there are too few samples for a p99.
+   * Returns the bottleneck of a load that sustained its rate. Analyses the lowest percentile that
+   * violates the objective, otherwise the p99, or the median if there are too few samples for a
+   * p99.
    */
   Limit ofResponse(LogUse log, Latency response, Optional<Slo> slo) {
     Optional<Slo.Statistic> broken =

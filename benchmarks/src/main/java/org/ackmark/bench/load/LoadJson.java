@@ -6,8 +6,7 @@ import org.ackmark.bench.replicas.Replication;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.json.JsonText;
 
-/**
- * Renders the results of {@code ackmark load} as JSON. Has no side effects. */
+/** Renders the results of {@code ackmark load} as JSON. Has no side effects. */
 final class LoadJson {
   private LoadJson() {}
 

@@ -30,7 +30,9 @@ import org.ackmark.wal.Level;
 import org.ackmark.wal.io.PosixDisk;
 
 /**
- * Main class of the worker JVM for open-loop load tests. Runs one trial per request from the parent process. */
+ * Main class of the worker JVM for open-loop load tests. Runs one trial per request from the parent
+ * process.
+ */
 final class LoadMain {
   /**
    * One load to measure.

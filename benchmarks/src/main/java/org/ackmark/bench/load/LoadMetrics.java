@@ -23,7 +23,8 @@ import org.ackmark.wal.Level;
 import org.ackmark.wal.io.FileMethod;
 
 /**
- * Converts the load test result for one target rate to a stored {@link Observation}. The in-flight limit is stored as the number of writers. Immutable.
+ * Converts the load test result for one target rate to a stored {@link Observation}. The in-flight
+ * limit is stored as the number of writers. Immutable.
  *
  * @param subject the log with the options that took effect
  * @param capacityPerSecond capacity of the log; 0 if not measured

@@ -29,7 +29,8 @@ import org.ackmark.wal.Preallocation;
 import org.ackmark.wal.spi.LogProvider;
 
 /**
- * The plan of an open-loop load test: its logs, target rates and durations. Built before any file is written. Immutable.
+ * The plan of an open-loop load test: its logs, target rates and durations. Built before any file
+ * is written. Immutable.
  *
  * @param subjects the logs to measure: each variant, on each quorum if there are any
  * @param overrides settings of the logs, each {@code key=value}
@@ -126,7 +127,8 @@ public record LoadPlan(
   public static int maxInFlight(String option, Integer asked, ThreadKind threads) {
     if (threads == ThreadKind.EVENT_LOOP) {
       throw new UsageException(
-          "--threads event-loop is only for closed-loop benchmarks; use callbacks, which here also sends all records from one thread");
+          "--threads event-loop is only for closed-loop benchmarks; use callbacks, which here also"
+              + " sends all records from one thread");
     }
     boolean callbacks = threads == ThreadKind.CALLBACKS;
     int byDefault = callbacks ? 4096 : 64;
@@ -157,7 +159,8 @@ public record LoadPlan(
     overrides.forEach(LoadPlan::requireKnob);
     if (!foreignLogs.isEmpty() && !replication.isEmpty()) {
       throw new UsageException(
-          "a log given with --log can't be replicated; omit --quorum and the other replication options");
+          "a log given with --log can't be replicated; omit --quorum and the other replication"
+              + " options");
     }
     List<String> variants = names.stream().filter(name -> !foreignLogs.contains(name)).toList();
     List<LogSpec> subjects = new ArrayList<>();
@@ -191,7 +194,8 @@ public record LoadPlan(
     ReplicaHosts.require(replication, hosts);
     if (replication.filter(each -> each.fault() != Fault.NONE).isPresent()) {
       throw new UsageException(
-          "--fault can't be combined with load, which measures a steady state; use ackmark quorum run quorum-faults");
+          "--fault can't be combined with load, which measures a steady state; use ackmark quorum"
+              + " run quorum-faults");
     }
   }
 
@@ -203,8 +207,7 @@ public record LoadPlan(
             .toList();
     if (ProfileReader.overrideKeys().contains(key) && !knobs.contains(key)) {
       throw new UsageException(
-          "-p %s is not a log setting; load accepts %s"
-              .formatted(key, String.join(", ", knobs)));
+          "-p %s is not a log setting; load accepts %s".formatted(key, String.join(", ", knobs)));
     }
   }
 

@@ -19,7 +19,9 @@ import org.ackmark.results.RunStatus;
 import org.ackmark.results.Status;
 
 /**
- * Runs an open-loop load test: measures each log in sequence at several target rates. Not thread-safe; single use. */
+ * Runs an open-loop load test: measures each log in sequence at several target rates. Not
+ * thread-safe; single use.
+ */
 public final class LoadSession implements Experiment {
   private static final int METHOD_VERSION = 4;
 

@@ -19,8 +19,7 @@ import org.ackmark.results.text.Columns;
 import org.ackmark.results.text.Paragraphs;
 import org.ackmark.results.text.TableStyle;
 
-/**
- * Renders the plan and the results of {@code ackmark load} as text. Has no side effects. */
+/** Renders the plan and the results of {@code ackmark load} as text. Has no side effects. */
 final class LoadText {
   private LoadText() {}
 
@@ -209,7 +208,8 @@ final class LoadText {
             trial,
             String.format(
                 Locale.ROOT,
-                "throughput dropped, so its mean is misleading: %,.0f/s for %.0f s, then %,.0f/s (burst credits or a write cache ran out)",
+                "throughput dropped, so its mean is misleading: %,.0f/s for %.0f s, then %,.0f/s"
+                    + " (burst credits or a write cache ran out)",
                 first,
                 trial.count("plateauChangeAtSeconds"),
                 second));
@@ -239,7 +239,8 @@ final class LoadText {
         add(
             trial,
             Quantities.number(Math.round(givenUp))
-                + " records were never sent; only their waiting time is counted, so response times are underestimated");
+                + " records were never sent; only their waiting time is counted, so response times"
+                + " are underestimated");
       }
       if (clamped > 0) {
         add(

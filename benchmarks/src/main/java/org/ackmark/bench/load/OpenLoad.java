@@ -8,8 +8,7 @@ import org.ackmark.bench.measure.Target;
 import org.ackmark.bench.measure.WriterGroup;
 import org.ackmark.results.ThreadKind;
 
-/**
- * An open-loop load generator: a dedicated thread sends records at scheduled times. */
+/** An open-loop load generator: a dedicated thread sends records at scheduled times. */
 final class OpenLoad implements Load {
   /** Records due in the window are still sent for this long after it. */
   private static final long SEND_TIMEOUT_NS = 2_000_000_000;

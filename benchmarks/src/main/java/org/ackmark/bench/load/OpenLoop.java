@@ -5,7 +5,8 @@ import java.util.function.LongSupplier;
 import org.ackmark.results.latency.LatencyHistogram;
 
 /**
- * Sends records at their scheduled times. A sender that falls behind sends all overdue records immediately, and the schedule never shifts. Not thread-safe; single use.
+ * Sends records at their scheduled times. A sender that falls behind sends all overdue records
+ * immediately, and the schedule never shifts. Not thread-safe; single use.
  */
 final class OpenLoop {
   interface Sender {

@@ -7,7 +7,9 @@ import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.Observation;
 
 /**
- * Replays the stored observations of an interrupted load test, in order, when it is resumed. The remaining observations are discarded as soon as a different log or rate is requested. Not thread-safe.
+ * Replays the stored observations of an interrupted load test, in order, when it is resumed. The
+ * remaining observations are discarded as soon as a different log or rate is requested. Not
+ * thread-safe.
  */
 final class PastTrials {
   private final LoadPlan plan;

@@ -17,7 +17,9 @@ import org.ackmark.results.ProbePoint;
 import org.ackmark.results.Quantities;
 
 /**
- * Measures the target rates of a load test in sequence, and probes the disk between them. Each rate is a separate measurement block. A resumed run reuses its stored observations in order. Not thread-safe.
+ * Measures the target rates of a load test in sequence, and probes the disk between them. Each rate
+ * is a separate measurement block. A resumed run reuses its stored observations in order. Not
+ * thread-safe.
  */
 public final class RateObserver implements AutoCloseable {
   private final LoadPlan plan;

@@ -22,7 +22,8 @@ import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.bench.subject.MeasuredLog;
 
 /**
- * Runs a load test at one rate at a time: prepares the log's segment files, calls a worker JVM, and waits for the disk to become idle. Calls block. Not thread-safe.
+ * Runs a load test at one rate at a time: prepares the log's segment files, calls a worker JVM, and
+ * waits for the disk to become idle. Calls block. Not thread-safe.
  */
 final class RateRunner implements AutoCloseable {
   private static final JsonMapper JSON = new JsonMapper();
@@ -44,8 +45,8 @@ final class RateRunner implements AutoCloseable {
   }
 
   /**
-   * The result of a load, and the log with the options that took effect. The lost share of the
-   * CPU time is null if not known.
+   * The result of a load, and the log with the options that took effect. The lost share of the CPU
+   * time is null if not known.
    */
   record Ended(LoadResult result, LogSpec log, Double lostCpuPercent) {}
 

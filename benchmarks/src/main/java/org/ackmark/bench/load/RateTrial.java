@@ -10,7 +10,8 @@ import org.ackmark.results.Quantities;
 import org.ackmark.results.Status;
 
 /**
- * The load test result for one target rate. All values come from the stored observation, so a resumed run sees the same data as the original run. Immutable.
+ * The load test result for one target rate. All values come from the stored observation, so a
+ * resumed run sees the same data as the original run. Immutable.
  *
  * @param disturbed whether conditions were unusual during the measurement
  */

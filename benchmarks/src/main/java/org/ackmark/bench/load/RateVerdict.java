@@ -3,7 +3,10 @@ package org.ackmark.bench.load;
 import java.util.Locale;
 
 /**
- * Decides whether a log sustained the target rate, from its backlog: the records scheduled in the measurement window but not acknowledged by its end. The window starts with no backlog. The allowed backlog is 1 % of the scheduled records, capped at one second's worth. At least 50 ms' worth or ten records are allowed, because some records are always in flight. Has no side effects.
+ * Decides whether a log sustained the target rate, from its backlog: the records scheduled in the
+ * measurement window but not acknowledged by its end. The window starts with no backlog. The
+ * allowed backlog is 1 % of the scheduled records, capped at one second's worth. At least 50 ms'
+ * worth or ten records are allowed, because some records are always in flight. Has no side effects.
  *
  * @param ratePerSecond the offered rate
  * @param offered number of records due in the window
@@ -35,7 +38,8 @@ record RateVerdict(long ratePerSecond, long offered, long acknowledged) {
   String reason() {
     return String.format(
         Locale.ROOT,
-        "missed its rate: %.1f %% of the scheduled records were acknowledged in time (needs %.0f %%); the final backlog was %,d records, or %.2f s",
+        "missed its rate: %.1f %% of the scheduled records were acknowledged in time (needs %.0f"
+            + " %%); the final backlog was %,d records, or %.2f s",
         100.0 * acknowledged / Math.max(1, offered),
         100.0 * (offered - allowed()) / Math.max(1, offered),
         behind(),

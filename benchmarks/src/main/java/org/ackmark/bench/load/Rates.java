@@ -2,8 +2,7 @@ package org.ackmark.bench.load;
 
 import java.util.OptionalLong;
 
-/**
- * Strategy that chooses the next target rate of a load test. Not thread-safe. */
+/** Strategy that chooses the next target rate of a load test. Not thread-safe. */
 interface Rates {
   /** Returns the next rate in records per second; empty if there are no more. */
   OptionalLong next();

@@ -5,7 +5,10 @@ import static org.ackmark.bench.load.LoadPlan.roundedRate;
 import java.util.OptionalLong;
 
 /**
- * Finds by bisection the highest target rate at which a load test passes. Narrows the interval to 5 %, then repeats its lower bound as confirmation. If that fails, lowers the rate by 5 % and requires two passes. Assumes that, apart from noise, a log that sustains a rate also sustains all lower rates.
+ * Finds by bisection the highest target rate at which a load test passes. Narrows the interval to 5
+ * %, then repeats its lower bound as confirmation. If that fails, lowers the rate by 5 % and
+ * requires two passes. Assumes that, apart from noise, a log that sustains a rate also sustains all
+ * lower rates.
  */
 final class Search implements Rates {
   private static final double RESOLUTION = 1.05;

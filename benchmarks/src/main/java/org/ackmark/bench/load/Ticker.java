@@ -1,7 +1,6 @@
 package org.ackmark.bench.load;
 
-/**
- * The clock of the load generator, replaceable in tests. Thread-safe. */
+/** The clock of the load generator, replaceable in tests. Thread-safe. */
 interface Ticker {
   /** Returns the nanoseconds since this ticker was created. */
   long nowNs();

@@ -35,7 +35,8 @@ record VariantOutcome(
   }
 
   /**
-   * Returns a trial that exceeded the maximum latency bound and so invalidates a pass at this rate. Either its rate was no higher, or the machine paused while the log was not overloaded.
+   * Returns a trial that exceeded the maximum latency bound and so invalidates a pass at this rate.
+   * Either its rate was no higher, or the machine paused while the log was not overloaded.
    */
   private static Optional<RateTrial> stall(
       List<RateTrial> trials, Optional<Slo> slo, long ratePerSecond) {
@@ -147,8 +148,7 @@ record VariantOutcome(
       reasons.add("the machine was disturbed at " + disturbed + " of " + trials.size() + " rates");
     }
     if (tooFew > 0) {
-      reasons.add(
-          tooFew + " of " + trials.size() + " rates had too few samples; increase --time");
+      reasons.add(tooFew + " of " + trials.size() + " rates had too few samples; increase --time");
     }
     return reasons.isEmpty() ? "the load failed" : String.join(", ", reasons);
   }

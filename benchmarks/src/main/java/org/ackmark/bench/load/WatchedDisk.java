@@ -17,7 +17,9 @@ import org.ackmark.wal.io.ForwardingFile;
 import org.ackmark.wal.io.LogFile;
 
 /**
- * A disk wrapper that times a log's segment writes, syncs and segment switches. Ignores files that are still being preallocated. Costs two clock readings per call. Thread-safe if the underlying disk is.
+ * A disk wrapper that times a log's segment writes, syncs and segment switches. Ignores files that
+ * are still being preallocated. Costs two clock readings per call. Thread-safe if the underlying
+ * disk is.
  */
 final class WatchedDisk extends ForwardingDisk {
   /** A call is a stall if it takes more than this many times the median. */

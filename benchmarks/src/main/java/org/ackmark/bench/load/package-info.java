@@ -1,5 +1,6 @@
 /**
- * Open-loop load tests: records are sent on a fixed schedule, however fast the log responds, and latency is measured from the scheduled send time.
+ * Open-loop load tests: records are sent on a fixed schedule, however fast the log responds, and
+ * latency is measured from the scheduled send time.
  *
  * <pre>
  *   LoadSession ── LoadPlan, doctor, files of the run

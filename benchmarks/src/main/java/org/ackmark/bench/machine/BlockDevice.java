@@ -15,7 +15,8 @@ import org.ackmark.results.environment.Device;
  *     loop}; {@code other} if not known here
  * @param detail function of a stacked device, such as {@code crypt} or {@code raid1}
  * @param below the devices below it; none for a disk
- * @param counting the {@code /sys} directories with the request and flush counters: the device's own directory or, for a multipath NVMe drive, one directory per hidden path device
+ * @param counting the {@code /sys} directories with the request and flush counters: the device's
+ *     own directory or, for a multipath NVMe drive, one directory per hidden path device
  */
 public record BlockDevice(
     Device recorded,

@@ -23,8 +23,9 @@ public record CompilerTime(long runningNs, long waitingNs) {
   public static final CompilerTime NONE = new CompilerTime(0, 0);
 
   /**
-   * Returns the time of this JVM's compiler so far, as the kernel's scheduler counts it. Without scheduler statistics, falls back to the JVM's own counter, which includes waits for a CPU and grows
-   * only when a compilation ends. Thread-safe.
+   * Returns the time of this JVM's compiler so far, as the kernel's scheduler counts it. Without
+   * scheduler statistics, falls back to the JVM's own counter, which includes waits for a CPU and
+   * grows only when a compilation ends. Thread-safe.
    */
   public static CompilerTime ofThisJvm() {
     CompilerTime sum = NONE;

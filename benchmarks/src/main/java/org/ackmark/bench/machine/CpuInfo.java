@@ -6,9 +6,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.ackmark.results.environment.Cpu;
 
-/**
- * Parses {@code /proc/cpuinfo}, which has one group of {@code key : value} lines per CPU.
- */
+/** Parses {@code /proc/cpuinfo}, which has one group of {@code key : value} lines per CPU. */
 record CpuInfo(List<String> lines) {
   private static final Path GOVERNOR = Path.of("devices/system/cpu/cpu0/cpufreq/scaling_governor");
 
@@ -30,10 +28,7 @@ record CpuInfo(List<String> lines) {
         first("bogomips").map(CpuInfo::decimal).orElse(null));
   }
 
-  /**
-   * Returns whether the CPU reports a hypervisor; absent on architectures without such a
-   * flag.
-   */
+  /** Returns whether the CPU reports a hypervisor; absent on architectures without such a flag. */
   Optional<Boolean> hypervisor() {
     return first("flags").map(f -> List.of(f.split(" ", -1)).contains("hypervisor"));
   }

@@ -21,7 +21,8 @@ record DeviceTree(KernelFiles files, MountTable mounts) {
 
   /** Prefixes of device names, and the kind of device for each. */
   private static final String KINDS =
-      "nvme=nvme vd=virtio sd=scsi xvd=xen dm-=dm md=md loop=loop mmcblk=mmc pmem=pmem nbd=nbd rbd=rbd zram=zram ram=ram bcache=bcache";
+      "nvme=nvme vd=virtio sd=scsi xvd=xen dm-=dm md=md loop=loop mmcblk=mmc pmem=pmem nbd=nbd"
+          + " rbd=rbd zram=zram ram=ram bcache=bcache";
 
   private static final Pattern NVME = Pattern.compile("(nvme\\d+)(n\\d+)");
 

@@ -24,9 +24,7 @@ public final class LostCpu {
     this.groups = CgroupFolders.read(files, MountTable.read(files));
   }
 
-  /**
-   * The CPU time that some processes have used so far, and the time that they were denied.
-   */
+  /** The CPU time that some processes have used so far, and the time that they were denied. */
   public record Times(long usedNs, long lostNs) {
     private OptionalDouble percentSince(Times earlier) {
       long lost = lostNs - earlier.lostNs;
@@ -43,7 +41,9 @@ public final class LostCpu {
    */
   public record Reading(Times machine, Map<Path, Times> groups) {
     /**
-     * Returns the percentage of requested CPU time lost since {@code earlier}: the throttled share of the most throttled cgroup, plus the stolen share of the remainder. Empty if no CPU time was requested.
+     * Returns the percentage of requested CPU time lost since {@code earlier}: the throttled share
+     * of the most throttled cgroup, plus the stolen share of the remainder. Empty if no CPU time
+     * was requested.
      */
     public OptionalDouble percentSince(Reading earlier) {
       double throttled =

@@ -16,7 +16,8 @@ import org.ackmark.results.environment.Device;
  *
  * @param mount the mount that holds it; absent if the kernel does not report it
  * @param device the device below; absent in containers and on file systems without a block device
- * @param options the effective mount options, including ext4 superblock defaults that the mount table omits
+ * @param options the effective mount options, including ext4 superblock defaults that the mount
+ *     table omits
  * @param journal whether ext4 keeps a journal; absent for other file systems
  */
 public record MeasuredDirectory(
@@ -158,15 +159,16 @@ public record MeasuredDirectory(
   }
 
   /**
-   * Returns whether a write-and-sync latency is too low for this hardware, which means that some layer ignores syncs.
+   * Returns whether a write-and-sync latency is too low for this hardware, which means that some
+   * layer ignores syncs.
    */
   public boolean isImplausiblyFast(double syncNs) {
     return syncNs < MIN_SYNC_NS && disks().stream().noneMatch(disk -> disk.kind().equals("pmem"));
   }
 
   /**
-   * Syncs every file in the directories, then waits until the disks have finished earlier writes, for
-   * at most a second.
+   * Syncs every file in the directories, then waits until the disks have finished earlier writes,
+   * for at most a second.
    */
   public void settle(Collection<Path> folders) throws IOException, InterruptedException {
     SettledDisk.await(this, folders);

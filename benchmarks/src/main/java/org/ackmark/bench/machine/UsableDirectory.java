@@ -49,7 +49,11 @@ final class UsableDirectory {
       DirectoryException refused =
           new DirectoryException(
               Reason.READ_ONLY,
-              "could not create a file in " + directory + " (" + cause(e) + "); choose another directory");
+              "could not create a file in "
+                  + directory
+                  + " ("
+                  + cause(e)
+                  + "); choose another directory");
       refused.initCause(e);
       throw refused;
     }
@@ -72,7 +76,8 @@ final class UsableDirectory {
           Reason.TOO_SMALL,
           String.format(
               Locale.ROOT,
-              "%s has %d MiB free, but %d MiB are needed; free some space or choose another directory",
+              "%s has %d MiB free, but %d MiB are needed; free some space or choose another"
+                  + " directory",
               directory,
               free >> 20,
               (bytes >> 20) + 1));

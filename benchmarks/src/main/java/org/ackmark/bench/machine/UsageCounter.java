@@ -10,10 +10,14 @@ import java.util.stream.Stream;
  * Reads the kernel's counters for CPU time and for bytes written to a directory's block device.
  * Each reading opens a few small files, so call this class outside timed code. Thread-safe.
  *
- * <p>The byte count comes from the sectors written to the file system's block device. It includes journal writes and writes by other processes, and counts mirrored writes once. {@code write_bytes} in {@code /proc/self/io} would exclude other processes, but it overcounts because it counts pages when they become dirty. That includes a whole large folio when only one block is written, and pages that never reach the disk.
+ * <p>The byte count comes from the sectors written to the file system's block device. It includes
+ * journal writes and writes by other processes, and counts mirrored writes once. {@code
+ * write_bytes} in {@code /proc/self/io} would exclude other processes, but it overcounts because it
+ * counts pages when they become dirty. That includes a whole large folio when only one block is
+ * written, and pages that never reach the disk.
  *
- * <p>The CPU time advances in steps of 10 ms. It includes the JVM's JIT compiler and garbage collector,
- * but not the kernel's own threads, such as those for write-back and the journal.
+ * <p>The CPU time advances in steps of 10 ms. It includes the JVM's JIT compiler and garbage
+ * collector, but not the kernel's own threads, such as those for write-back and the journal.
  */
 public final class UsageCounter {
   private final Optional<BlockDevice> device;
@@ -31,8 +35,8 @@ public final class UsageCounter {
   }
 
   /**
-   * Returns a counter that includes the processes which this one has started so far. Its CPU
-   * time is absent once one of them has ended.
+   * Returns a counter that includes the processes which this one has started so far. Its CPU time
+   * is absent once one of them has ended.
    */
   public UsageCounter withDescendants() {
     ProcessHandle self = ProcessHandle.current();

@@ -7,6 +7,8 @@
  *              └─── MeasuredDirectory  Mount ── BlockDevice ── BlockDevice … (dm, md, loop, disk)
  * </pre>
  *
- * <p>All values are read from {@code /proc} and {@code /sys} through {@link KernelFiles}, whose root directories are configurable. A missing or unreadable file yields an empty value, not an exception.
+ * <p>All values are read from {@code /proc} and {@code /sys} through {@link KernelFiles}, whose
+ * root directories are configurable. A missing or unreadable file yields an empty value, not an
+ * exception.
  */
 package org.ackmark.bench.machine;

@@ -11,7 +11,9 @@ import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
 
 /**
- * The parameters of one benchmark trial: the log, its writers, and the byte limits that end an iteration. Released builds parse this record as JSON and reject unknown fields, so add new settings to {@link TrialRules}. Immutable.
+ * The parameters of one benchmark trial: the log, its writers, and the byte limits that end an
+ * iteration. Released builds parse this record as JSON and reject unknown fields, so add new
+ * settings to {@link TrialRules}. Immutable.
  *
  * @param label name of the variant in results
  * @param writers number of operations in flight at the same time
@@ -86,7 +88,8 @@ public record Assignment(
   }
 
   /**
-   * Saves a warning for the process that records the observation, replacing any earlier warning. Uses a file beside the log, because JMH transfers only numbers.
+   * Saves a warning for the process that records the observation, replacing any earlier warning.
+   * Uses a file beside the log, because JMH transfers only numbers.
    */
   public void leaveRemark(String sentence) {
     try {

@@ -10,7 +10,8 @@ import org.ackmark.bench.machine.RandomBytes;
 import org.ackmark.bench.process.HelperThread;
 
 /**
- * Generates competing disk I/O during a benchmark: repeatedly overwrites its own file at a steady rate, and syncs it once a second. Ignores errors, because this I/O is not being measured.
+ * Generates competing disk I/O during a benchmark: repeatedly overwrites its own file at a steady
+ * rate, and syncs it once a second. Ignores errors, because this I/O is not being measured.
  */
 final class BackgroundWriter implements AutoCloseable {
   private static final int CHUNK_BYTES = 64 << 10;

@@ -5,9 +5,11 @@ import org.ackmark.bench.subject.LogFiles;
 import org.ackmark.bench.subject.LogSpec;
 
 /**
- * The limits on bytes written, summed over all replicas, at which a benchmark iteration ends. Immutable.
+ * The limits on bytes written, summed over all replicas, at which a benchmark iteration ends.
+ * Immutable.
  *
- * @param loggedBytes limit on the log's own byte counter. The device's counter is not enough: it lags behind an unsynced log, and some machines have none
+ * @param loggedBytes limit on the log's own byte counter. The device's counter is not enough: it
+ *     lags behind an unsynced log, and some machines have none
  * @param deviceBytes limit for the device's count
  * @param minLoggedBytes bytes to be logged before the device's count can end the iteration
  */

@@ -9,9 +9,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.ackmark.wal.AckListener;
 
 /**
- * A closed-loop load generator that uses callbacks to keep a fixed number of commits in flight. When a commit is
- * acknowledged, its listener runs on the log's completion thread, records the time, and appends the
- * next record.
+ * A closed-loop load generator that uses callbacks to keep a fixed number of commits in flight.
+ * When a commit is acknowledged, its listener runs on the log's completion thread, records the
+ * time, and appends the next record.
  */
 final class CallbackLoad implements Load {
   private static final long POLL_INTERVAL_NS = 1_000_000;

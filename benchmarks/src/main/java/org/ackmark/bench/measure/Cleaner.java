@@ -12,9 +12,12 @@ import org.ackmark.wal.WalCounters;
 import org.ackmark.wal.WalOptions;
 
 /**
- * Truncates the start of a log during a benchmark, so that its segments are recycled. Truncates once per two filled segments, because each truncation costs a sync.
+ * Truncates the start of a log during a benchmark, so that its segments are recycled. Truncates
+ * once per two filled segments, because each truncation costs a sync.
  *
- * <p>A log that never syncs by itself is synced before truncation, as an application would have to do. Its writers block when all segments are full, as they would on a full page cache. The measured throughput is therefore sustainable by the device. Thread-safe.
+ * <p>A log that never syncs by itself is synced before truncation, as an application would have to
+ * do. Its writers block when all segments are full, as they would on a full page cache. The
+ * measured throughput is therefore sustainable by the device. Thread-safe.
  */
 final class Cleaner implements AutoCloseable {
   private static final long POLL_INTERVAL_NS = 10_000_000;

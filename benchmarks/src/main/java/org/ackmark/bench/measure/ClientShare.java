@@ -5,7 +5,8 @@ import org.ackmark.bench.machine.Usage;
 import org.ackmark.bench.machine.UsageCounter;
 
 /**
- * Measures this client process's share of the CPU time used by the client and the servers that it started. Immutable.
+ * Measures this client process's share of the CPU time used by the client and the servers that it
+ * started. Immutable.
  *
  * @param own counts this process
  * @param all counts the servers too

@@ -3,7 +3,8 @@ package org.ackmark.bench.measure;
 import org.ackmark.results.ThreadKind;
 
 /**
- * Describes a closed-loop load, in which each writer starts its next operation when the previous operation completes.
+ * Describes a closed-loop load, in which each writer starts its next operation when the previous
+ * operation completes.
  *
  * @param work the operation, as {@link WriterOperation#named} takes it
  */

@@ -8,7 +8,9 @@ import java.util.concurrent.BlockingQueue;
 import org.ackmark.wal.AckListener;
 
 /**
- * A closed-loop load generator in which one event loop thread keeps a fixed number of commits in flight. The thread blocks on a queue of acknowledgements, and appends a new record for each. A commit's latency ends when its acknowledgement is dequeued.
+ * A closed-loop load generator in which one event loop thread keeps a fixed number of commits in
+ * flight. The thread blocks on a queue of acknowledgements, and appends a new record for each. A
+ * commit's latency ends when its acknowledgement is dequeued.
  */
 final class EventLoopLoad implements Load {
   private final Target target;

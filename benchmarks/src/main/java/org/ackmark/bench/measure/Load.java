@@ -3,7 +3,9 @@ package org.ackmark.bench.measure;
 import java.io.IOException;
 
 /**
- * A load generator, which runs the writers of a benchmark trial. It can be restarted after {@link #drain}. Not thread-safe. */
+ * A load generator, which runs the writers of a benchmark trial. It can be restarted after {@link
+ * #drain}. Not thread-safe.
+ */
 public interface Load extends AutoCloseable {
   /** The most operations in flight of a load with small groups. */
   int FEW_WRITERS = 4;

@@ -12,7 +12,9 @@ import org.ackmark.bench.machine.UsageCounter;
 import org.ackmark.bench.subject.OpenedLog;
 
 /**
- * An open log under test together with its load generator, monitored for hangs by a {@link Watchdog}. Not thread-safe. */
+ * An open log under test together with its load generator, monitored for hangs by a {@link
+ * Watchdog}. Not thread-safe.
+ */
 final class LoadedLog implements WarmUpRounds.Subject, AutoCloseable {
   private static final long POLL_INTERVAL_NS = 10_000_000;
 

@@ -20,7 +20,9 @@ import org.ackmark.bench.subject.MeasuredLog;
 import org.ackmark.wal.WalCounters;
 
 /**
- * Collects the writer, log, kernel and JIT compiler counters for each benchmark iteration. An iteration may be paused repeatedly, and pauses are excluded from the time, commits and kernel counters. The writers must be idle during every call. Not thread-safe.
+ * Collects the writer, log, kernel and JIT compiler counters for each benchmark iteration. An
+ * iteration may be paused repeatedly, and pauses are excluded from the time, commits and kernel
+ * counters. The writers must be idle during every call. Not thread-safe.
  */
 final class Meter {
   private static final ThreadMXBean THREADS =

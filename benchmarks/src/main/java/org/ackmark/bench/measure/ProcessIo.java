@@ -5,7 +5,9 @@ import java.util.Optional;
 import org.ackmark.bench.machine.KernelFiles;
 
 /**
- * Reads this process's storage I/O byte counters from {@code /proc/self/io}. Results are empty if the kernel has no I/O accounting. */
+ * Reads this process's storage I/O byte counters from {@code /proc/self/io}. Results are empty if
+ * the kernel has no I/O accounting.
+ */
 final class ProcessIo {
   private ProcessIo() {}
 

@@ -6,7 +6,9 @@ import org.ackmark.bench.subject.Handicap;
 import org.ackmark.wal.store.Bytes;
 
 /**
- * Generates the log records, or key-value store values, that one benchmark writer sends. Not thread-safe. */
+ * Generates the log records, or key-value store values, that one benchmark writer sends. Not
+ * thread-safe.
+ */
 public final class Records {
   private final RandomBytes random;
   private final ByteBuffer repeated; // null unless the rules are compatible

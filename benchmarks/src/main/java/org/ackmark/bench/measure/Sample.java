@@ -17,12 +17,13 @@ import org.ackmark.wal.WalCounters;
  * @param requests number of requests to replicas; 0 if not counted
  * @param wireBytes bytes between the replicas; 0 if not counted
  * @param perSecond the rate of each whole second
- * @param lostCpuPercent share of the requested CPU time that other processes used; null if
- *     not known
+ * @param lostCpuPercent share of the requested CPU time that other processes used; null if not
+ *     known
  * @param throttledNs CPU time that a quota withheld
  * @param forecast the prediction for a commit; null if there is none
  * @param outage the fault of a replica; null if there was none
- * @param clientCpuPercent share of the CPU time used by this process if it is only a client; null otherwise
+ * @param clientCpuPercent share of the CPU time used by this process if it is only a client; null
+ *     otherwise
  */
 public record Sample(
     WorkInterval work,

@@ -15,7 +15,8 @@ import org.ackmark.bench.subject.MeasuredLog;
 import org.ackmark.wal.WalOptions;
 
 /**
- * A small temporary log in {@code /dev/shm}, used for JIT warm-up. It runs the same classes and system calls as the log under test, but its syncs return immediately and cause no disk wear.
+ * A small temporary log in {@code /dev/shm}, used for JIT warm-up. It runs the same classes and
+ * system calls as the log under test, but its syncs return immediately and cause no disk wear.
  */
 record ScratchLog(Assignment assignment) implements AutoCloseable {
   private static final Path SHARED_MEMORY = Path.of("/dev/shm");

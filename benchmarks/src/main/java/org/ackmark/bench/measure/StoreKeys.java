@@ -9,7 +9,9 @@ import org.ackmark.wal.store.Bytes;
 import org.ackmark.wal.store.KeyValue;
 
 /**
- * The keys used in a key-value store benchmark: the numbers 0 to count − 1, each encoded in eight bytes. Immutable. */
+ * The keys used in a key-value store benchmark: the numbers 0 to count − 1, each encoded in eight
+ * bytes. Immutable.
+ */
 record StoreKeys(int count) {
   /** Small enough that a cold store on several replicas completes them before a timeout. */
   private static final int OUTSTANDING = 128;

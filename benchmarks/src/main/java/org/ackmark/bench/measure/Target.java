@@ -12,7 +12,9 @@ import org.ackmark.wal.Wal;
 import org.ackmark.wal.WalCounters;
 
 /**
- * The open log or key-value store that a load generator writes to. Appending is thread-safe; all other methods must be called from one thread. */
+ * The open log or key-value store that a load generator writes to. Appending is thread-safe; all
+ * other methods must be called from one thread.
+ */
 public final class Target implements AutoCloseable {
   private final Assignment assignment;
   private final LogSpec spec;
@@ -75,7 +77,9 @@ public final class Target implements AutoCloseable {
     return cleaner == null ? OptionalLong.empty() : cleaner.awaitSynced();
   }
 
-  /** Returns at once roughly how many bytes were logged. A third-party log counts only its records. */
+  /**
+   * Returns at once roughly how many bytes were logged. A third-party log counts only its records.
+   */
   long loggedBytes() {
     int recordBytes = assignment.log().recordBytes();
     if (opened.replicas() != null) {

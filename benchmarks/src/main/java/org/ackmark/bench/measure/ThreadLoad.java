@@ -5,7 +5,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A closed-loop load generator with one thread per writer. Each thread repeats a blocking operation, and performs it at least once. */
+ * A closed-loop load generator with one thread per writer. Each thread repeats a blocking
+ * operation, and performs it at least once.
+ */
 final class ThreadLoad implements Load {
   private final Thread.Builder builder;
   private final WriterOperation work;

@@ -8,7 +8,8 @@ import org.ackmark.results.latency.LatencyInterval;
 import org.ackmark.results.latency.Timing;
 
 /**
- * Records per-second throughput and per-interval latency histograms during a benchmark iteration, to reveal drift. Not thread-safe.
+ * Records per-second throughput and per-interval latency histograms during a benchmark iteration,
+ * to reveal drift. Not thread-safe.
  */
 final class TimeSeries {
   private static final long SECOND_NS = 1_000_000_000;

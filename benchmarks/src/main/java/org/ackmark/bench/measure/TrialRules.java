@@ -5,12 +5,14 @@ import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.latency.Quantile;
 
 /**
- * Settings for running a benchmark trial: warm-up, log truncation, minimum sample count and hang timeout. Other Ackmark builds parse this record as JSON, so fields may be added but not changed.
+ * Settings for running a benchmark trial: warm-up, log truncation, minimum sample count and hang
+ * timeout. Other Ackmark builds parse this record as JSON, so fields may be added but not changed.
  *
  * @param cleans whether the log's low-water mark advances under load
  * @param minOperations a window is extended until it holds this many timed operations
- * @param compatible whether to measure as older builds do, for a comparison with such a build: JMH does the whole warm-up, one record is repeated, nothing syncs a log that never
- *     syncs, and a recovery finds its files cached
+ * @param compatible whether to measure as older builds do, for a comparison with such a build: JMH
+ *     does the whole warm-up, one record is repeated, nothing syncs a log that never syncs, and a
+ *     recovery finds its files cached
  * @param stuckAfterNs time without progress after which the log counts as stuck
  */
 @JsonIgnoreProperties(ignoreUnknown = true)

@@ -15,7 +15,9 @@ import org.ackmark.bench.subject.MeasuredLog;
 import org.ackmark.wal.Level;
 
 /**
- * Measures the bytes written to the device and the CPU time while the writers of a benchmark iteration are active. Afterwards it flushes the log's dirty pages and counts those bytes too, so that unsynced writes are charged to this iteration and not to the next. Thread-safe.
+ * Measures the bytes written to the device and the CPU time while the writers of a benchmark
+ * iteration are active. Afterwards it flushes the log's dirty pages and counts those bytes too, so
+ * that unsynced writes are charged to this iteration and not to the next. Thread-safe.
  */
 final class UsageMeter {
   private final Supplier<Usage> counter;

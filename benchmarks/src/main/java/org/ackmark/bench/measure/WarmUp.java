@@ -5,9 +5,11 @@ import org.ackmark.bench.replicas.Placement;
 import org.ackmark.bench.subject.LogSpec;
 
 /**
- * The length of the warm-up before a log is measured, either fixed or automatic. {@link WarmUpRounds} applies it. Immutable.
+ * The length of the warm-up before a log is measured, either fixed or automatic. {@link
+ * WarmUpRounds} applies it. Immutable.
  *
- * @param automatic whether the warm-up continues until enough commits were made and the JIT compiler is idle
+ * @param automatic whether the warm-up continues until enough commits were made and the JIT
+ *     compiler is idle
  * @param ns its exact length; the minimum if it is automatic
  */
 public record WarmUp(boolean automatic, long ns) {
@@ -54,8 +56,8 @@ public record WarmUp(boolean automatic, long ns) {
   }
 
   /**
-   * Returns how long the compiler must be idle under load. More code has more rarely called methods,
-   * which reach the compiler after longer pauses.
+   * Returns how long the compiler must be idle under load. More code has more rarely called
+   * methods, which reach the compiler after longer pauses.
    */
   static long restNs(LogSpec log, boolean coldJvm) {
     if (coldJvm && log.replication().isPresent()) {

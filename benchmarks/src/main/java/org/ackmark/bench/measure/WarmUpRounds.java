@@ -4,7 +4,9 @@ import java.io.IOException;
 import org.ackmark.bench.machine.CompilerTime;
 
 /**
- * Runs a load in short rounds until JIT compilation has finished. Rounds are needed because the JVM deoptimises compiled code the first time that the writers stop and restart. The criterion is compiler activity, because disk throughput never stabilises. Not thread-safe.
+ * Runs a load in short rounds until JIT compilation has finished. Rounds are needed because the JVM
+ * deoptimises compiled code the first time that the writers stop and restart. The criterion is
+ * compiler activity, because disk throughput never stabilises. Not thread-safe.
  */
 final class WarmUpRounds {
   static final long ROUND_NS = 100_000_000;

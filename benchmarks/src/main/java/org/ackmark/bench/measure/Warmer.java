@@ -11,9 +11,15 @@ import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.bench.subject.Logs;
 
 /**
- * Opens the log of a benchmark trial and warms up the JIT compiler. The first automatic warm-up for a kind of load in a JVM needs many commits. They are made in small commit groups, on an in-memory {@link ScratchLog} if possible. The real load then runs on the real log until the compiler is idle.
+ * Opens the log of a benchmark trial and warms up the JIT compiler. The first automatic warm-up for
+ * a kind of load in a JVM needs many commits. They are made in small commit groups, on an in-memory
+ * {@link ScratchLog} if possible. The real load then runs on the real log until the compiler is
+ * idle.
  *
- * <p>Rounds in memory alternate with rounds on the disk. Otherwise the compiled code would be deoptimised at the first disk wait, and would need thousands of calls again. A third-party log may not allow two open instances, so all its in-memory rounds run first. Not thread-safe; single use.
+ * <p>Rounds in memory alternate with rounds on the disk. Otherwise the compiled code would be
+ * deoptimised at the first disk wait, and would need thousands of calls again. A third-party log
+ * may not allow two open instances, so all its in-memory rounds run first. Not thread-safe; single
+ * use.
  */
 final class Warmer {
   /** The share of the warm-up's bytes that is left for its last, metered iteration. */
@@ -136,7 +142,8 @@ final class Warmer {
       }
     } catch (IOException | RuntimeException e) {
       // tmpfs has no O_DIRECT before Linux 6.6, for example. A fault of the log shows again below.
-      System.err.println("warming up on the disk, because the in-memory warm-up failed: " + e.getMessage());
+      System.err.println(
+          "warming up on the disk, because the in-memory warm-up failed: " + e.getMessage());
     } finally {
       System.getProperties().compute(Logs.LIKELY_BYTES, (_, _) -> likelyBytes);
     }

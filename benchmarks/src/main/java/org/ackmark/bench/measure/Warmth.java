@@ -7,7 +7,8 @@ import org.ackmark.results.ObservationBuilder;
 import org.ackmark.results.Quantities;
 
 /**
- * Warm-up statistics that show whether a measurement ran with JIT-compiled code and with its files in the page cache. Immutable.
+ * Warm-up statistics that show whether a measurement ran with JIT-compiled code and with its files
+ * in the page cache. Immutable.
  *
  * @param compilerCores cores that the JIT compilers of all JVMs used in the window; null if a
  *     replica did not report
@@ -72,7 +73,10 @@ public record Warmth(
         : Optional.empty();
   }
 
-  /** Adds to a bottleneck description that the log's files were not cached, if the window showed that. */
+  /**
+   * Adds to a bottleneck description that the log's files were not cached, if the window showed
+   * that.
+   */
   public Limit withColdCache(Limit limit) {
     return readBytesPerSecond == null || readBytesPerSecond < MIN_COLD_BYTES_PER_SECOND
         ? limit
@@ -85,10 +89,12 @@ public record Warmth(
   public Optional<Limit> limit(Cost cost) {
     String advice =
         cutShort
-            ? "The warm-up reached its byte limit; raise observation.warmUpBytes, or set --warm-up for ackmark load."
+            ? "The warm-up reached its byte limit; raise observation.warmUpBytes, or set --warm-up"
+                + " for ackmark load."
             : "Use the automatic warm-up, or a longer fixed warm-up.";
     return doubt(cost)
         .filter(_ -> compilerCores != null)
-        .map(why -> new Limit(Limit.Cause.COMPILER, "The warm-up was incomplete: " + why + ".", advice));
+        .map(why ->
+            new Limit(Limit.Cause.COMPILER, "The warm-up was incomplete: " + why + ".", advice));
   }
 }

@@ -16,7 +16,9 @@ import org.ackmark.bench.subject.MeasuredLog;
 import org.ackmark.results.Quantities;
 
 /**
- * Terminates this JVM if the log under test hangs, because a hung thread can't be stopped in any other way. First saves a thread dump and an error message for the parent process. Only a period with no progress at all triggers it, so a slow log does not. Thread-safe.
+ * Terminates this JVM if the log under test hangs, because a hung thread can't be stopped in any
+ * other way. First saves a thread dump and an error message for the parent process. Only a period
+ * with no progress at all triggers it, so a slow log does not. Thread-safe.
  */
 public final class Watchdog implements AutoCloseable {
   private static final String TIMEOUT_PROPERTY = "ackmark.stuckAfterMs";

@@ -3,7 +3,8 @@ package org.ackmark.bench.measure;
 import java.util.List;
 
 /**
- * The operation counts and active time of a benchmark's writers, from the start of the first operation to the end of the last. A sum of intervals excludes the pauses between them.
+ * The operation counts and active time of a benchmark's writers, from the start of the first
+ * operation to the end of the last. A sum of intervals excludes the pauses between them.
  *
  * @param operations operations without a commit
  * @param startNs start of the first operation, by {@link System#nanoTime}

@@ -24,7 +24,10 @@ import org.ackmark.bench.replicas.KeptNodes;
 import org.ackmark.results.Quantities;
 
 /**
- * Controls a child JVM that runs benchmark trials with this JVM's flags. Each request is one line of JSON on the child's standard input, and each response is one line with {@code failure} and {@code result}. Released builds use the same protocol. {@link WorkerLoop} is the child's side. Not thread-safe.
+ * Controls a child JVM that runs benchmark trials with this JVM's flags. Each request is one line
+ * of JSON on the child's standard input, and each response is one line with {@code failure} and
+ * {@code result}. Released builds use the same protocol. {@link WorkerLoop} is the child's side.
+ * Not thread-safe.
  */
 public final class Worker implements AutoCloseable {
   private static final JsonMapper JSON = new JsonMapper();
@@ -81,7 +84,9 @@ public final class Worker implements AutoCloseable {
       return new Answer("can't communicate with the benchmark JVM: " + e.getMessage(), null);
     } catch (TimeoutException e) {
       return new Answer(
-          "the benchmark JVM did not respond within " + Quantities.duration(timeoutNs) + ", and was stopped",
+          "the benchmark JVM did not respond within "
+              + Quantities.duration(timeoutNs)
+              + ", and was stopped",
           null);
     } finally {
       if (answer == null || answer.failure != null) {
@@ -133,7 +138,10 @@ public final class Worker implements AutoCloseable {
     try (Stream<String> lines = Files.lines(errors, StandardCharsets.ISO_8859_1)) {
       Optional<String> last =
           lines.filter(line -> line.matches("(?!WARNING)\\S.*")).reduce((_, later) -> later);
-      return "the benchmark JVM " + how + " and left no result" + last.map(line -> ": " + line).orElse("");
+      return "the benchmark JVM "
+          + how
+          + " and left no result"
+          + last.map(line -> ": " + line).orElse("");
     }
   }
 

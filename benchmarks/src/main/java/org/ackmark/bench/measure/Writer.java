@@ -8,7 +8,9 @@ import org.ackmark.results.latency.LatencyRecorder;
 import org.ackmark.wal.store.Bytes;
 
 /**
- * The state of one benchmark writer: its record source, random number generator and latency recorder. Not thread-safe, except that the {@link Meter} may drain {@link #recorder}, and may read the counters while the writer is idle.
+ * The state of one benchmark writer: its record source, random number generator and latency
+ * recorder. Not thread-safe, except that the {@link Meter} may drain {@link #recorder}, and may
+ * read the counters while the writer is idle.
  */
 public final class Writer {
   private final LatencyRecorder recorder = new LatencyRecorder();

@@ -10,7 +10,9 @@ import org.ackmark.results.latency.LatencyRecorder;
 import org.ackmark.results.latency.Timing;
 
 /**
- * The state shared by the writers of a benchmark trial: the writer list, the flag that starts and stops them, and the first failure. Thread-safe. */
+ * The state shared by the writers of a benchmark trial: the writer list, the flag that starts and
+ * stops them, and the first failure. Thread-safe.
+ */
 public final class WriterGroup {
   private final int recordBytes;
   private final boolean repeatsRecord;

@@ -6,7 +6,9 @@ import org.ackmark.wal.store.Bytes;
 import org.ackmark.wal.store.KeyValue;
 
 /**
- * An operation that a benchmark writer repeats, such as a commit or a put. Blocks until it is done. Thread-safe. */
+ * An operation that a benchmark writer repeats, such as a commit or a put. Blocks until it is done.
+ * Thread-safe.
+ */
 @FunctionalInterface
 public interface WriterOperation {
   void once(Writer writer) throws IOException, InterruptedException;

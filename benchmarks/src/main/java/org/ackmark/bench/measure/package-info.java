@@ -1,6 +1,6 @@
 /**
- * The measurement engine used by {@code run}, {@code load}, {@code tune} and {@code probe --variant}.
- * It depends on neither JMH nor the commands.
+ * The measurement engine used by {@code run}, {@code load}, {@code tune} and {@code probe
+ * --variant}. It depends on neither JMH nor the commands.
  *
  * <pre>
  *   run         Worker ─▶ HostMain ─▶ JMH ─▶ HarnessState ─┐
@@ -13,6 +13,7 @@
  *          └─ Watchdog
  * </pre>
  *
- * <p>To add a way of sending records, implement {@link org.ackmark.bench.measure.Load}. All measured code must also run during the warm-up, or it is JIT-compiled during the measurement.
+ * <p>To add a way of sending records, implement {@link org.ackmark.bench.measure.Load}. All
+ * measured code must also run during the warm-up, or it is JIT-compiled during the measurement.
  */
 package org.ackmark.bench.measure;

@@ -4,7 +4,10 @@ import org.ackmark.bench.input.Label;
 import org.ackmark.bench.input.Rule;
 import org.ackmark.results.crash.CrashClass;
 
-/** The type of crash that a user requires the log to survive, ordered from least to most destructive. */
+/**
+ * The type of crash that a user requires the log to survive, ordered from least to most
+ * destructive.
+ */
 public enum CrashKind implements Label {
   /** The process is killed; the kernel keeps running. */
   PROCESS(CrashClass.KILL, "the process is killed"),

@@ -3,7 +3,10 @@ package org.ackmark.bench.objective;
 import org.ackmark.bench.input.Quantity;
 import org.ackmark.results.crash.LossBound;
 
-/** Parses a data loss limit, such as {@code 10ms} or {@code 1MiB}, from a command-line option or file. */
+/**
+ * Parses a data loss limit, such as {@code 10ms} or {@code 1MiB}, from a command-line option or
+ * file.
+ */
 public final class Loss {
   private Loss() {}
 

@@ -19,7 +19,8 @@ import org.ackmark.quorum.Quorum;
 import org.ackmark.wal.Level;
 
 /**
- * The replication part of a user's requirement: the replica count, write quorum, placement, and which replicas may fail simultaneously. Immutable.
+ * The replication part of a user's requirement: the replica count, write quorum, placement, and
+ * which replicas may fail simultaneously. Immutable.
  *
  * @param w how many must acknowledge a record; empty for a majority
  * @param failures how many fail at once
@@ -98,7 +99,10 @@ public record ReplicaTerms(
     return w.orElse(n / 2 + 1);
   }
 
-  /** Returns the leader placements, nearest first, followed by the zone outages; empty without zones. */
+  /**
+   * Returns the leader placements, nearest first, followed by the zone outages; empty without
+   * zones.
+   */
   public List<Layout> layouts() {
     return zones.map(where -> where.layouts(n, writes()).all()).orElse(List.of());
   }
@@ -180,13 +184,17 @@ public record ReplicaTerms(
     boolean synced = replication.quorum().level() == Level.SYNCED;
     if (failures == Failures.ZONE && !synced) {
       notes.add(
-          "A zone that restarts without its unsynced records must catch up before another zone fails.");
+          "A zone that restarts without its unsynced records must catch up before another zone"
+              + " fails.");
     } else if (failures == Failures.ZONE && !leavesACopy()) {
       notes.add(
-          "Replicas must sync before acknowledging. If a zone restarts without its unsynced records, the next leader can lose acknowledged records.");
+          "Replicas must sync before acknowledging. If a zone restarts without its unsynced"
+              + " records, the next leader can lose acknowledged records.");
     } else if (failures == Failures.ONE && !synced) {
       notes.add(
-          "Acknowledged records can be lost if a machine restarts without its unsynced records. It must catch up before another machine fails, and before it becomes leader or takes part in a leader's recovery. Use --failures all to require synced replicas.");
+          "Acknowledged records can be lost if a machine restarts without its unsynced records. It"
+              + " must catch up before another machine fails, and before it becomes leader or takes"
+              + " part in a leader's recovery. Use --failures all to require synced replicas.");
     }
     return notes;
   }

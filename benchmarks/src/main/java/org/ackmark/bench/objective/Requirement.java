@@ -21,7 +21,8 @@ import org.ackmark.results.crash.LossBound;
 import org.ackmark.wal.WalOptions;
 
 /**
- * A user's requirement for a write-ahead log: response time limits, throughput, and the acceptable data loss for a given type of crash. Immutable.
+ * A user's requirement for a write-ahead log: response time limits, throughput, and the acceptable
+ * data loss for a given type of crash. Immutable.
  *
  * @param ratePerSecond the rate to sustain; empty for the highest that the bounds allow
  * @param maxLoss the tolerated loss of acknowledged writes in such a crash

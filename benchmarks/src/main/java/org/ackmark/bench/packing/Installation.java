@@ -40,7 +40,8 @@ record Installation(Path prefix) {
    * The version before it stays until the next installation, since a run may still use it; older
    * ones are deleted.
    *
-   * @return the completion files and manual pages that were skipped because unrelated files exist at their paths
+   * @return the completion files and manual pages that were skipped because unrelated files exist
+   *     at their paths
    * @throws UsageException if {@link #command} exists and is not a link that this class made
    */
   List<Path> install(Path archive) throws IOException, InterruptedException {

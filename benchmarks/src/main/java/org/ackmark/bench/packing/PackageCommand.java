@@ -13,8 +13,10 @@ import picocli.CommandLine.Option;
 @Command(
     name = "package",
     description = {
-      "Package ackmark for machines without Maven, a JDK or the source code, or install it locally.",
-      "Writes two archives: one bundles a Java runtime for this platform, and the other runs on any installed Java 25."
+      "Package ackmark for machines without Maven, a JDK or the source code, or install it"
+          + " locally.",
+      "Writes two archives: one bundles a Java runtime for this platform, and the other runs on any"
+          + " installed Java 25."
     },
     exitCodeList = {"0:packaged, installed or removed"},
     footer = {
@@ -37,16 +39,22 @@ public final class PackageCommand extends AckmarkCommand {
       names = "--install",
       paramLabel = "DIR",
       description =
-          "Install or upgrade ackmark instead of writing archives. Puts the program in DIR/lib/ackmark, a symbolic link in DIR/bin, and shell completion and man pages in DIR/share.")
+          "Install or upgrade ackmark instead of writing archives. Puts the program in"
+              + " DIR/lib/ackmark, a symbolic link in DIR/bin, and shell completion and man pages"
+              + " in DIR/share.")
   private Path install;
 
-  @Option(names = "--remove", paramLabel = "DIR", description = "Uninstall ackmark from DIR (undoes --install).")
+  @Option(
+      names = "--remove",
+      paramLabel = "DIR",
+      description = "Uninstall ackmark from DIR (undoes --install).")
   private Path remove;
 
   @Override
   protected ExitCode run() throws IOException, InterruptedException {
     if (Arrays.asList(out, install, remove).stream().filter(each -> each != null).count() > 1) {
-      throw new UsageException("--out, --install and --remove are mutually exclusive; specify only one");
+      throw new UsageException(
+          "--out, --install and --remove are mutually exclusive; specify only one");
     }
     if (remove != null) {
       new Installation(absolute(remove)).remove();
@@ -69,11 +77,15 @@ public final class PackageCommand extends AckmarkCommand {
     Installation installation = new Installation(absolute(install));
     List<Path> taken = installation.install(archives.withRuntime());
     terminal.out().println("Installed " + installation.command());
-    taken.forEach(file -> terminal.note(file + " was not installed by ackmark, so it was not overwritten."));
+    taken.forEach(
+        file -> terminal.note(file + " was not installed by ackmark, so it was not overwritten."));
     Path folder = installation.command().getParent();
     if (Arrays.stream(System.getenv().getOrDefault("PATH", "").split(":", -1))
         .noneMatch(each -> Path.of(each).equals(folder))) {
-      terminal.note("PATH does not include " + folder + "; add that directory to PATH, or run ackmark by its full path.");
+      terminal.note(
+          "PATH does not include "
+              + folder
+              + "; add that directory to PATH, or run ackmark by its full path.");
     }
   }
 

@@ -97,8 +97,8 @@ public final class Checkout {
   }
 
   /**
-   * Checks that a run can write its results to a directory, or to the default directory for runs if none
-   * is given.
+   * Checks that a run can write its results to a directory, or to the default directory for runs if
+   * none is given.
    *
    * @throws ResultsException if it can't write there
    */

@@ -11,9 +11,7 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 
-/**
- * Recursively syncs or deletes the files in a directory.
- */
+/** Recursively syncs or deletes the files in a directory. */
 public final class Folders {
   private Folders() {}
 

@@ -25,7 +25,9 @@ public final class Interruption implements AutoCloseable {
     this(true);
   }
 
-  /** Returns a handler that only records the request: it neither interrupts nor ends any process. */
+  /**
+   * Returns a handler that only records the request: it neither interrupts nor ends any process.
+   */
   public static Interruption polled() {
     return new Interruption(false);
   }

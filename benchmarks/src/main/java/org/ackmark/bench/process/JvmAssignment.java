@@ -7,9 +7,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.util.Optional;
 
-/**
- * Passes benchmark parameters to a child JVM as JSON in a system property.
- */
+/** Passes benchmark parameters to a child JVM as JSON in a system property. */
 public final class JvmAssignment {
   private static final String PROPERTY = "ackmark.assignment";
 
@@ -32,7 +30,8 @@ public final class JvmAssignment {
     try {
       return "-D" + property + "=" + JSON.writeValueAsString(assignment);
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("could not serialise the benchmark parameters: " + e.getMessage(), e);
+      throw new IllegalStateException(
+          "could not serialise the benchmark parameters: " + e.getMessage(), e);
     }
   }
 

@@ -1,8 +1,6 @@
 package org.ackmark.bench.process;
 
-/**
- * Determines the line width for terminal output.
- */
+/** Determines the line width for terminal output. */
 public final class TerminalWidth {
   private static final int UNKNOWN = 80;
 

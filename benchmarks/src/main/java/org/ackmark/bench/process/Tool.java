@@ -19,7 +19,8 @@ import org.ackmark.bench.process.ToolException.Reason;
  * standard input is empty. Not thread-safe.
  *
  * <p>On a timeout, on too much output and on an interrupt, the program is killed with all its
- * descendants. Orphaned processes are no longer descendants, so they are neither killed nor waited for.
+ * descendants. Orphaned processes are no longer descendants, so they are neither killed nor waited
+ * for.
  */
 public final class Tool {
   /** Far more than any tool here prints; bounds the memory that a runaway tool can take. */

@@ -8,7 +8,8 @@ import org.ackmark.bench.input.Place;
 import org.ackmark.bench.input.UsageException;
 
 /**
- * Limits the number of observations in a benchmark profile before they are created. The combinations of a few short parameter lists could otherwise exhaust memory. Has no side effects.
+ * Limits the number of observations in a benchmark profile before they are created. The
+ * combinations of a few short parameter lists could otherwise exhaust memory. Has no side effects.
  */
 final class Axes {
   /** More than a day at one second each. */
@@ -29,7 +30,8 @@ final class Axes {
           place,
           String.format(
               Locale.ROOT,
-              "the profile has %,d parameter combinations, which with blocks=%d give %,d observations; the maximum is %,d, so shorten a list",
+              "the profile has %,d parameter combinations, which with blocks=%d give %,d"
+                  + " observations; the maximum is %,d, so shorten a list",
               points,
               blocks,
               observations,

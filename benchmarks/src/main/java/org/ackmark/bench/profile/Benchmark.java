@@ -7,8 +7,7 @@ import org.ackmark.bench.input.Label;
 import org.ackmark.bench.replicas.Protocol;
 import org.ackmark.results.ThreadKind;
 
-/**
- * The operation that a profile's workload measures. Determines which workload keys apply. */
+/** The operation that a profile's workload measures. Determines which workload keys apply. */
 public enum Benchmark implements Label {
   /** Appends a record and waits until it is acknowledged. */
   COMMIT,

@@ -16,7 +16,8 @@ import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
 
 /**
- * Maps a benchmark profile key to a log setting. To add a setting, add an entry to {@link #ALL}. Immutable.
+ * Maps a benchmark profile key to a log setting. To add a setting, add an entry to {@link #ALL}.
+ * Immutable.
  *
  * @param section section of the profile that contains its key
  * @param setting its name in {@link WalOptions}, which ends with the unit

@@ -6,7 +6,9 @@ import org.ackmark.bench.input.Quantity;
 import org.ackmark.wal.WalOptions;
 
 /**
- * Formats log settings as the keys and values that the {@code -p} option accepts. Has no side effects. */
+ * Formats log settings as the keys and values that the {@code -p} option accepts. Has no side
+ * effects.
+ */
 public final class KnobTexts {
   private KnobTexts() {}
 

@@ -4,7 +4,10 @@ import org.ackmark.bench.measure.WarmUp;
 import org.ackmark.bench.subject.LogSpec;
 
 /**
- * The time and byte limits of one measurement and of its warm-up. Each phase ends at its time limit, or when the log or the device reaches the byte limit. See {@link org.ackmark.bench.subject.LogFiles#deviceFactor} for cases in which the device may write more. Immutable.
+ * The time and byte limits of one measurement and of its warm-up. Each phase ends at its time
+ * limit, or when the log or the device reaches the byte limit. See {@link
+ * org.ackmark.bench.subject.LogFiles#deviceFactor} for cases in which the device may write more.
+ * Immutable.
  *
  * @param bytes largest number of bytes that each replica may write while measured
  * @param warmUp how long the log runs before it is measured
@@ -18,7 +21,10 @@ public record Limits(long timeNs, long bytes, WarmUp warmUp, long warmUpBytes, W
 
   private static final int WARM_UP_SHARE = 4;
 
-  /** Creates limits whose warm-up may write as much as the window, or a quarter of that if its length is fixed. */
+  /**
+   * Creates limits whose warm-up may write as much as the window, or a quarter of that if its
+   * length is fixed.
+   */
   public Limits(long timeNs, long bytes, WarmUp warmUp) {
     this(timeNs, bytes, warmUp, warmUp.automatic() ? bytes : bytes / WARM_UP_SHARE, warmUp);
   }

@@ -14,7 +14,8 @@ import org.ackmark.bench.input.YamlNode.Scalar;
 import org.ackmark.bench.input.YamlNode.Sequence;
 
 /**
- * Applies {@code -p key=value} options to a profile. A {@code workloads.*} key applies to every workload whose benchmark uses that key. Has no side effects.
+ * Applies {@code -p key=value} options to a profile. A {@code workloads.*} key applies to every
+ * workload whose benchmark uses that key. Has no side effects.
  */
 final class Overrides {
   private static final String WORKLOADS = "workloads";

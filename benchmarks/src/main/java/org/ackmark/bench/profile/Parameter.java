@@ -9,7 +9,9 @@ import org.ackmark.bench.input.Rule;
 import org.ackmark.wal.WalOptions;
 
 /**
- * A numeric workload parameter, such as the record size. To add one, declare it here and use it in the benchmark. Results are identified by all parameters that their benchmark uses, so a new parameter makes earlier runs incomparable and requires new baselines. Immutable.
+ * A numeric workload parameter, such as the record size. To add one, declare it here and use it in
+ * the benchmark. Results are identified by all parameters that their benchmark uses, so a new
+ * parameter makes earlier runs incomparable and requires new baselines. Immutable.
  *
  * @param readers tests whether a benchmark reads it; for others it has no effect
  * @param defaultValue the value if a profile gives none

@@ -7,8 +7,9 @@ import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.ThreadKind;
 
 /**
- * A benchmark configuration: one log with one set of workload parameters. Each observation measures one point. A parameter that the
- * benchmark doesn't read keeps its default and is not part of the id. Immutable.
+ * A benchmark configuration: one log with one set of workload parameters. Each observation measures
+ * one point. A parameter that the benchmark doesn't read keeps its default and is not part of the
+ * id. Immutable.
  *
  * @param values the parameters; one that is missing has its default
  */

@@ -19,19 +19,19 @@ import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.spi.LogProvider;
 
 /**
- * A benchmark profile with all defaults resolved: the log variants and workloads to measure, and the number of repetitions (blocks). Immutable.
- * {@link ProfileReader} reads profiles.
+ * A benchmark profile with all defaults resolved: the log variants and workloads to measure, and
+ * the number of repetitions (blocks). Immutable. {@link ProfileReader} reads profiles.
  *
  * @param name name of an embedded profile, or of a file without its extension
  * @param showsResults whether its results are valid measurements; false if it only shows that each
  *     variant works
  * @param blocks number of rounds in which every point runs once
  * @param seed seed for the order of points; empty if each run chooses its own
- * @param keptWarmUpNs minimum warm-up of the JVMs that replicated logs reuse for all observations; 0
- *     for fresh ones each time
+ * @param keptWarmUpNs minimum warm-up of the JVMs that replicated logs reuse for all observations;
+ *     0 for fresh ones each time
  * @param powerCutsNs time for simulated power cuts of each variant; 0 for none
- * @param finalists how many of the third-party logs, in all their tunings, are measured again under a
- *     load after the first block; 0 to measure each log in every block, without tunings
+ * @param finalists how many of the third-party logs, in all their tunings, are measured again under
+ *     a load after the first block; 0 to measure each log in every block, without tunings
  * @param openLoadPercent rate of an open load after the blocks, in percent of the highest rate of a
  *     third-party log; 0 for none
  * @param variants the single logs; an engine is only named by the workloads that use it

@@ -6,7 +6,8 @@ import org.ackmark.results.Metric;
 /**
  * An entry in a benchmark profile's list of log variants. Immutable.
  *
- * @param log the log, named after its variant unless the profile sets a label; a variant listed twice requires a label
+ * @param log the log, named after its variant unless the profile sets a label; a variant listed
+ *     twice requires a label
  * @param primaryMetric the metric that a regression gate checks, declared before the run
  */
 record ProfileEntry(LogSpec log, Metric primaryMetric) {

@@ -20,7 +20,8 @@ import org.ackmark.bench.input.YamlNode.Mapping;
 import org.ackmark.bench.measure.WarmUp;
 
 /**
- * Reads a benchmark profile and the profiles that it extends. Each error is a {@link UsageException} with the source location. Thread-safe. Blocks only while reading small files.
+ * Reads a benchmark profile and the profiles that it extends. Each error is a {@link
+ * UsageException} with the source location. Thread-safe. Blocks only while reading small files.
  */
 public final class ProfileReader {
   static final List<String> OBSERVATION_KEYS =
@@ -212,7 +213,8 @@ public final class ProfileReader {
   private static void requireNew(Set<String> ids, Point point, Place place) {
     if (!ids.add(point.id())) {
       throw new UsageException(
-          place, "this workload repeats the configuration '" + point.id() + "' of an earlier workload");
+          place,
+          "this workload repeats the configuration '" + point.id() + "' of an earlier workload");
     }
   }
 

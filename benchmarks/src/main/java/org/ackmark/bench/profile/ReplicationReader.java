@@ -20,7 +20,9 @@ import org.ackmark.quorum.ratis.RatisSync;
 import org.ackmark.wal.Level;
 
 /**
- * Reads the replication keys of a profile's workload, and returns every combination of their values. Has no side effects. */
+ * Reads the replication keys of a profile's workload, and returns every combination of their
+ * values. Has no side effects.
+ */
 record ReplicationReader(Fields fields) {
   static final String QUORUM = "quorum";
 

@@ -17,7 +17,10 @@ import org.ackmark.results.tune.TuneResult;
 import org.ackmark.results.tune.TuneWords;
 
 /**
- * Reads and writes {@code tuned.yaml}, the log settings recommended by {@code ackmark tune}. The file has the format of {@link org.ackmark.wal.WalOptions#read}, with the reasons as comments. An inconclusive run writes {@code unverified.yaml} instead, so that no script uses those settings by mistake.
+ * Reads and writes {@code tuned.yaml}, the log settings recommended by {@code ackmark tune}. The
+ * file has the format of {@link org.ackmark.wal.WalOptions#read}, with the reasons as comments. An
+ * inconclusive run writes {@code unverified.yaml} instead, so that no script uses those settings by
+ * mistake.
  */
 public final class TunedFile {
   private static final String NAME = "tuned.yaml";
@@ -36,7 +39,10 @@ public final class TunedFile {
 
   private TunedFile() {}
 
-  /** Writes and syncs the file, unless no setting meets the objective or the log is a third-party log. */
+  /**
+   * Writes and syncs the file, unless no setting meets the objective or the log is a third-party
+   * log.
+   */
   public static void write(Path run, TuneResult result) {
     if (result.outcome() != Outcome.NOT_MET && !result.best().options().isEmpty()) {
       String name = result.outcome() == Outcome.MET ? NAME : UNVERIFIED;

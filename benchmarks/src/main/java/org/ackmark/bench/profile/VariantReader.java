@@ -18,7 +18,8 @@ import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
 
 /**
- * Reads the list of log variants in a benchmark profile. Settings take precedence in this order: command line, the variant's own entry, the profile, the log's defaults. Immutable.
+ * Reads the list of log variants in a benchmark profile. Settings take precedence in this order:
+ * command line, the variant's own entry, the profile, the log's defaults. Immutable.
  *
  * @param profile the profile with the overrides applied
  * @param overrides the overrides alone, because they also replace values in a variant's own entry

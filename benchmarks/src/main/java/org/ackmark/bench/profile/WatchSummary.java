@@ -17,7 +17,9 @@ import org.ackmark.results.watch.SyncMethod;
 import org.ackmark.results.watch.WatchResult;
 
 /**
- * Derives a workload from the I/O trace of {@code ackmark watch}. The group of similarly named files (family) with the most syncs is assumed to be the program's log. Other families on the same disk are included if their I/O is significant. Has no side effects.
+ * Derives a workload from the I/O trace of {@code ackmark watch}. The group of similarly named
+ * files (family) with the most syncs is assumed to be the program's log. Other families on the same
+ * disk are included if their I/O is significant. Has no side effects.
  */
 final class WatchSummary {
   private static final int MAX_ENTRIES = 6;
@@ -221,7 +223,8 @@ final class WatchSummary {
       phrases.add("writes and syncs through io_uring or AIO");
     }
     if (watched.lostEvents() > 0) {
-      phrases.add(Quantities.count(watched.lostEvents(), "lost event") + ", so rates are underestimated");
+      phrases.add(
+          Quantities.count(watched.lostEvents(), "lost event") + ", so rates are underestimated");
     }
     return phrases;
   }

@@ -4,7 +4,8 @@ import org.ackmark.results.watch.FileFamily.Blocks;
 import org.ackmark.results.watch.SyncMethod;
 
 /**
- * One entry of a {@link WatchedWorkload}: a program's write and sync pattern for one group of similarly named files. Immutable.
+ * One entry of a {@link WatchedWorkload}: a program's write and sync pattern for one group of
+ * similarly named files. Immutable.
  *
  * @param sync how they are made durable; null if they never are
  * @param direct whether the writes bypass the page cache

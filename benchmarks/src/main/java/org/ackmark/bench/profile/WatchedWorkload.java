@@ -7,8 +7,8 @@ import java.util.Optional;
 import org.ackmark.results.watch.WatchResult;
 
 /**
- * The contents of {@code workload.yaml}, which describes a program's writes and syncs on one disk. {@code watch} writes it, and
- * {@code check}, {@code load} and {@code tune} read it. Immutable.
+ * The contents of {@code workload.yaml}, which describes a program's writes and syncs on one disk.
+ * {@code watch} writes it, and {@code check}, {@code load} and {@code tune} read it. Immutable.
  *
  * @param oneSyncAtATime whether the syncs of all entries wait for each other, as in one thread
  * @param files at least one entry; the first is the program's log
@@ -37,7 +37,9 @@ public record WatchedWorkload(
     }
   }
 
-  /** Derives the workload from a trace; empty if no named file on a real disk was written or synced. */
+  /**
+   * Derives the workload from a trace; empty if no named file on a real disk was written or synced.
+   */
   public static Optional<WatchedWorkload> of(WatchResult watched) {
     return new WatchSummary(watched).workload();
   }

@@ -12,7 +12,9 @@ import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.ThreadKind;
 
 /**
- * A workload in a benchmark profile: an operation and a list of values for each parameter. Every combination of values is measured as one {@link Point}. A parameter that the benchmark does not use has only its default value. Immutable.
+ * A workload in a benchmark profile: an operation and a list of values for each parameter. Every
+ * combination of values is measured as one {@link Point}. A parameter that the benchmark does not
+ * use has only its default value. Immutable.
  *
  * @param variants labels of the variants to measure, in the order of the profile
  * @param replications replications of the log or store; an empty one stands for a single log

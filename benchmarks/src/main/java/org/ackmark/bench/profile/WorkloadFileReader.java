@@ -14,8 +14,7 @@ import org.ackmark.bench.input.YamlReader;
 import org.ackmark.results.watch.FileFamily.Blocks;
 import org.ackmark.results.watch.SyncMethod;
 
-/**
- * Parses and validates a {@link WatchedWorkload} file. Each error includes its source location. */
+/** Parses and validates a {@link WatchedWorkload} file. Each error includes its source location. */
 final class WorkloadFileReader {
   static final String NEVER = "never";
 

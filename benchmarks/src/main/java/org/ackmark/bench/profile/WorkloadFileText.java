@@ -28,7 +28,9 @@ final class WorkloadFileText {
     workload.files().forEach(this::entry);
     phrases("leftOut:", "traced I/O that is not listed above", workload.leftOut());
     if (workload.leftOutPercent() > 0) {
-      commented("leftOutPercent: " + workload.leftOutPercent(), "share of the program's I/O on this disk");
+      commented(
+          "leftOutPercent: " + workload.leftOutPercent(),
+          "share of the program's I/O on this disk");
     }
     phrases("unseen:", "untraced I/O; check can't pass until removed", workload.unseen());
     return String.join("\n", lines) + "\n";
@@ -61,7 +63,8 @@ final class WorkloadFileText {
     key("concurrentSyncs", Integer.toString(files.concurrentSyncs()));
     if (files.watchedP50Ns() != null) {
       commented(
-          "    watchedP50: " + Quantity.ofNs(files.watchedP50Ns()), "observed sync latency, for comparison");
+          "    watchedP50: " + Quantity.ofNs(files.watchedP50Ns()),
+          "observed sync latency, for comparison");
     }
     if (files.watchedP99Ns() != null) {
       key("watchedP99", Quantity.ofNs(files.watchedP99Ns()));

@@ -16,7 +16,8 @@ import org.ackmark.wal.Level;
 import org.ackmark.wal.Variant;
 
 /**
- * Reads the workloads of a benchmark profile, and determines which log variants can run each workload. Not thread-safe.
+ * Reads the workloads of a benchmark profile, and determines which log variants can run each
+ * workload. Not thread-safe.
  *
  * @param leftOut receives the variants that can't run a workload, and why
  */

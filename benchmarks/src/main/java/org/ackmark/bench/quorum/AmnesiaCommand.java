@@ -23,7 +23,8 @@ import picocli.CommandLine.Option;
 @Command(
     name = "amnesia",
     description = {
-      "Predict which quorums lose an acknowledged write when replicas crash and lose their unsynced data.",
+      "Predict which quorums lose an acknowledged write when replicas crash and lose their unsynced"
+          + " data.",
       "Each prediction is tested on simulated disks, for every combination of replicas."
     },
     exitCodeList = {
@@ -47,7 +48,8 @@ final class AmnesiaCommand extends ResultCommand {
       names = "--level",
       paramLabel = "LEVEL",
       description =
-          "Test only writes acknowledged at this level: received, written or synced (default: written and synced).")
+          "Test only writes acknowledged at this level: received, written or synced (default:"
+              + " written and synced).")
   private Level level;
 
   @Override

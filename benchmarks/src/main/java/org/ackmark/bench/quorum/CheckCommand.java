@@ -39,7 +39,9 @@ import picocli.CommandLine.Parameters;
     name = "check",
     description = {
       "Test whether replicated registers are linearizable.",
-      "Concurrent clients read and write keys on replicas on this disk. In the recorded history, each key must behave like a single atomic register. A replicated log fails over to a new leader several times during the test."
+      "Concurrent clients read and write keys on replicas on this disk. In the recorded history,"
+          + " each key must behave like a single atomic register. A replicated log fails over to a"
+          + " new leader several times during the test."
     },
     exitCodeList = {
       "0:linearizable, or the protocol does not guarantee linearizability",
@@ -73,7 +75,10 @@ final class CheckCommand extends AckmarkCommand {
   @Option(
       names = "--replication",
       description =
-          "Protocol (abd, lww, log, ratis, etcd), N, R, W and acknowledgement level, joined by '-' (default: abd-3-2-2-synced). With --processes, --namespaces or --hosts, the default quorum is a majority of those replicas. With --engine, the default protocol is that engine.")
+          "Protocol (abd, lww, log, ratis, etcd), N, R, W and acknowledgement level, joined by '-'"
+              + " (default: abd-3-2-2-synced). With --processes, --namespaces or --hosts, the"
+              + " default quorum is a majority of those replicas. With --engine, the default"
+              + " protocol is that engine.")
   private String replication;
 
   @Option(
@@ -103,7 +108,8 @@ final class CheckCommand extends AckmarkCommand {
   @Option(
       names = "--leader-changes",
       description =
-          "Number of leader failovers during the test, for a replicated log in this process (default: 10); 0 for none.")
+          "Number of leader failovers during the test, for a replicated log in this process"
+              + " (default: 10); 0 for none.")
   private Integer leaderChanges;
 
   @Option(names = "--seed", description = "Seed for the clients' random choices.")
@@ -111,7 +117,9 @@ final class CheckCommand extends AckmarkCommand {
 
   @Option(
       names = "--out",
-      description = "Write the operation history to this file, as JSON that the Porcupine checker can also read.")
+      description =
+          "Write the operation history to this file, as JSON that the Porcupine checker can also"
+              + " read.")
   private Path out;
 
   @Override
@@ -198,7 +206,8 @@ final class CheckCommand extends AckmarkCommand {
       String why =
           possible
               ? "must be 0 or more"
-              : "leader changes require a replicated log with several replicas in this process, such as --replication log-3-2-2-synced";
+              : "leader changes require a replicated log with several replicas in this process,"
+                  + " such as --replication log-3-2-2-synced";
       throw new UsageException("--leader-changes " + leaderChanges + ": " + why);
     }
     return leaderChanges;

@@ -15,7 +15,9 @@ import org.ackmark.quorum.tcp.Tls;
 import picocli.CommandLine.Option;
 
 /**
- * Command-line options for authentication between replica nodes: a shared secret, and keys for mutual TLS. The secret comes from a file or the environment, because command lines are visible to all users.
+ * Command-line options for authentication between replica nodes: a shared secret, and keys for
+ * mutual TLS. The secret comes from a file or the environment, because command lines are visible to
+ * all users.
  */
 final class KeyOptions {
   private static final String VARIABLE = NodeServer.SECRET_VARIABLE;
@@ -41,7 +43,9 @@ final class KeyOptions {
 
   @Option(
       names = "--authority",
-      description = "The certificate of the certificate authority (CA) that signs the nodes' certificates, in PEM.")
+      description =
+          "The certificate of the certificate authority (CA) that signs the nodes' certificates, in"
+              + " PEM.")
   private Path authority;
 
   /** Returns the options of the cluster's connections, with the secret and the keys if given. */
@@ -74,8 +78,7 @@ final class KeyOptions {
       return Optional.empty();
     }
     if (files.size() < 3) {
-      throw new UsageException(
-          "--certificate, --key and --authority must be specified together");
+      throw new UsageException("--certificate, --key and --authority must be specified together");
     }
     try {
       return Optional.of(Tls.of(certificate, key, authority));

@@ -23,7 +23,9 @@ import picocli.CommandLine.Option;
     name = "node",
     description = {
       "Run a server for one replica until stopped.",
-      "Start a node on each host listed in the file for ackmark quorum run --hosts. Listening on a non-loopback address requires the cluster's shared secret, from --secret-file or from the environment variable ACKMARK_SECRET."
+      "Start a node on each host listed in the file for ackmark quorum run --hosts. Listening on a"
+          + " non-loopback address requires the cluster's shared secret, from --secret-file or from"
+          + " the environment variable ACKMARK_SECRET."
     },
     exitCodeList = {"0:the program that started this node has exited", "130:stopped by Ctrl-C"},
     footer = {
@@ -55,13 +57,15 @@ final class NodeCommand extends AckmarkCommand {
       paramLabel = "DIR",
       defaultValue = "ackmark-node",
       description =
-          "Store the replica's files in this directory, on the disk to measure (default: ${DEFAULT-VALUE}).")
+          "Store the replica's files in this directory, on the disk to measure (default:"
+              + " ${DEFAULT-VALUE}).")
   private Path directory;
 
   @Option(
       names = "--end-with-input",
       hidden = true,
-      description = "Exit when standard input is closed, so that the node stops with its parent process.")
+      description =
+          "Exit when standard input is closed, so that the node stops with its parent process.")
   private boolean endsWithInput;
 
   @Override

@@ -36,10 +36,10 @@ import org.ackmark.wal.store.StoreOptions;
 import org.ackmark.wal.store.Versioned;
 
 /**
- * A key-value store on an in-process replicated log that forces repeated leader failovers. In each failover, the leader is
- * disconnected while writes are in flight, the next replica takes over, and the old leader returns
- * as a follower. Reads and new writes wait meanwhile, like a client that looks for the leader.
- * Thread-safe.
+ * A key-value store on an in-process replicated log that forces repeated leader failovers. In each
+ * failover, the leader is disconnected while writes are in flight, the next replica takes over, and
+ * the old leader returns as a follower. Reads and new writes wait meanwhile, like a client that
+ * looks for the leader. Thread-safe.
  */
 public final class ChangingLeaders implements KeyValue {
   /** Small, because each opening prepares a segment. */
@@ -207,7 +207,8 @@ public final class ChangingLeaders implements KeyValue {
   /** Returns the leader's store. The caller must hold the gate. */
   private LogStore present() throws IOException {
     if (failure != null) {
-      throw new IOException("no replica could take over as leader: " + failure.getMessage(), failure);
+      throw new IOException(
+          "no replica could take over as leader: " + failure.getMessage(), failure);
     }
     return lead.store;
   }

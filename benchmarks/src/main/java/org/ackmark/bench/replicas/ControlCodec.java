@@ -11,7 +11,8 @@ import org.ackmark.quorum.net.WireIn;
 import org.ackmark.quorum.net.WireOut;
 
 /**
- * Encodes the control messages between the measuring process and replica nodes. Most are rare and use JSON. Latency probes are binary, because their size affects the measurement.
+ * Encodes the control messages between the measuring process and replica nodes. Most are rare and
+ * use JSON. Latency probes are binary, because their size affects the measurement.
  */
 final class ControlCodec implements Codec {
   private static final int PROTOCOL = 3;
@@ -64,7 +65,8 @@ final class ControlCodec implements Codec {
     try {
       return JSON.readValue(json, ControlMessage.class);
     } catch (IOException e) {
-      throw new BadMessageException("could not parse a control message; the peer may run another version");
+      throw new BadMessageException(
+          "could not parse a control message; the peer may run another version");
     }
   }
 }

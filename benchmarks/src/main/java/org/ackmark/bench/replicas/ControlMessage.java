@@ -7,7 +7,10 @@ import org.ackmark.bench.machine.CompilerTime;
 import org.ackmark.quorum.net.Message;
 import org.ackmark.wal.WalCounters;
 
-/** Management requests from the measuring process to a replica node (such as open, read counters and close), and their replies. They are separate from the replication protocol. Immutable. */
+/**
+ * Management requests from the measuring process to a replica node (such as open, read counters and
+ * close), and their replies. They are separate from the replication protocol. Immutable.
+ */
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "kind")
 @JsonSubTypes({
   @JsonSubTypes.Type(value = ControlMessage.Describe.class, name = "describe"),

@@ -7,8 +7,11 @@ import java.util.concurrent.locks.LockSupport;
 import org.ackmark.bench.machine.TimerSlack;
 
 /**
- * A precise single-threaded scheduler for emulated network delays. It does not spin, because spinning would take a CPU from the replicas. A sleeping thread wakes late because of kernel timer slack and idle-state exit latency. To compensate, the thread minimises its timer slack and shortens each sleep by the median of its past wake-up delays. Task exceptions go to the thread's uncaught-exception handler.
- * Thread-safe.
+ * A precise single-threaded scheduler for emulated network delays. It does not spin, because
+ * spinning would take a CPU from the replicas. A sleeping thread wakes late because of kernel timer
+ * slack and idle-state exit latency. To compensate, the thread minimises its timer slack and
+ * shortens each sleep by the median of its past wake-up delays. Task exceptions go to the thread's
+ * uncaught-exception handler. Thread-safe.
  */
 final class DelayLine implements ZonedNetwork.Delays, AutoCloseable {
   /** A thread that wakes later than this waits for a processor, and an early alarm is no remedy. */

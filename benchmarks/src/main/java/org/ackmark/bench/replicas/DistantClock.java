@@ -1,7 +1,8 @@
 package org.ackmark.bench.replicas;
 
 /**
- * Estimates the offset between a replica's clock and the local clock. Like NTP, it uses the recent request with the shortest round trip. Not thread-safe.
+ * Estimates the offset between a replica's clock and the local clock. Like NTP, it uses the recent
+ * request with the shortest round trip. Not thread-safe.
  */
 final class DistantClock {
   /** Unsynchronized clocks drift by some tens of microseconds in this time. */

@@ -3,7 +3,10 @@ package org.ackmark.bench.replicas;
 import java.nio.ByteBuffer;
 import org.ackmark.quorum.net.Message;
 
-/** Echo requests and replies of configurable size, used to measure network latency and bandwidth. Immutable. */
+/**
+ * Echo requests and replies of configurable size, used to measure network latency and bandwidth.
+ * Immutable.
+ */
 sealed interface EchoMessage extends Message {
   int MAX_BYTES = 4 << 20;
 

@@ -14,7 +14,9 @@ import org.apache.ratis.thirdparty.io.grpc.KnownLength;
 import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
 
 /**
- * Encodes and decodes the gRPC messages of etcd's {@code KV} service, as defined in {@code rpc.proto} and {@code kv.proto}. Only four fields are needed, so no classes are generated. Stateless.
+ * Encodes and decodes the gRPC messages of etcd's {@code KV} service, as defined in {@code
+ * rpc.proto} and {@code kv.proto}. Only four fields are needed, so no classes are generated.
+ * Stateless.
  */
 final class EtcdCodec {
   static final MethodDescriptor<byte[], byte[]> PUT = method("Put");

@@ -11,13 +11,15 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * An etcd server running as a child process. It listens only on loopback, and is killed when the parent process exits for any reason. Not thread-safe.
+ * An etcd server running as a child process. It listens only on loopback, and is killed when the
+ * parent process exits for any reason. Not thread-safe.
  */
 final class EtcdMember implements AutoCloseable {
   private static final String HOST = "127.0.0.1";
 
   /**
-   * A script that execs etcd, and leaves a background shell to kill etcd when standard input closes. The background shell ignores terminal signals.
+   * A script that execs etcd, and leaves a background shell to kill etcd when standard input
+   * closes. The background shell ignores terminal signals.
    */
   private static final String END_WITH_INPUT =
       "exec 3<&0; (trap '' HUP INT TERM; read -r _ <&3; kill -9 $$ 2>/dev/null) & exec \"$@\" 3<&-";

@@ -27,7 +27,9 @@ import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 
 /**
- * A minimal benchmark client for one etcd member, using the gRPC library bundled with Apache Ratis. It supports unconditional puts and linearizable gets, one per request. All requests share one connection and are never retried. Thread-safe; stages complete on the connection's thread.
+ * A minimal benchmark client for one etcd member, using the gRPC library bundled with Apache Ratis.
+ * It supports unconditional puts and linearizable gets, one per request. All requests share one
+ * connection and are never retried. Thread-safe; stages complete on the connection's thread.
  */
 final class EtcdStore implements KeyValue {
   /** A strong reference, because a garbage-collected logger loses its level. */
@@ -79,7 +81,8 @@ final class EtcdStore implements KeyValue {
     if (batch.changes().size() > 1
         || !(batch.changes().getFirst() instanceof Change.Put put)
         || put.version() != Change.UNVERSIONED) {
-      throw new UnsupportedOperationException("this etcd client supports only single unconditional puts");
+      throw new UnsupportedOperationException(
+          "this etcd client supports only single unconditional puts");
     }
     return call(EtcdCodec.PUT, EtcdCodec.put(put.key(), put.value()))
         .thenApply(_ -> {

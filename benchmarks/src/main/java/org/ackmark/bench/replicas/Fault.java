@@ -6,8 +6,8 @@ import org.ackmark.bench.input.Label;
 public enum Fault implements Label {
   NONE,
   /**
-   * Syncs are delayed during the middle third of the measurement. For registers, all replies are delayed, because reads need no
-   * sync.
+   * Syncs are delayed during the middle third of the measurement. For registers, all replies are
+   * delayed, because reads need no sync.
    */
   SLOW,
   /** The replica is killed one third into the measurement. */

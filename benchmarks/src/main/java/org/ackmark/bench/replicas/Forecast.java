@@ -1,8 +1,8 @@
 package org.ackmark.bench.replicas;
 
 /**
- * The predicted latency of a replicated commit, computed from per-replica latencies. A commit completes when W of
- * N replicas have the record and have answered. Immutable.
+ * The predicted latency of a replicated commit, computed from per-replica latencies. A commit
+ * completes when W of N replicas have the record and have answered. Immutable.
  *
  * @param networkP50Ns median if syncs took no time
  * @param syncP50Ns median if the network took no time

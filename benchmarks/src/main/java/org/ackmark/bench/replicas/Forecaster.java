@@ -18,7 +18,8 @@ import org.ackmark.quorum.predict.OrderStatistic;
 import org.ackmark.quorum.predict.Times;
 
 /**
- * Predicts the latency of a replicated commit. All replicas concurrently write and sync a payload to a scratch file, bypassing their logs, and each replica's latency is recorded. Not thread-safe.
+ * Predicts the latency of a replicated commit. All replicas concurrently write and sync a payload
+ * to a scratch file, bypassing their logs, and each replica's latency is recorded. Not thread-safe.
  */
 final class Forecaster {
   /** The first rounds are not measured, because their code is not compiled yet. */

@@ -9,8 +9,10 @@ import java.net.ServerSocket;
 import java.net.Socket;
 
 /**
- * Reserves a local TCP port for a replica node, even while the node is down. A bound socket that never listens prevents the operating system from assigning the port to another program. On Linux, the node can still listen on the port with {@code SO_REUSEADDR}. On other systems, the port is only chosen, not reserved.
- * Connections are refused while no node listens.
+ * Reserves a local TCP port for a replica node, even while the node is down. A bound socket that
+ * never listens prevents the operating system from assigning the port to another program. On Linux,
+ * the node can still listen on the port with {@code SO_REUSEADDR}. On other systems, the port is
+ * only chosen, not reserved. Connections are refused while no node listens.
  */
 final class HeldPort implements Closeable {
   private static final InetAddress HERE = InetAddress.ofLiteral("127.0.0.1");

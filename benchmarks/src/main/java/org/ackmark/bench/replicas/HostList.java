@@ -20,7 +20,8 @@ import org.ackmark.quorum.tcp.TcpOptions;
 import org.ackmark.quorum.tcp.Tls;
 
 /**
- * Manages the replica nodes listed in a hosts file. It starts nodes by ssh where configured, fetches each node's description, and stops the started nodes on close. Not thread-safe.
+ * Manages the replica nodes listed in a hosts file. It starts nodes by ssh where configured,
+ * fetches each node's description, and stops the started nodes on close. Not thread-safe.
  */
 final class HostList implements AutoCloseable {
   /** Never asks for a password, and gives up on unreachable hosts. */
@@ -65,8 +66,7 @@ final class HostList implements AutoCloseable {
     if (host.ssh() != null) {
       if (secretFile == null) {
         throw new NodeException(
-            "starting host %s by ssh requires 'secretFile' in the hosts file"
-                .formatted(host.id()));
+            "starting host %s by ssh requires 'secretFile' in the hosts file".formatted(host.id()));
       }
       if (errors == null) {
         errors = Files.createTempDirectory("ackmark-hosts-");
@@ -142,7 +142,8 @@ final class HostList implements AutoCloseable {
     long roundTripNs = System.nanoTime() - startNs;
     Instant now = Instant.now();
     if (!(answer instanceof ControlMessage.Description description)) {
-      throw new NodeException("node " + node + " sent an unexpected reply instead of its description: " + answer);
+      throw new NodeException(
+          "node " + node + " sent an unexpected reply instead of its description: " + answer);
     }
     long hereMicros = TimeUnit.SECONDS.toMicros(now.getEpochSecond()) + now.getNano() / 1_000;
     long aheadNs = (description.wallMicros() - hereMicros) * 1_000 + roundTripNs / 2;

@@ -8,7 +8,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The contents of a hosts file such as {@code hosts.yaml}, which lists the remote or local nodes that serve replicas. Replica 0 is not listed, because it runs in the measuring process. Immutable.
+ * The contents of a hosts file such as {@code hosts.yaml}, which lists the remote or local nodes
+ * that serve replicas. Replica 0 is not listed, because it runs in the measuring process.
+ * Immutable.
  *
  * @param hosts the nodes in the order of their numbers
  * @param secretFile file with the secret that all nodes share, at the same path on each host; null

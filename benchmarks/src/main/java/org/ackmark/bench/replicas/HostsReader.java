@@ -15,7 +15,10 @@ import org.ackmark.bench.input.YamlReader;
 import org.ackmark.bench.replicas.Hosts.Host;
 import org.ackmark.quorum.Quorum;
 
-/** Parses and validates the YAML file that lists replica hosts. Errors are thrown as a {@link UsageException} with the position in the file. */
+/**
+ * Parses and validates the YAML file that lists replica hosts. Errors are thrown as a {@link
+ * UsageException} with the position in the file.
+ */
 final class HostsReader {
   private static final List<String> KEYS =
       List.of("secretFile", "tls", "patience", "zone", "hosts");

@@ -5,7 +5,9 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Caches replica node processes between measurements, so that their JIT-compiled code is reused. The cache is static because JMH passes no objects to a benchmark. The nodes exit with this JVM. Thread-safe.
+ * Caches replica node processes between measurements, so that their JIT-compiled code is reused.
+ * The cache is static because JMH passes no objects to a benchmark. The nodes exit with this JVM.
+ * Thread-safe.
  */
 public final class KeptNodes {
   /** The system property that is true in a JVM that makes one measurement after another. */

@@ -10,8 +10,9 @@ import java.util.stream.IntStream;
 import org.ackmark.results.Zoning;
 
 /**
- * The placement of replicas in availability zones for one measurement, including the leader's zone and any failed zone. Zones are referenced by index, because some names are corrupted when passed to another JVM on the command line.
- * Immutable.
+ * The placement of replicas in availability zones for one measurement, including the leader's zone
+ * and any failed zone. Zones are referenced by index, because some names are corrupted when passed
+ * to another JVM on the command line. Immutable.
  *
  * @param zones the names of the zones
  * @param seats the replicas in the order of their numbers, the leader first

@@ -9,7 +9,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Selects the leader locations and zone outages to measure for a replicated log with write quorum W. Layouts are ranked by the round trip to the W-th nearest replica, because a commit waits for that replica. Has no side effects.
+ * Selects the leader locations and zone outages to measure for a replicated log with write quorum
+ * W. Layouts are ranked by the round trip to the W-th nearest replica, because a commit waits for
+ * that replica. Has no side effects.
  */
 public final class Layouts {
   private final Zones zones;
@@ -52,7 +54,9 @@ public final class Layouts {
   }
 
   /**
-   * Returns the zone outages to measure for the best leader zone; empty if a zone failure can stop the log. Normally this is only the outage with the longest round trip. If bandwidths differ, the other outages precede it. If round trips are unknown, all outages are returned.
+   * Returns the zone outages to measure for the best leader zone; empty if a zone failure can stop
+   * the log. Normally this is only the outage with the longest round trip. If bandwidths differ,
+   * the other outages precede it. If round trips are unknown, all outages are returned.
    */
   public List<Layout> outages() {
     if (!survivesEachZone()) {
@@ -93,7 +97,8 @@ public final class Layouts {
   }
 
   /**
-   * A new leader needs replies from N − W + 1 replicas, which is impossible if W were in the failed zone. With real hosts, no measuring process runs in the new leader's zone.
+   * A new leader needs replies from N − W + 1 replicas, which is impossible if W were in the failed
+   * zone. With real hosts, no measuring process runs in the new leader's zone.
    */
   private Stream<Layout> without(String down, String leader) {
     if (!down.equals(leader)) {

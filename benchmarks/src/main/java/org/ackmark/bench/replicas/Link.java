@@ -5,7 +5,8 @@ import java.util.Map;
 import org.ackmark.bench.input.Quantity;
 
 /**
- * The network conditions imposed between replicas: bandwidth limit, delay, message loss and zones. Immutable.
+ * The network conditions imposed between replicas: bandwidth limit, delay, message loss and zones.
+ * Immutable.
  *
  * @param bandwidthBytesPerSecond limit for each direction, enforced by the kernel; 0 for none
  * @param delayNs how long this program holds each message before sending it (emulated); 0 for none

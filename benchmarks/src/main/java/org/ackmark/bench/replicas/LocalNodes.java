@@ -12,7 +12,8 @@ import org.ackmark.wal.WalCounters;
 import org.ackmark.wal.io.Disk;
 
 /**
- * In-process replicas that share one disk and communicate through queues. Each replica has its own log and directory. This setup measures the cost of additional replicas without network cost.
+ * In-process replicas that share one disk and communicate through queues. Each replica has its own
+ * log and directory. This setup measures the cost of additional replicas without network cost.
  */
 final class LocalNodes implements Nodes {
   private final List<NodeId> all;

@@ -14,8 +14,8 @@ import org.ackmark.results.Quantities;
 import org.ackmark.results.files.RunDirectory;
 
 /**
- * The measured round trip, jitter and bandwidth from the measuring machine to each replica host in an availability zone. Stored in the run's {@code
- * routes.json}. Immutable.
+ * The measured round trip, jitter and bandwidth from the measuring machine to each replica host in
+ * an availability zone. Stored in the run's {@code routes.json}. Immutable.
  *
  * @param routes one for each host, in the order of their numbers; none if the hosts have no zones
  */
@@ -29,7 +29,9 @@ public record MeasuredRoutes(List<ToHost> routes) {
   /**
    * The route to one host.
    *
-   * @param route the measured values. Jitter is the 99th percentile (with few samples, the maximum) minus the median. Bandwidth is the throughput of one connection, so the link may support more
+   * @param route the measured values. Jitter is the 99th percentile (with few samples, the maximum)
+   *     minus the median. Bandwidth is the throughput of one connection, so the link may support
+   *     more
    */
   public record ToHost(String node, String zone, Route route) {}
 

@@ -11,8 +11,8 @@ import org.ackmark.quorum.Quorum;
 
 /**
  * A network namespace on this machine, connected to this process's namespace by a pair of virtual
- * interfaces. A replica inside the namespace appears on the network as a separate host. Needs root and iproute2 (ip-netns(8), veth(4),
- * tc-tbf(8)). Not thread-safe.
+ * interfaces. A replica inside the namespace appears on the network as a separate host. Needs root
+ * and iproute2 (ip-netns(8), veth(4), tc-tbf(8)). Not thread-safe.
  */
 final class Namespace implements AutoCloseable {
   private static final String PREFIX = "ackmark-";

@@ -14,9 +14,9 @@ import org.ackmark.results.ProbePoint;
 import org.ackmark.results.latency.LatencyHistogram;
 
 /**
- * Measures network latency and bandwidth to a replica node using {@link EchoMessage}. A round trip includes framing,
- * checksums, both kernels and the wire, but no thread handoff, because replies use callbacks. Blocks
- * while it measures. Not thread-safe.
+ * Measures network latency and bandwidth to a replica node using {@link EchoMessage}. A round trip
+ * includes framing, checksums, both kernels and the wire, but no thread handoff, because replies
+ * use callbacks. Blocks while it measures. Not thread-safe.
  */
 public final class NicProbe {
   /** The method's name in results. */

@@ -5,7 +5,10 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.ackmark.quorum.net.NodeId;
 
-/** Thrown when a replica node fails to start or to serve a request. The message names the node and the cause. */
+/**
+ * Thrown when a replica node fails to start or to serve a request. The message names the node and
+ * the cause.
+ */
 final class NodeException extends IOException {
   private static final long serialVersionUID = 1L;
 

@@ -15,7 +15,8 @@ import org.ackmark.bench.process.JavaCommand;
 import org.ackmark.quorum.net.NodeId;
 
 /**
- * A replica node running as a child process. The node exits when its standard input closes, which happens when the parent process exits for any reason. Not thread-safe.
+ * A replica node running as a child process. The node exits when its standard input closes, which
+ * happens when the parent process exits for any reason. Not thread-safe.
  */
 final class NodeProcess implements AutoCloseable {
   private static final String PROGRAM = "org.ackmark.bench.cli.Ackmark";

@@ -31,7 +31,9 @@ import org.ackmark.results.json.Redactor;
 import org.ackmark.wal.io.PosixDisk;
 
 /**
- * The replica server behind {@code ackmark quorum node}. It locks its data directory and serves one session per measured log or store. A session and its files are deleted after a grace period once its last connection has closed. Thread-safe.
+ * The replica server behind {@code ackmark quorum node}. It locks its data directory and serves one
+ * session per measured log or store. A session and its files are deleted after a grace period once
+ * its last connection has closed. Thread-safe.
  */
 public final class NodeServer implements AutoCloseable {
   /** The name of all clusters of this program. */
@@ -137,7 +139,8 @@ public final class NodeServer implements AutoCloseable {
       @Override
       public Service service(NodeId from, String session) {
         if (!SESSION.matcher(session).matches()) {
-          throw new IllegalArgumentException("session='" + session + "' is not a valid directory name");
+          throw new IllegalArgumentException(
+              "session='" + session + "' is not a valid directory name");
         }
         return sessions.compute(session, (name, there) -> joined(name, there)).session;
       }

@@ -27,8 +27,9 @@ import org.ackmark.wal.io.LogFile;
 import org.ackmark.wal.io.PosixDisk;
 
 /**
- * Hosts one replica of a measured log or store on a node, in its own directory. Replication requests are handled on the network's threads. Control requests run one after another on the session's
- * thread, because they wait for the disk. Thread-safe.
+ * Hosts one replica of a measured log or store on a node, in its own directory. Replication
+ * requests are handled on the network's threads. Control requests run one after another on the
+ * session's thread, because they wait for the disk. Thread-safe.
  */
 final class NodeSession implements Service, AutoCloseable {
   private static final String PART = "part.json";
@@ -110,7 +111,8 @@ final class NodeSession implements Service, AutoCloseable {
         case ControlMessage.Slow slow -> slow(slow.delayNs());
         case ControlMessage.Release _ -> release();
         case ControlMessage.End _ -> end();
-        default -> new ControlMessage.Failed("expected a request, but received a reply: " + request);
+        default ->
+            new ControlMessage.Failed("expected a request, but received a reply: " + request);
       };
     } catch (FileSystemException e) { // its message may be only the file's name
       String reason = e.getReason() == null ? e.getClass().getSimpleName() : e.getReason();
@@ -206,7 +208,9 @@ final class NodeSession implements Service, AutoCloseable {
     return new ControlMessage.Done();
   }
 
-  /** Returns a separate directory, because the log's directory must contain only files of the log. */
+  /**
+   * Returns a separate directory, because the log's directory must contain only files of the log.
+   */
   private Path beside() {
     return folder.resolveSibling(folder.getFileName() + "-beside");
   }

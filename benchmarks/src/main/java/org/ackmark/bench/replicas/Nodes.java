@@ -8,7 +8,10 @@ import org.ackmark.quorum.net.NodeId;
 import org.ackmark.quorum.net.Service;
 import org.ackmark.wal.WalCounters;
 
-/** A set of replica nodes and the network that connects them. The first node runs in this process, together with the benchmark's writers. */
+/**
+ * A set of replica nodes and the network that connects them. The first node runs in this process,
+ * together with the benchmark's writers.
+ */
 interface Nodes extends AutoCloseable {
 
   /** Returns all replicas, the one in this process first. */

@@ -10,7 +10,8 @@ import java.util.TreeMap;
 import org.ackmark.quorum.net.NodeId;
 
 /**
- * The replica node processes that this process has started and may therefore kill. One thread may start and close the nodes while a second thread injects faults.
+ * The replica node processes that this process has started and may therefore kill. One thread may
+ * start and close the nodes while a second thread injects faults.
  */
 final class OwnNodes implements AutoCloseable {
   private final SortedMap<NodeId, NodeProcess> processes = new TreeMap<>();

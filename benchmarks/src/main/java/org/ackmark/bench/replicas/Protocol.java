@@ -4,7 +4,9 @@ import org.ackmark.bench.input.Label;
 
 /** The replication protocols that can be measured. */
 public enum Protocol implements Label {
-  /** A replicated log with a fixed leader. It supports every workload that a single log supports. */
+  /**
+   * A replicated log with a fixed leader. It supports every workload that a single log supports.
+   */
   LOG,
   /** Registers by multi-writer ABD: linearizable per key, two rounds. */
   ABD,

@@ -8,7 +8,10 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /**
- * Measures a lower bound on the latency of replicating and syncing a batch of records on all replicas. The bound is F + T. F is the mean local write-and-sync latency while the other replicas also sync. T is the round-trip time for a message of the same size to an idle replica. Not thread-safe.
+ * Measures a lower bound on the latency of replicating and syncing a batch of records on all
+ * replicas. The bound is F + T. F is the mean local write-and-sync latency while the other replicas
+ * also sync. T is the round-trip time for a message of the same size to an idle replica. Not
+ * thread-safe.
  */
 public final class QuorumFloor implements AutoCloseable {
   private static final int SHARES = 4; // of a slice; the last one measures the network

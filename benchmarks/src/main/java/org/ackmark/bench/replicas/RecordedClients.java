@@ -21,8 +21,9 @@ import org.ackmark.wal.store.Bytes;
 import org.ackmark.wal.store.KeyValue;
 
 /**
- * A workload of concurrent clients that read and write a key-value store, and record every operation for a linearizability check. Every written
- * value is unique, so that the checker can determine which write a read has seen. Immutable.
+ * A workload of concurrent clients that read and write a key-value store, and record every
+ * operation for a linearizability check. Every written value is unique, so that the checker can
+ * determine which write a read has seen. Immutable.
  *
  * @param clients number of clients, each of which is a virtual thread
  * @param keys number of registers that they share

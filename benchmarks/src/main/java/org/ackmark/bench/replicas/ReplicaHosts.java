@@ -20,7 +20,8 @@ import org.ackmark.results.Finding.Severity;
 import org.ackmark.results.files.RunDirectory;
 
 /**
- * The replica nodes of a multi-host run, with the version, clock and environment that each node reports. Not thread-safe.
+ * The replica nodes of a multi-host run, with the version, clock and environment that each node
+ * reports. Not thread-safe.
  *
  * @param list null if all replicas are on this machine
  * @param findings findings about the nodes, such as two that share a disk
@@ -161,7 +162,8 @@ public record ReplicaHosts(
               Severity.WARNING,
               "clock skew between hosts",
               "the clock of " + node.node() + " is " + offset + " the local clock",
-              "synchronise the clocks (chrony or ntpd); with last writer wins, writes from the host whose clock is behind are lost"));
+              "synchronise the clocks (chrony or ntpd); with last writer wins, writes from the host"
+                  + " whose clock is behind are lost"));
     }
   }
 
@@ -171,6 +173,7 @@ public record ReplicaHosts(
         Severity.WARNING,
         "replicas share one disk",
         node.node() + " and " + other + " have their files on the same device of one machine",
-        "give each replica its own disk: a shared disk overstates the cost of replication and is a single point of failure");
+        "give each replica its own disk: a shared disk overstates the cost of replication and is a"
+            + " single point of failure");
   }
 }

@@ -38,7 +38,9 @@ import org.ackmark.wal.store.LogStore;
 import org.ackmark.wal.store.StoreOptions;
 
 /**
- * Sets up a replicated log or key-value store for a benchmark, with local or remote replicas. The first replica runs in this process, together with the writers. Call either {@link #log} or {@link #store} once, and close the result before closing this object. Not thread-safe.
+ * Sets up a replicated log or key-value store for a benchmark, with local or remote replicas. The
+ * first replica runs in this process, together with the writers. Call either {@link #log} or {@link
+ * #store} once, and close the result before closing this object. Not thread-safe.
  */
 public final class Replicas implements AutoCloseable {
   /** The coordinator is always new, and has no earlier writes. */
@@ -112,7 +114,8 @@ public final class Replicas implements AutoCloseable {
   }
 
   /**
-   * Returns another log or store on the same replicas, with separate directories. Close it before this.
+   * Returns another log or store on the same replicas, with separate directories. Close it before
+   * this.
    *
    * @throws UnsupportedOperationException if there is no network between the replicas
    */
@@ -287,7 +290,10 @@ public final class Replicas implements AutoCloseable {
     return new RatisStore(leader, replication.ratis().reads(), TIMEOUT);
   }
 
-  /** Starts the zone outage only after the log is open, because a leader may need all replicas to start. */
+  /**
+   * Starts the zone outage only after the log is open, because a leader may need all replicas to
+   * start.
+   */
   private <T> T afterOutage(T open) {
     if (zoned != null) {
       zoned.cutOff();

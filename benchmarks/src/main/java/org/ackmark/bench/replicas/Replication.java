@@ -17,7 +17,9 @@ import org.ackmark.wal.Level;
 import org.ackmark.wal.Variant;
 
 /**
- * The replication settings of a measured log or store: protocol, quorum, placement, network conditions and injected fault. Results depend on these settings and on the replicas' log variant. Immutable.
+ * The replication settings of a measured log or store: protocol, quorum, placement, network
+ * conditions and injected fault. Results depend on these settings and on the replicas' log variant.
+ * Immutable.
  *
  * @param quorum N, R, W and the level at which each of the W acknowledges
  * @param ratis how Ratis syncs and reads; null unless the protocol is {@link Protocol#RATIS}
@@ -63,7 +65,8 @@ public record Replication(
     boolean own = placement == Placement.PROCESSES || placement == Placement.NAMESPACES;
     if (fault != Fault.NONE && !(own && quorum.n() > 1)) {
       throw new IllegalArgumentException(
-          "fault '%s', which requires several replicas in processes or namespaces".formatted(fault.label()));
+          "fault '%s', which requires several replicas in processes or namespaces"
+              .formatted(fault.label()));
     }
     if (hedge != null && !canHedge(protocol, quorum)) {
       throw new IllegalArgumentException(
@@ -95,8 +98,7 @@ public record Replication(
               + " must run on one machine: use one-process or processes");
     }
     if (link.emulated()) {
-      throw new IllegalArgumentException(
-          "delay or loss, which protocol 'ratis' does not support");
+      throw new IllegalArgumentException("delay or loss, which protocol 'ratis' does not support");
     }
     if (fault == Fault.SLOW) {
       throw new IllegalArgumentException(
@@ -229,7 +231,9 @@ public record Replication(
       throw new IllegalArgumentException(
           "is "
               + label
-              + ", must be like log-3-2-2-synced: protocol, N, R, W, level; or, with a placement, log-3-2-2-synced-processes; or, with a Ratis sync mode, ratis-3-2-2-synced-forced");
+              + ", must be like log-3-2-2-synced: protocol, N, R, W, level; or, with a placement,"
+              + " log-3-2-2-synced-processes; or, with a Ratis sync mode,"
+              + " ratis-3-2-2-synced-forced");
     }
     Protocol protocol = constant(Protocol.values(), matcher.group(1));
     Level level = constant(Level.values(), matcher.group(5));
@@ -284,7 +288,10 @@ public record Replication(
   }
 
   /**
-   * Returns whether each key is linearizable, provided that no more replicas fail than the quorum allows. A store on the replicated log is linearizable because the leader serves both reads and writes. ABD requires overlapping quorums, and Ratis requires its linearizable read mode. etcd is always linearizable, and last writer wins never is.
+   * Returns whether each key is linearizable, provided that no more replicas fail than the quorum
+   * allows. A store on the replicated log is linearizable because the leader serves both reads and
+   * writes. ABD requires overlapping quorums, and Ratis requires its linearizable read mode. etcd
+   * is always linearizable, and last writer wins never is.
    */
   public boolean linearizable() {
     return switch (protocol) {

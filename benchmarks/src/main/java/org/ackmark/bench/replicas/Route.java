@@ -3,7 +3,8 @@ package org.ackmark.bench.replicas;
 import org.ackmark.bench.input.Quantity;
 
 /**
- * The latency and bandwidth of the network between two availability zones, or within one zone. Immutable.
+ * The latency and bandwidth of the network between two availability zones, or within one zone.
+ * Immutable.
  *
  * @param roundTripNs the median time to the other end and back
  * @param jitterNs by how much a round trip may be shorter or longer than that

@@ -8,7 +8,10 @@ import org.ackmark.wal.Level;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.WalCounters;
 
-/** An open replica with its request handler, counters and resources. Only the request handler ({@code service}) is thread-safe. */
+/**
+ * An open replica with its request handler, counters and resources. Only the request handler
+ * ({@code service}) is thread-safe.
+ */
 record RunningReplica(
     Service service, Supplier<WalCounters> counting, List<Wal> logs, List<AutoCloseable> opened)
     implements AutoCloseable {

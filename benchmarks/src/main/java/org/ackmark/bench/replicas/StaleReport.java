@@ -142,7 +142,8 @@ public record StaleReport(Setting setting, List<StaleStep> steps) {
 
   private String meaning() {
     if (broken()) {
-      return "R + W > N, but reads missed an acknowledged write: the quorum guarantee was violated.";
+      return "R + W > N, but reads missed an acknowledged write: the quorum guarantee was"
+          + " violated.";
     }
     if (quorum().meets()) {
       return "R + W > N: read and write quorums overlap, and no read was stale.";

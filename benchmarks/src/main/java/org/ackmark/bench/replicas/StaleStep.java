@@ -11,8 +11,8 @@ import org.ackmark.quorum.predict.Times;
 import org.ackmark.results.stats.BinomialShare;
 
 /**
- * The measured and predicted fraction of stale reads, for one delay between a write's acknowledgement and the following read.
- * Immutable.
+ * The measured and predicted fraction of stale reads, for one delay between a write's
+ * acknowledgement and the following read. Immutable.
  *
  * @param afterNs the requested delay
  * @param beganAfterP50Ns median of the actual delay

@@ -7,7 +7,10 @@ import org.ackmark.quorum.net.WireIn;
 import org.ackmark.quorum.net.WireOut;
 import org.ackmark.quorum.register.RegisterCodec;
 
-/** Encodes timestamped register messages: a type byte, the timestamp (replies only) and the wrapped message. */
+/**
+ * Encodes timestamped register messages: a type byte, the timestamp (replies only) and the wrapped
+ * message.
+ */
 final class StampCodec implements Codec {
   private static final Codec STAMPED = new RegisterCodec();
   private static final int PROTOCOL = 5;

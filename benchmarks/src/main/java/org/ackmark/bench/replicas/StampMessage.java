@@ -3,7 +3,8 @@ package org.ackmark.bench.replicas;
 import org.ackmark.quorum.net.Message;
 
 /**
- * Wraps a protocol message so that the reply includes the time at which the replica executed the request. The timestamp splits the round trip into two one-way delays. Immutable.
+ * Wraps a protocol message so that the reply includes the time at which the replica executed the
+ * request. The timestamp splits the round trip into two one-way delays. Immutable.
  */
 sealed interface StampMessage extends Message {
 

@@ -7,7 +7,8 @@ import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.io.FileMethod;
 
 /**
- * Measures raw write-and-sync latency for one write size. This is the cost of a commit on this disk without any log overhead. Not thread-safe.
+ * Measures raw write-and-sync latency for one write size. This is the cost of a commit on this disk
+ * without any log overhead. Not thread-safe.
  */
 final class SyncProbe implements AutoCloseable {
   private static final long FILE_BYTES = 16 << 20;

@@ -4,7 +4,8 @@ package org.ackmark.bench.replicas;
  * The timestamps of one request to a replica and its reply. Immutable.
  *
  * @param sentNs time of the request, by the clock of this machine
- * @param atNs time at which the replica had carried out the request, by its own clock or by the local clock
+ * @param atNs time at which the replica had carried out the request, by its own clock or by the
+ *     local clock
  * @param backNs time of the answer, by the clock of this machine
  */
 record TimedExchange(long sentNs, long atNs, long backNs) {

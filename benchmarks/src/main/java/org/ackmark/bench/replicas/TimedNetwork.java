@@ -10,7 +10,8 @@ import org.ackmark.quorum.net.NodeId;
 import org.ackmark.quorum.register.RegisterMessage;
 
 /**
- * A network wrapper that records when each register request is sent, executed by the replica, and answered. The timings therefore come from the measured traffic itself. Thread-safe.
+ * A network wrapper that records when each register request is sent, executed by the replica, and
+ * answered. The timings therefore come from the measured traffic itself. Thread-safe.
  */
 final class TimedNetwork implements Network {
   private final Network network;

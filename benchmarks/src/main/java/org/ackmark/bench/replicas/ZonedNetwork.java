@@ -11,10 +11,13 @@ import org.ackmark.quorum.net.NodeId;
 import org.ackmark.quorum.net.WireOut;
 
 /**
- * Emulates the latency and bandwidth between a leader and its followers in the availability zones of a {@link Layout}. As with TCP, messages stay in order and queue behind earlier bytes.
+ * Emulates the latency and bandwidth between a leader and its followers in the availability zones
+ * of a {@link Layout}. As with TCP, messages stay in order and queue behind earlier bytes.
  *
- * <p>The whole round-trip delay is applied to the request, and none to the reply. Followers only respond to the leader, so replies arrive at the same time as with two half delays. A single delay avoids a second timer error and thread handoff.
- * Replies are acknowledgements, so their bytes are not counted. Thread-safe.
+ * <p>The whole round-trip delay is applied to the request, and none to the reply. Followers only
+ * respond to the leader, so replies arrive at the same time as with two half delays. A single delay
+ * avoids a second timer error and thread handoff. Replies are acknowledgements, so their bytes are
+ * not counted. Thread-safe.
  */
 final class ZonedNetwork implements Network {
   /** The header of a frame, which a codec does not count. */

@@ -9,11 +9,12 @@ import java.util.stream.Stream;
 import org.ackmark.bench.input.YamlNode;
 
 /**
- * The zone of each replica, and the network between the zones. A zone is a failure domain:
- * a rack, a data centre or a region. Immutable.
+ * The zone of each replica, and the network between the zones. A zone is a failure domain: a rack,
+ * a data centre or a region. Immutable.
  *
  * @param ofReplicas the name of each replica's zone; with real hosts the first is this machine's
- * @param routes the routes, keyed by their endpoint zones (a single zone for an internal route); with real hosts, only the measured routes
+ * @param routes the routes, keyed by their endpoint zones (a single zone for an internal route);
+ *     with real hosts, only the measured routes
  * @param emulated whether the routes are emulated; otherwise the replicas are real hosts
  */
 public record Zones(List<String> ofReplicas, Map<Set<String>, Route> routes, boolean emulated) {

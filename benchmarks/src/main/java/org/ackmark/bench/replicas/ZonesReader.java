@@ -24,7 +24,10 @@ import org.ackmark.bench.input.YamlNode.Scalar;
 import org.ackmark.bench.input.YamlReader;
 import org.ackmark.quorum.Quorum;
 
-/** Parses and validates the YAML file that defines availability zones. Errors are thrown as a {@link UsageException} with the position in the file. */
+/**
+ * Parses and validates the YAML file that defines availability zones. Errors are thrown as a {@link
+ * UsageException} with the position in the file.
+ */
 final class ZonesReader {
   static final List<String> EXAMPLES = List.of("rack", "three-zones", "three-regions");
 
@@ -41,7 +44,10 @@ final class ZonesReader {
   private static final Rule<Long> RATE = Rule.orOff(Rule.between("1KiB/s", "1TiB/s"));
   private static final int MAX_NAME_LENGTH = 40;
 
-  /** Accepts any text that fits into a table. Normalises Unicode, because editors encode accents differently. */
+  /**
+   * Accepts any text that fits into a table. Normalises Unicode, because editors encode accents
+   * differently.
+   */
   static final Rule<String> NAME =
       text -> {
         String name =
@@ -139,7 +145,9 @@ final class ZonesReader {
     for (String other : before) {
       if (other.equalsIgnoreCase(name) && !other.equals(name)) {
         throw new UsageException(
-            place, "zones '%s' and '%s' differ only in case: use the same spelling or distinct names".formatted(other, name));
+            place,
+            "zones '%s' and '%s' differ only in case: use the same spelling or distinct names"
+                .formatted(other, name));
       }
     }
     return name;

@@ -1,5 +1,6 @@
 /**
- * Starts and controls the replicas for benchmarks: in this process, in other processes, or on other hosts.
+ * Starts and controls the replicas for benchmarks: in this process, in other processes, or on other
+ * hosts.
  *
  * <pre>
  *   Replication (Protocol, Placement, Link, Fault, Hedge), Hosts      what to start, and where
@@ -10,7 +11,8 @@
  *   NicProbe, QuorumFloor                 measure the network, and a round trip with syncs
  * </pre>
  *
- * <p>A node is the process {@code ackmark quorum node}. A node serves any number of sessions, one per measured log or store. It has no log settings of its own; the measuring process sends them
- * in a {@code ControlMessage}.
+ * <p>A node is the process {@code ackmark quorum node}. A node serves any number of sessions, one
+ * per measured log or store. It has no log settings of its own; the measuring process sends them in
+ * a {@code ControlMessage}.
  */
 package org.ackmark.bench.replicas;

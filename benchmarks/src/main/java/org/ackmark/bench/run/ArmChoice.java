@@ -8,7 +8,8 @@ import org.ackmark.bench.subject.Handicap;
 import org.ackmark.results.Arm;
 
 /**
- * The user's selection of builds and configurations (arms) to compare within one benchmark run. Immutable.
+ * The user's selection of builds and configurations (arms) to compare within one benchmark run.
+ * Immutable.
  *
  * @param against another build, as a jar or a git reference, which becomes the base; empty for none
  * @param handicaps slowed copies of this build, each {@code name:handicap}

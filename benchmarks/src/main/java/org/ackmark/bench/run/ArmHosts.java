@@ -22,7 +22,9 @@ import org.ackmark.results.Arm;
 import org.ackmark.results.Run;
 
 /**
- * Manages the worker JVMs of a benchmark run. Each compared build (arm) has a worker that starts its JMH forks. A separate pool holds the JVMs that are reused across measurements. */
+ * Manages the worker JVMs of a benchmark run. Each compared build (arm) has a worker that starts
+ * its JMH forks. A separate pool holds the JVMs that are reused across measurements.
+ */
 final class ArmHosts implements AutoCloseable {
   private final Map<String, ArmHost> hosts = new HashMap<>(); // by arm; null for the only one
   private final List<Arm> arms = new ArrayList<>();
@@ -77,7 +79,10 @@ final class ArmHosts implements AutoCloseable {
     return List.copyOf(arms);
   }
 
-  /** Returns whether a compared build predates {@link TrialRules}, so that all builds must use its measurement method. */
+  /**
+   * Returns whether a compared build predates {@link TrialRules}, so that all builds must use its
+   * measurement method.
+   */
   boolean compatible() {
     return compatible;
   }
@@ -172,8 +177,7 @@ final class ArmHosts implements AutoCloseable {
     private static String commit(String ref) {
       return Checkout.commit(ref)
           .orElseThrow(() ->
-              new UsageException(
-                  "'%s' is neither a jar nor a known git commit".formatted(ref)));
+              new UsageException("'%s' is neither a jar nor a known git commit".formatted(ref)));
     }
 
     private static ArmBuild ofJar(Path jar) {

@@ -38,7 +38,9 @@ import picocli.CommandLine.Parameters;
     name = "calibrate",
     description = {
       "Measure how noisy this machine is, by comparing this build with itself.",
-      "The result is the tolerance margin and the number of measurement blocks needed for comparisons on this machine. A calibration that could not detect a 20 %% slowdown is not saved."
+      "The result is the tolerance margin and the number of measurement blocks needed for"
+          + " comparisons on this machine. A calibration that could not detect a 20 %% slowdown is"
+          + " not saved."
     },
     exitCodeList = {
       "0:calibrated, or checked",
@@ -76,14 +78,18 @@ public final class CalibrateCommand extends ResultCommand {
   @Option(
       names = "--from",
       paramLabel = "RUN",
-      description = "Calibrate from a stored run that measured its base build twice, instead of measuring now.")
+      description =
+          "Calibrate from a stored run that measured its base build twice, instead of measuring"
+              + " now.")
   private Path from;
 
   @Option(
       names = "--check",
       paramLabel = "RUN",
       description =
-          "Test how often comparisons on this machine give the correct verdict, by applying the calibration to many subsets of this run. It must be a long run that measured its base build twice, plus builds slowed by --handicap.")
+          "Test how often comparisons on this machine give the correct verdict, by applying the"
+              + " calibration to many subsets of this run. It must be a long run that measured its"
+              + " base build twice, plus builds slowed by --handicap.")
   private Path check;
 
   @Option(
@@ -95,13 +101,15 @@ public final class CalibrateCommand extends ResultCommand {
   @Option(
       names = "--to",
       paramLabel = "DIR",
-      description = "Directory for calibration files (default: results/calibrations in the checkout).")
+      description =
+          "Directory for calibration files (default: results/calibrations in the checkout).")
   private Path folder;
 
   @Option(
       names = "--dry-run",
       description =
-          "Only show what would run, how long it takes and how much it writes. With --from, show the calibration, but do not save it.")
+          "Only show what would run, how long it takes and how much it writes. With --from, show"
+              + " the calibration, but do not save it.")
   private boolean dryRun;
 
   @Override
@@ -165,7 +173,8 @@ public final class CalibrateCommand extends ResultCommand {
                         + ": the margin must be known beforehand; run ackmark calibrate first"));
     if (calibration.run().equals(run.run().id())) {
       throw new UsageException(
-          "the calibration was made from this run, so this run can't validate it; specify another run");
+          "the calibration was made from this run, so this run can't validate it; specify another"
+              + " run");
     }
     List<Checked> checked;
     try {
@@ -200,7 +209,8 @@ public final class CalibrateCommand extends ResultCommand {
     }
     if (!calibration.usable()) {
       terminal.error(
-          "calibration not saved: its margin is too wide to detect a 20 % slowdown. Stop all other work on this machine, and calibrate with 24 blocks.");
+          "calibration not saved: its margin is too wide to detect a 20 % slowdown. Stop all other"
+              + " work on this machine, and calibrate with 24 blocks.");
       return ExitCode.INCONCLUSIVE;
     }
     if (dryRun) {
@@ -230,7 +240,9 @@ public final class CalibrateCommand extends ResultCommand {
     print("Comparisons on this machine should have %s blocks: %s%n".formatted(needed, command));
     if (calibration.entries().stream().anyMatch(e -> e.powerOf20Percent() < Calibrator.ENOUGH)) {
       String advice = "stop all other work on it, and on its host, and calibrate again.";
-      terminal.out().println("This machine is too noisy to detect a 20 % change reliably: " + advice);
+      terminal
+          .out()
+          .println("This machine is too noisy to detect a 20 % change reliably: " + advice);
     }
   }
 

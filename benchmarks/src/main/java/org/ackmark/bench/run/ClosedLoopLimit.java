@@ -19,7 +19,9 @@ import org.ackmark.wal.io.FileMethod;
 import org.ackmark.wal.io.PosixDisk;
 
 /**
- * Identifies the bottleneck of a closed-loop measurement from its counters and the disk probes. It does not time each call or run a pause detector, because either would slow the fastest logs. Immutable.
+ * Identifies the bottleneck of a closed-loop measurement from its counters and the disk probes. It
+ * does not time each call or run a pause detector, because either would slow the fastest logs.
+ * Immutable.
  *
  * @param cpuQuota processors that the control group allows; null if it sets no limit
  * @param remoteHosts whether replicas run on hosts beyond loopback

@@ -11,7 +11,9 @@ import org.ackmark.results.Arm;
 import org.ackmark.results.Observation;
 
 /**
- * Runs the two phases of {@code ackmark run}: performance measurements, then simulated power cuts. This order keeps the simulation's JIT compilation and garbage from disturbing the measurements. Not thread-safe; single use.
+ * Runs the two phases of {@code ackmark run}: performance measurements, then simulated power cuts.
+ * This order keeps the simulation's JIT compilation and garbage from disturbing the measurements.
+ * Not thread-safe; single use.
  */
 final class CostAndLoss implements Experiment {
   private final RunPlan plan;

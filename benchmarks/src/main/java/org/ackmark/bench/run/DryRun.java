@@ -11,7 +11,9 @@ import org.ackmark.results.text.Columns;
 import org.ackmark.results.text.TableStyle;
 
 /**
- * Renders the output of {@code --dry-run}: the planned measurements, estimated duration and maximum bytes written. Has no side effects. */
+ * Renders the output of {@code --dry-run}: the planned measurements, estimated duration and maximum
+ * bytes written. Has no side effects.
+ */
 final class DryRun {
   private static final int SCREEN = 40;
 

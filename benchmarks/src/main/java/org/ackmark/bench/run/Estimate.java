@@ -17,7 +17,9 @@ import org.ackmark.wal.Preallocation;
 import org.ackmark.wal.WalOptions;
 
 /**
- * The estimated duration of a benchmark run, and an upper bound on the bytes that it writes to the device. Immutable. */
+ * The estimated duration of a benchmark run, and an upper bound on the bytes that it writes to the
+ * device. Immutable.
+ */
 record Estimate(Schedule schedule, long timeNs, long maxBytes) {
   static Estimate of(Profile profile, JvmReuse reuse, Schedule schedule, CostModel cost) {
     Limits limits = profile.limits();

@@ -13,7 +13,9 @@ import org.ackmark.results.compare.Rules;
 import org.ackmark.results.environment.Environment;
 
 /**
- * Predicts, from the machine's noise calibration, the smallest performance change that a comparison of builds can detect. */
+ * Predicts, from the machine's noise calibration, the smallest performance change that a comparison
+ * of builds can detect.
+ */
 final class Expectation {
   private Expectation() {}
 
@@ -26,7 +28,9 @@ final class Expectation {
         .orElseGet(() ->
             String.format(
                 Locale.ROOT,
-                "not calibrated for this machine, profile and method: changes within %.0f %% are treated as no change; ackmark calibrate measures the smallest detectable change",
+                "not calibrated for this machine, profile and method: changes within %.0f %% are"
+                    + " treated as no change; ackmark calibrate measures the smallest detectable"
+                    + " change",
                 Margin.DEFAULT.percent()));
   }
 

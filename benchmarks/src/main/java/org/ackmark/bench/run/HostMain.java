@@ -11,7 +11,9 @@ import org.openjdk.jmh.runner.options.CommandLineOptions;
 import org.openjdk.jmh.runner.options.OptionsBuilder;
 
 /**
- * Main class of the worker JVM that runs JMH once per request. JMH forks inherit its class path and flags, so each compared build needs its own worker. Other Ackmark builds start this class by name.
+ * Main class of the worker JVM that runs JMH once per request. JMH forks inherit its class path and
+ * flags, so each compared build needs its own worker. Other Ackmark builds start this class by
+ * name.
  */
 final class HostMain {
   private HostMain() {}

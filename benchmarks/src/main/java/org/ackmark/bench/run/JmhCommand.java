@@ -6,8 +6,9 @@ import org.openjdk.jmh.Main;
 import picocli.CommandLine.Command;
 
 /**
- * The {@code ackmark jmh} command, which exposes JMH's own command line. The program passes all arguments to JMH before it parses anything; this
- * class only adds the command to the list in the help.
+ * The {@code ackmark jmh} command, which exposes JMH's own command line. The program passes all
+ * arguments to JMH before it parses anything; this class only adds the command to the list in the
+ * help.
  */
 @Command(
     name = "jmh",

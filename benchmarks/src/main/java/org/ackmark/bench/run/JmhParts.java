@@ -10,7 +10,8 @@ import org.ackmark.bench.process.Folders;
 import org.ackmark.results.files.RunDirectory;
 
 /**
- * Collects the JMH result files of individual measurements, and merges them into one file for other tools. An interrupted run keeps the individual files so that it can be resumed.
+ * Collects the JMH result files of individual measurements, and merges them into one file for other
+ * tools. An interrupted run keeps the individual files so that it can be resumed.
  */
 final class JmhParts implements AutoCloseable {
   private static final String DONE = ".json";

@@ -8,7 +8,9 @@ import org.ackmark.bench.profile.Profile;
 import org.ackmark.bench.replicas.Replication;
 
 /**
- * Decides which measurements of a run share a JVM. Reuse saves time, because JIT warm-up takes several times as long as a measurement. Each measurement still opens a new log and warms up until the JIT compiler is idle.
+ * Decides which measurements of a run share a JVM. Reuse saves time, because JIT warm-up takes
+ * several times as long as a measurement. Each measurement still opens a new log and warms up until
+ * the JIT compiler is idle.
  *
  * @param singleLogs whether the points of a single log share a JVM
  * @param replicatedWarmUpNs minimum warm-up of the JVMs that replicated logs share; 0 if they don't

@@ -8,7 +8,9 @@ import org.ackmark.bench.profile.ProfileReader;
 import org.ackmark.bench.replicas.Fault;
 
 /**
- * Adjusts a built-in profile for faults that kill a replica process, by using one longer measurement block instead of many short blocks. Such faults prevent JVM reuse, so each measurement needs a new warm-up, plus time for the replica to restart.
+ * Adjusts a built-in profile for faults that kill a replica process, by using one longer
+ * measurement block instead of many short blocks. Such faults prevent JVM reuse, so each
+ * measurement needs a new warm-up, plus time for the replica to restart.
  */
 final class KillingFaults {
   private static final long LEAST_NS = 1_000_000_000;

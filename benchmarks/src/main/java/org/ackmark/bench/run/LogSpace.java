@@ -13,7 +13,8 @@ import org.ackmark.wal.Level;
 import org.ackmark.wal.Preallocation;
 
 /**
- * Computes the peak disk space that a log needs during one measurement. For a log that is truncated as it runs, the space is independent of throughput and duration.
+ * Computes the peak disk space that a log needs during one measurement. For a log that is truncated
+ * as it runs, the space is independent of throughput and duration.
  *
  * @param compatible whether a log that never syncs is left uncleaned, as older builds leave it
  */

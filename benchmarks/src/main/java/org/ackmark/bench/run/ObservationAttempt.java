@@ -23,7 +23,8 @@ import org.ackmark.results.ObservationBuilder;
 import org.ackmark.results.Quantities;
 
 /**
- * The raw result of one measurement, as reported by the benchmark JVM, before it is checked for interference at the end of its measurement block. Immutable.
+ * The raw result of one measurement, as reported by the benchmark JVM, before it is checked for
+ * interference at the end of its measurement block. Immutable.
  *
  * @param prepared the log with the options that took effect
  * @param skipped why it was not started; null if it was

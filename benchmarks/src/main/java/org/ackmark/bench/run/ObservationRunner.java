@@ -41,7 +41,9 @@ import org.ackmark.wal.io.FileMethod;
 import org.ackmark.wal.io.PosixDisk;
 
 /**
- * Runs individual measurements in a work directory: prepares the log files, starts a JVM, reads its result, and waits for the disk to become idle. Compared builds have separate directories and JVMs, and alternate in time slices. Calls block. Not thread-safe.
+ * Runs individual measurements in a work directory: prepares the log files, starts a JVM, reads its
+ * result, and waits for the disk to become idle. Compared builds have separate directories and
+ * JVMs, and alternate in time slices. Calls block. Not thread-safe.
  *
  * @param replicaHosts the hosts of the replicas; null if all run on this machine
  */

@@ -18,7 +18,8 @@ import org.ackmark.results.Parameters;
 import org.ackmark.wal.io.FileMethod;
 
 /**
- * One scheduled measurement of a benchmark run: its configuration, its build, and its position in the {@link Schedule}. Immutable.
+ * One scheduled measurement of a benchmark run: its configuration, its build, and its position in
+ * the {@link Schedule}. Immutable.
  *
  * @param block the block, counted from 0
  * @param position its place in that block, counted from 0

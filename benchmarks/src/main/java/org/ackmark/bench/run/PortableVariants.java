@@ -7,7 +7,8 @@ import org.ackmark.wal.Variant;
 import org.ackmark.wal.io.ForeignFunctions;
 
 /**
- * Lists the log variants that work on platforms where native Linux system calls are unavailable. */
+ * Lists the log variants that work on platforms where native Linux system calls are unavailable.
+ */
 final class PortableVariants {
   private PortableVariants() {}
 

@@ -19,7 +19,10 @@ import org.ackmark.results.crash.CrashResult;
 import org.ackmark.results.crash.LogInRun;
 
 /**
- * Simulates power cuts for the log variants of a run, so that data loss can be shown next to performance. Skips logs that already have a conclusive simulation result. Reports use the newest result, and a short simulation must not replace a long one or hide a guarantee violation. Not thread-safe.
+ * Simulates power cuts for the log variants of a run, so that data loss can be shown next to
+ * performance. Skips logs that already have a conclusive simulation result. Reports use the newest
+ * result, and a short simulation must not replace a long one or hide a guarantee violation. Not
+ * thread-safe.
  */
 final class PowerCuts {
   /** The directory, in a run, of the states in which a log broke its guarantee. */

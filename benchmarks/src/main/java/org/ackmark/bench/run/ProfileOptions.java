@@ -5,7 +5,8 @@ import java.util.List;
 import picocli.CommandLine.Option;
 
 /**
- * The {@code --variant} and {@code -p} options, which override parts of a run's benchmark profile. */
+ * The {@code --variant} and {@code -p} options, which override parts of a run's benchmark profile.
+ */
 final class ProfileOptions {
   @Option(
       names = "--variant",

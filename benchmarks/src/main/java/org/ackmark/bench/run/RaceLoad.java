@@ -13,7 +13,9 @@ import org.ackmark.results.answer.Rivals;
 import org.ackmark.results.json.Redactor;
 
 /**
- * Plans the open-loop load test that follows a comparison with third-party logs (a race). The load test is stored as a separate run. */
+ * Plans the open-loop load test that follows a comparison with third-party logs (a race). The load
+ * test is stored as a separate run.
+ */
 final class RaceLoad {
   /** The subdirectory of the comparison run that holds the load test's results. */
   static final String FOLDER = "open-load";
@@ -23,8 +25,8 @@ final class RaceLoad {
   private RaceLoad() {}
 
   /**
-   * Returns a load on the logs that were compared at the highest rate of a third-party log, each once
-   * in each block; empty if the profile asks for none, or no other log was measured.
+   * Returns a load on the logs that were compared at the highest rate of a third-party log, each
+   * once in each block; empty if the profile asks for none, or no other log was measured.
    *
    * @param results the directory of the race
    */

@@ -9,7 +9,9 @@ import org.ackmark.results.Observation;
 import org.ackmark.results.answer.Finalists;
 
 /**
- * The measurement blocks that a new or resumed run still has to execute. An interrupted block is repeated in full under a new number, because its two parts could otherwise be hours apart. Its earlier observations are kept and marked as disturbed. Immutable.
+ * The measurement blocks that a new or resumed run still has to execute. An interrupted block is
+ * repeated in full under a new number, because its two parts could otherwise be hours apart. Its
+ * earlier observations are kept and marked as disturbed. Immutable.
  *
  * @param past the observations of earlier attempts
  * @param blocks the subjects to observe, block by block and in order

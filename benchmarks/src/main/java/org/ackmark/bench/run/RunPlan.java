@@ -25,7 +25,8 @@ import org.ackmark.results.summary.Groups;
 import org.ackmark.wal.spi.LogProvider;
 
 /**
- * The plan of a benchmark run: its profile, measurement order and compared builds. Built before any file is written. Immutable.
+ * The plan of a benchmark run: its profile, measurement order and compared builds. Built before any
+ * file is written. Immutable.
  *
  * @param profile the profile with the overrides, the chosen variants and the third-party logs
  * @param arms the builds to measure side by side; empty if this is the only one
@@ -49,8 +50,8 @@ record RunPlan(SessionOptions session, Profile profile, Schedule schedule, List<
    * @param overrides changes to the profile, each {@code key=value}
    * @param foreignLogs names of third-party logs to measure too
    * @param seed seed of the order; empty for the profile's own, or a random one
-   * @throws UsageException if profile, variant, key or third-party log is wrong, or nothing is left to
-   *     measure
+   * @throws UsageException if profile, variant, key or third-party log is wrong, or nothing is left
+   *     to measure
    */
   static RunPlan of(
       SessionOptions session,
@@ -217,8 +218,8 @@ record RunPlan(SessionOptions session, Profile profile, Schedule schedule, List<
   }
 
   /**
-   * Returns the named third-party logs, and the added ones unless only others are named; in a race also
-   * their tunings.
+   * Returns the named third-party logs, and the added ones unless only others are named; in a race
+   * also their tunings.
    */
   private static Map<String, LogProvider> providers(
       List<String> variants, List<String> foreignLogs, Profile profile) {
@@ -243,6 +244,7 @@ record RunPlan(SessionOptions session, Profile profile, Schedule schedule, List<
     return new UsageException(
         known.isEmpty()
             ? "there is no third-party log '%s': no provider is on the class path".formatted(name)
-            : "there is no third-party log '%s'; %s".formatted(name, NearestName.hint(name, known)));
+            : "there is no third-party log '%s'; %s"
+                .formatted(name, NearestName.hint(name, known)));
   }
 }

@@ -29,7 +29,9 @@ import org.ackmark.results.Quantities;
 import org.ackmark.results.answer.Finalists;
 
 /**
- * Measures every configuration in a benchmark profile, once per measurement block. Not thread-safe; single use. */
+ * Measures every configuration in a benchmark profile, once per measurement block. Not thread-safe;
+ * single use.
+ */
 final class RunSession implements Experiment {
   private static final int METHOD_VERSION = 5;
 

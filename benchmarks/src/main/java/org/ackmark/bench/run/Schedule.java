@@ -9,7 +9,14 @@ import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.profile.Profile;
 
 /**
- * The order of the measurements in a run. Each block measures every configuration (point) once. Every second block reverses the previous block, so that linear drift in disk speed affects all points equally. The first order is random, and each later pair of blocks rotates it, so that no point always runs at a block boundary. <p>All compared builds measure a point before the next point begins. Their order is also reversed and rotated, because the first build has an advantage on a disk that slows down under load. The same seed and points give the same order on every machine. Immutable.
+ * The order of the measurements in a run. Each block measures every configuration (point) once.
+ * Every second block reverses the previous block, so that linear drift in disk speed affects all
+ * points equally. The first order is random, and each later pair of blocks rotates it, so that no
+ * point always runs at a block boundary.
+ *
+ * <p>All compared builds measure a point before the next point begins. Their order is also reversed
+ * and rotated, because the first build has an advantage on a disk that slows down under load. The
+ * same seed and points give the same order on every machine. Immutable.
  *
  * @param blocks the points of each block in order, each repeated for every arm
  * @param arms the builds or configurations; empty if there is only one

@@ -11,7 +11,9 @@ import org.ackmark.bench.jmh.ForkMetric;
 import org.ackmark.results.jmh.JmhResults;
 
 /**
- * Corrects JMH's throughput score for idle time. JMH divides by the full iteration time, even if the writers were idle after reaching the byte limit or during other builds' time slices. The correction factor is stored as a secondary metric.
+ * Corrects JMH's throughput score for idle time. JMH divides by the full iteration time, even if
+ * the writers were idle after reaching the byte limit or during other builds' time slices. The
+ * correction factor is stored as a secondary metric.
  */
 final class ScoreCorrection {
   private static final JsonMapper JSON = new JsonMapper();
@@ -19,8 +21,8 @@ final class ScoreCorrection {
   private ScoreCorrection() {}
 
   /**
-   * Corrects the one result in JMH's file if the writers were idle, or also waited for turns or a last
-   * sync.
+   * Corrects the one result in JMH's file if the writers were idle, or also waited for turns or a
+   * last sync.
    */
   static void apply(Path file, ForkResult result, boolean alsoWaited) throws IOException {
     double operations = result.count(ForkMetric.COMMITS) + result.count(ForkMetric.OPERATIONS);

@@ -12,8 +12,7 @@ import org.ackmark.results.text.Wrapping;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.spi.LogProvider;
 
-/**
- * Generates the help text that describes each log variant in one line of at most 80 columns. */
+/** Generates the help text that describes each log variant in one line of at most 80 columns. */
 final class VariantHelp {
   private static final int COLUMNS = 80;
 

@@ -1,5 +1,6 @@
 /**
- * The {@code ackmark run} command, from the environment checks to the result table. Also contains {@code calibrate} and {@code doctor}, which use the same run planning.
+ * The {@code ackmark run} command, from the environment checks to the result table. Also contains
+ * {@code calibrate} and {@code doctor}, which use the same run planning.
  *
  * <pre>
  *   RunSession (an Experiment) ── RunPlan (profile, schedule, estimate, third-party logs)
@@ -23,6 +24,7 @@
  *                 Section, Cells, Grid            print the row
  * </pre>
  *
- * <p>One observation is one JMH run, in a fork or in a reused JVM ({@code JvmReuse}). The forks of compared builds exist concurrently and alternate in time slices.
+ * <p>One observation is one JMH run, in a fork or in a reused JVM ({@code JvmReuse}). The forks of
+ * compared builds exist concurrently and alternate in time slices.
  */
 package org.ackmark.bench.run;

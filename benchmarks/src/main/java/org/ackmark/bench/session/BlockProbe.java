@@ -16,7 +16,9 @@ import org.ackmark.bench.machine.probe.Setting;
 import org.ackmark.results.ProbePoint;
 
 /**
- * Measures the disk's raw write-and-sync latency before the first measurement block and after every block. Covers two reference writes, plus each commit group size and sync method that the run uses. Calls block during I/O. Not thread-safe.
+ * Measures the disk's raw write-and-sync latency before the first measurement block and after every
+ * block. Covers two reference writes, plus each commit group size and sync method that the run
+ * uses. Calls block during I/O. Not thread-safe.
  */
 public final class BlockProbe {
   /** The write used to detect a change in disk speed between two probes. */

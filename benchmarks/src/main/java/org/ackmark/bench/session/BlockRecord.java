@@ -6,7 +6,9 @@ import org.ackmark.results.Observation;
 import org.ackmark.results.files.ObservationLog;
 
 /**
- * Collects and stores the observations of a run, including the current measurement block. After each block, all observations are checked again for interference, because the run's typical conditions emerge only over time. Not thread-safe.
+ * Collects and stores the observations of a run, including the current measurement block. After
+ * each block, all observations are checked again for interference, because the run's typical
+ * conditions emerge only over time. Not thread-safe.
  */
 public final class BlockRecord {
   /** A completed observation. The state of the device after its block may not be known yet. */

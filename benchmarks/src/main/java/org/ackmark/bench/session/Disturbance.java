@@ -4,7 +4,8 @@ import java.util.Locale;
 import org.ackmark.results.Quantities;
 
 /**
- * The change in disk latency during a measurement block. If it exceeds the limit, the block's observations are kept but marked as disturbed.
+ * The change in disk latency during a measurement block. If it exceeds the limit, the block's
+ * observations are kept but marked as disturbed.
  *
  * @param percent change of the reference write's median time; 0 if not known
  */

@@ -7,7 +7,8 @@ import org.ackmark.results.Arm;
 import org.ackmark.results.Observation;
 
 /**
- * The command-specific part of a recorded run. {@link RecordedSession} does the work common to all runs, and calls these methods in declaration order. Not thread-safe; single use.
+ * The command-specific part of a recorded run. {@link RecordedSession} does the work common to all
+ * runs, and calls these methods in declaration order. Not thread-safe; single use.
  */
 public interface Experiment {
   /**

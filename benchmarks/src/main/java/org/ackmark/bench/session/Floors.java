@@ -8,8 +8,7 @@ import org.ackmark.bench.machine.probe.ProbeMethod;
 import org.ackmark.results.ProbePoint;
 import org.ackmark.wal.io.FileMethod;
 
-/**
- * The disk's raw write-and-sync latencies (floors), as measured by one probe during a run. */
+/** The disk's raw write-and-sync latencies (floors), as measured by one probe during a run. */
 public record Floors(List<ProbePoint> points) {
   public Floors {
     points = List.copyOf(points);

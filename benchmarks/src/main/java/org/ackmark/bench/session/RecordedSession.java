@@ -27,7 +27,9 @@ import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.json.Redactor;
 
 /**
- * Manages the life cycle of a recorded run: locks the work directory, runs the environment checks, creates or reopens the result files, and runs the {@link Experiment}. The result files stay valid if the run is interrupted. Blocks until the run ends. Not thread-safe; single use.
+ * Manages the life cycle of a recorded run: locks the work directory, runs the environment checks,
+ * creates or reopens the result files, and runs the {@link Experiment}. The result files stay valid
+ * if the run is interrupted. Blocks until the run ends. Not thread-safe; single use.
  */
 public final class RecordedSession {
   private final SessionOptions options;
@@ -165,7 +167,9 @@ public final class RecordedSession {
         throw e;
       }
       return run.ended(
-          RunStatus.INTERRUPTED, "stopped by Ctrl-C or a signal; continue with --resume", Instant.now());
+          RunStatus.INTERRUPTED,
+          "stopped by Ctrl-C or a signal; continue with --resume",
+          Instant.now());
     }
   }
 

@@ -28,8 +28,8 @@ public record Recording(
     RunConsole console,
     Interruption interruption) {
   /**
-   * Returns a subdirectory of the work directory. It is created on the first call, and deleted after
-   * the run.
+   * Returns a subdirectory of the work directory. It is created on the first call, and deleted
+   * after the run.
    */
   public Path folder(String name) throws IOException {
     Path folder = work.path().resolve(name);
@@ -66,8 +66,8 @@ public record Recording(
   }
 
   /**
-   * Syncs every file in the directories, then waits until the device has finished earlier writes, for
-   * at most a second. Call it between observations.
+   * Syncs every file in the directories, then waits until the device has finished earlier writes,
+   * for at most a second. Call it between observations.
    */
   public void settle(Collection<Path> folders) throws IOException, InterruptedException {
     MeasuredDirectory.of(work.path()).settle(folders);

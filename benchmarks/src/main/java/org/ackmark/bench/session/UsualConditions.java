@@ -13,9 +13,11 @@ import org.ackmark.results.Observation;
 import org.ackmark.results.Quartiles;
 
 /**
- * Marks observations as disturbed if the disk or CPU conditions were outliers within their run. A constantly busy disk affects all observations equally, so none is marked.
+ * Marks observations as disturbed if the disk or CPU conditions were outliers within their run. A
+ * constantly busy disk affects all observations equally, so none is marked.
  *
- * <p>An outlier lies more than three interquartile ranges outside the quartiles. It must also differ from the run's median by a minimum amount:
+ * <p>An outlier lies more than three interquartile ranges outside the quartiles. It must also
+ * differ from the run's median by a minimum amount:
  *
  * <ul>
  *   <li>disk latency just before or after the observation, on a logarithmic scale: 30 %;
@@ -103,7 +105,8 @@ public final class UsualConditions {
     if (!diskNs(conditions).allMatch(ns -> disk.holds(Math.log(ns)))) {
       return String.format(
           Locale.ROOT,
-          "the disk did %,.0f syncs/s before the measurement and %,.0f after; %,.0f to %,.0f is typical in this run",
+          "the disk did %,.0f syncs/s before the measurement and %,.0f after; %,.0f to %,.0f is"
+              + " typical in this run",
           1e9 / conditions.diskBeforeP50Ns(),
           1e9 / conditions.diskAfterP50Ns(),
           1e9 / Math.exp(disk.max),
@@ -113,7 +116,8 @@ public final class UsualConditions {
     if (lost != null && !lostCpu.holds(lost)) {
       return String.format(
           Locale.ROOT,
-          "%.0f %% of the requested CPU time went to other processes; up to %.0f %% is typical in this run",
+          "%.0f %% of the requested CPU time went to other processes; up to %.0f %% is typical in"
+              + " this run",
           lost,
           lostCpu.max);
     }
@@ -121,7 +125,8 @@ public final class UsualConditions {
     if (others.isPresent() && others.getAsDouble() > foreign.max) {
       return String.format(
           Locale.ROOT,
-          "other processes used the disk: %,.0f syncs per 100 log syncs; up to %,.0f is typical in this run",
+          "other processes used the disk: %,.0f syncs per 100 log syncs; up to %,.0f is typical in"
+              + " this run",
           others.getAsDouble(),
           foreign.max);
     }

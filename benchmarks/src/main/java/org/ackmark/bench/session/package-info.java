@@ -1,5 +1,6 @@
 /**
- * The life cycle shared by all recorded runs: locking the work directory, environment checks, result files, Ctrl-C and resuming.
+ * The life cycle shared by all recorded runs: locking the work directory, environment checks,
+ * result files, Ctrl-C and resuming.
  *
  * <pre>
  *   RecordedSession ── SessionOptions (where, on which terms)

@@ -21,7 +21,8 @@ import org.ackmark.wal.Wal;
 import org.ackmark.wal.WalOptions;
 
 /**
- * Describes a variant of Ackmark's own log, with its settings and optional replication. Immutable. */
+ * Describes a variant of Ackmark's own log, with its settings and optional replication. Immutable.
+ */
 record BuiltInLog(String name, WalOptions settings, Optional<Replication> replication)
     implements LogSpec {
   /** The variant has a field of its own in results, and the LSN is state, not a setting. */
@@ -114,7 +115,8 @@ record BuiltInLog(String name, WalOptions settings, Optional<Replication> replic
   @Override
   public Wal open(Path folder, Disks disks) throws IOException {
     if (replication.isPresent()) {
-      throw new IllegalStateException("log=" + label() + " is replicated and must be opened through its replicas");
+      throw new IllegalStateException(
+          "log=" + label() + " is replicated and must be opened through its replicas");
     }
     return Wal.open(disks.in(folder), settings);
   }

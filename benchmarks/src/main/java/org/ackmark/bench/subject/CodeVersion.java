@@ -20,7 +20,8 @@ import java.util.stream.Stream;
 import org.ackmark.wal.Wal;
 
 /**
- * Computes a hash of a log implementation's bytecode, as 16 hexadecimal digits. Crash test results apply only to code with the same hash. Comments and line numbers do not affect the hash.
+ * Computes a hash of a log implementation's bytecode, as 16 hexadecimal digits. Crash test results
+ * apply only to code with the same hash. Comments and line numbers do not affect the hash.
  */
 final class CodeVersion {
   private static final int SHOWN_BYTES = 8;
@@ -51,7 +52,9 @@ final class CodeVersion {
     return OF_LOG;
   }
 
-  /** Returns the hash for a third-party log: all classes in the directory or archive of that class. */
+  /**
+   * Returns the hash for a third-party log: all classes in the directory or archive of that class.
+   */
   static String of(Class<?> provider) {
     return OF_FOREIGN.get(provider);
   }

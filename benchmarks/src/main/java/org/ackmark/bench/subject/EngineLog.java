@@ -107,6 +107,7 @@ record EngineLog(Replication group) implements LogSpec {
 
   @Override
   public Wal open(Path folder, Disks disks) {
-    throw new IllegalStateException("log=" + label() + " is replicated and must be opened through its replicas");
+    throw new IllegalStateException(
+        "log=" + label() + " is replicated and must be opened through its replicas");
   }
 }

@@ -14,7 +14,8 @@ import org.ackmark.wal.io.LogFile;
 import org.ackmark.wal.io.PosixDisk;
 
 /**
- * A deliberate slowdown of known size, used to verify that the regression gate detects it. Passed to the benchmark JVM as a system property. Immutable.
+ * A deliberate slowdown of known size, used to verify that the regression gate detects it. Passed
+ * to the benchmark JVM as a system property. Immutable.
  *
  * @param text the handicap as the user gave it, such as {@code syncDelay=40us} or {@code
  *     appendCopy=4KiB}

@@ -18,7 +18,8 @@ import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.io.FileMethod;
 
 /**
- * Manages the files of a log under test: chooses their directory, prepares them, and estimates their disk space and device writes.
+ * Manages the files of a log under test: chooses their directory, prepares them, and estimates
+ * their disk space and device writes.
  */
 public record LogFiles(LogSpec log) {
   /** A sync writes a page or two more than its records, and often some blocks of a journal. */

@@ -19,7 +19,11 @@ import org.ackmark.wal.io.FileMethod;
 import org.ackmark.wal.spi.LogProvider;
 
 /**
- * Describes the log under test: a built-in variant with its options, a third-party log from a plugin, or the log of a replication engine (Apache Ratis or etcd). Includes the replication settings, because they affect the label, durability guarantee and acknowledgement level. Replication is optional for built-in logs, unsupported for plugins, and required for engines. Immutable.
+ * Describes the log under test: a built-in variant with its options, a third-party log from a
+ * plugin, or the log of a replication engine (Apache Ratis or etcd). Includes the replication
+ * settings, because they affect the label, durability guarantee and acknowledgement level.
+ * Replication is optional for built-in logs, unsupported for plugins, and required for engines.
+ * Immutable.
  */
 public sealed interface LogSpec permits BuiltInLog, PluginLog, EngineLog {
   /** The name of Apache Ratis in profiles and results. No other log may have it. */
@@ -154,8 +158,8 @@ public sealed interface LogSpec permits BuiltInLog, PluginLog, EngineLog {
   Optional<CrashedLog> crashedLog();
 
   /**
-   * Opens a single log in a directory, and blocks while it recovers. A third-party log does not use {@code
-   * disks}. {@link OpenedLog} also opens replicated logs.
+   * Opens a single log in a directory, and blocks while it recovers. A third-party log does not use
+   * {@code disks}. {@link OpenedLog} also opens replicated logs.
    *
    * @throws IllegalStateException if the log is replicated
    */

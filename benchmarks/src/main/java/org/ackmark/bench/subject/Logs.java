@@ -33,8 +33,8 @@ public final class Logs {
   }
 
   /**
-   * Returns the third-party logs in the jars and directories that were added to the class path, without
-   * their other settings and without controls.
+   * Returns the third-party logs in the jars and directories that were added to the class path,
+   * without their other settings and without controls.
    */
   public static List<LogProvider> added() {
     return providers()

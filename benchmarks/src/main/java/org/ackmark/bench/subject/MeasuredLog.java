@@ -13,11 +13,14 @@ import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.spi.LogProvider;
 
 /**
- * Describes to a benchmark JVM which log to open and where to write the latency histograms. Other Ackmark builds parse this record as JSON, so its fields must not change. Use {@link #spec} for the log's properties. Immutable.
+ * Describes to a benchmark JVM which log to open and where to write the latency histograms. Other
+ * Ackmark builds parse this record as JSON, so its fields must not change. Use {@link #spec} for
+ * the log's properties. Immutable.
  *
  * @param options the log's variant and settings; {@link #storedOptions} for other logs
  * @param foreignLog name of the provider of a third-party log; null for a variant
- * @param directory location of the files, which must exist; the log is in its subdirectory {@code log}
+ * @param directory location of the files, which must exist; the log is in its subdirectory {@code
+ *     log}
  * @param recordBytes size of a record's payload, or of a key's value
  * @param replication replication of the log or store; null for a single one
  * @param hosts hosts of its replicas; null if they run on this machine

@@ -12,7 +12,8 @@ import org.ackmark.wal.store.LogStore;
 import org.ackmark.wal.store.StoreOptions;
 
 /**
- * An open log or key-value store under test, with its replicas if it is replicated. Not thread-safe.
+ * An open log or key-value store under test, with its replicas if it is replicated. Not
+ * thread-safe.
  *
  * @param log null under a store
  * @param store null without one

@@ -14,7 +14,10 @@ import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.format.SegmentName;
 
 /**
- * A pool of preallocated segment files that successive benchmark logs recycle. Before each measurement, all segments become spares, and enough are created for the log's peak size. No file is therefore zero-filled during the measurement. The files are never read, so they are cached only as a result of writing, as in production.
+ * A pool of preallocated segment files that successive benchmark logs recycle. Before each
+ * measurement, all segments become spares, and enough are created for the log's peak size. No file
+ * is therefore zero-filled during the measurement. The files are never read, so they are cached
+ * only as a result of writing, as in production.
  */
 final class SegmentStock {
   /** The segment in use, the prepared one, one that is being recycled, and one in reserve. */

@@ -12,7 +12,8 @@ import org.ackmark.bench.systems.MeasuredVariant.Load;
 import org.ackmark.results.Objective.Outcome;
 
 /**
- * Determines which durability settings of a storage system meet the user's requirement. Performance is estimated from local measurements of the equivalent Ackmark log variants. Immutable.
+ * Determines which durability settings of a storage system meet the user's requirement. Performance
+ * is estimated from local measurements of the equivalent Ackmark log variants. Immutable.
  *
  * @param bounds the required latency limits; absent if there are none
  * @param judged the settings that lose no more than allowed, the best first

@@ -7,7 +7,8 @@ import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.ProbePoint;
 
 /**
- * The result of {@code ackmark check}: the commit rate a disk sustains with a storage system's write pattern, and whether the disk meets the requirement. Immutable.
+ * The result of {@code ackmark check}: the commit rate a disk sustains with a storage system's
+ * write pattern, and whether the disk meets the requirement. Immutable.
  *
  * @param note which product is meant, if it has a namesake; absent if not
  * @param directory description of the devices below the directory

@@ -48,7 +48,8 @@ final class CheckText {
     if (WRITE_THROUGH.equals(result.writeCache())) {
       field(
           "",
-          "the device reports that it has no volatile cache: syncs cost less, but are still needed");
+          "the device reports that it has no volatile cache: syncs cost less, but are still"
+              + " needed");
     }
     out.line("");
     out.paragraph(answer());
@@ -83,12 +84,14 @@ final class CheckText {
 
   private String burst() {
     if (result.plateaus() == null) {
-      return "A cloud disk may become slower when its burst credits are used up; use --time 30min for a longer test.";
+      return "A cloud disk may become slower when its burst credits are used up; use --time 30min"
+          + " for a longer test.";
     }
     return result.droppedAtNs() == null
         ? "No sustained throughput drop in %s; burst credits may last longer."
             .formatted(Quantities.duration(result.plateaus().getLast().toNs()))
-        : "Possible causes of the throughput drop are exhausted burst credits, a full device cache, or another workload on the disk.";
+        : "Possible causes of the throughput drop are exhausted burst credits, a full device cache,"
+            + " or another workload on the disk.";
   }
 
   private void field(String name, String text) {
@@ -134,10 +137,7 @@ final class CheckText {
     String carries =
         result.commitsPerSecond() == null
             ? "nothing was measured"
-            : "measured "
-                + Quantities.rate(result.commitsPerSecond())
-                + " commits/s"
-                + syncTimes();
+            : "measured " + Quantities.rate(result.commitsPerSecond()) + " commits/s" + syncTimes();
     if (result.outcome() == null) {
       return result.system() + ": " + carries + ". No verdict without --rate or --slo.";
     }
@@ -181,7 +181,8 @@ final class CheckText {
     out.paragraph(
         result.instead().isEmpty()
             ? "No other setting that syncs would meet the requirement on this disk."
-            : "The disk is fast enough for these settings, which still sync. Check their possible data loss:");
+            : "The disk is fast enough for these settings, which still sync. Check their possible"
+                + " data loss:");
     result.instead().forEach(each -> out.beside("  - ", offer(each)));
   }
 
@@ -189,6 +190,8 @@ final class CheckText {
     return setting.title()
         + ": survives "
         + setting.worth()
-        + (setting.waits() ? "" : ". No commit waits for a sync, so latency limits were not checked.");
+        + (setting.waits()
+            ? ""
+            : ". No commit waits for a sync, so latency limits were not checked.");
   }
 }

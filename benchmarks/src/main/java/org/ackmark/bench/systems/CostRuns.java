@@ -19,7 +19,8 @@ import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.systems.SettingCost;
 
 /**
- * Measures a storage system's commit throughput and latency with one client. External programs are run through their driver script. Results for logs are read from a saved {@code ackmark run}.
+ * Measures a storage system's commit throughput and latency with one client. External programs are
+ * run through their driver script. Results for logs are read from a saved {@code ackmark run}.
  *
  * @param work the directory whose disk is measured
  * @param folder directory for the files, which is created and deleted
@@ -74,7 +75,8 @@ record CostRuns(WorkDirectory work, Path folder, String fileSystem, long timeNs)
             .findFirst()
             .orElseThrow(() ->
                 new UsageException(
-                    "this Ackmark version has no result for the log with one writer and 1 KiB records; run "
+                    "this Ackmark version has no result for the log with one writer and 1 KiB"
+                        + " records; run "
                         + command));
     String workload = "a record of 1 KiB, " + caller(one.summary().point().threadKind());
     return cost(setting, version, command, 1, one.perSecond(), one.summary().latency(), workload);

@@ -21,7 +21,10 @@ import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.ProbePoint;
 import org.ackmark.results.Quantities;
 
-/** Imitates a storage system's write pattern on a disk, and checks whether the disk is fast enough. Immutable. */
+/**
+ * Imitates a storage system's write pattern on a disk, and checks whether the disk is fast enough.
+ * Immutable.
+ */
 final class DiskCheck {
   /** The doctor's checks of barriers, and of flushes that reach the device. */
   private static final Set<String> ABOUT_SYNCS = Set.of("D10", "D14");
@@ -46,8 +49,8 @@ final class DiskCheck {
   }
 
   /**
-   * Writes to the disk and evaluates the result. Blocks for {@code totalNs} and up to 3 s more; a short check
-   * of a fast disk ends earlier.
+   * Writes to the disk and evaluates the result. Blocks for {@code totalNs} and up to 3 s more; a
+   * short check of a fast disk ends earlier.
    *
    * @param diagnosis diagnosis of the same directory
    * @throws IOException if a write or a sync failed, so the device can't be trusted
@@ -68,7 +71,10 @@ final class DiskCheck {
     return result.withLimit(new LimitTrial(directory).run(LimitTrial.plan(pattern, totalNs)));
   }
 
-  /** Evaluates the last throughput plateau. Leaves out the intervals next to a drop, which may mix two. */
+  /**
+   * Evaluates the last throughput plateau. Leaves out the intervals next to a drop, which may mix
+   * two.
+   */
   CheckResult judged(ProbeSeries series, MeasuredDirectory directory, List<Finding> findings) {
     MeasuredWrites carried = MeasuredWrites.of(pattern, series.result(), directory);
     if (carried.alone().skipped() != null) {
@@ -179,7 +185,8 @@ final class DiskCheck {
                     .formatted(alone.latency().percentilesSkipped())
                 : String.format(
                     Locale.ROOT,
-                    "measurement rounds differ by %.0f %%, and the requirement is within that range",
+                    "measurement rounds differ by %.0f %%, and the requirement is within that"
+                        + " range",
                     carried.driftPercent()));
   }
 

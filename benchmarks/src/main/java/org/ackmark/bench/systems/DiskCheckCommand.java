@@ -19,11 +19,15 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The {@code ackmark check} command, which tests whether a disk is fast enough for a storage system or a recorded workload. */
+/**
+ * The {@code ackmark check} command, which tests whether a disk is fast enough for a storage system
+ * or a recorded workload.
+ */
 @Command(
     name = "check",
     description = {
-      "Check whether this disk is fast enough for a system, such as PostgreSQL, at a given setting.",
+      "Check whether this disk is fast enough for a system, such as PostgreSQL, at a given"
+          + " setting.",
       "If the disk is too slow, suggests other settings. Takes 30 s.",
       "With --workload, checks a workload recorded by ackmark watch instead."
     },
@@ -40,7 +44,8 @@ import picocli.CommandLine.Option;
       "         ackmark check redis appendfsync=always --quiet",
       "         ackmark check etcd --time 1h",
       "",
-      "Without SETTING, the system's default is checked. Without --slo, the disk must also meet the vendor's published requirements."
+      "Without SETTING, the system's default is checked. Without --slo, the disk must also meet the"
+          + " vendor's published requirements."
     })
 final class DiskCheckCommand extends ResultCommand {
   @Mixin private SystemOptions asked;
@@ -49,7 +54,8 @@ final class DiskCheckCommand extends ResultCommand {
   @Option(
       names = "--workload",
       description =
-          "Imitate this workload.yaml from ackmark watch, and report disk capacity as a multiple of the workload. Replaces SYSTEM and --rate.")
+          "Imitate this workload.yaml from ackmark watch, and report disk capacity as a multiple of"
+              + " the workload. Replaces SYSTEM and --rate.")
   private Path workload;
 
   @Option(
@@ -68,7 +74,9 @@ final class DiskCheckCommand extends ResultCommand {
       names = "--time",
       defaultValue = "25s",
       description =
-          "How long to write (default: ${DEFAULT-VALUE}). A check of up to 30s ends early on a fast disk. A longer check writes continuously with no byte limit, reports when throughput drops, and bases the verdict on the lower rate.")
+          "How long to write (default: ${DEFAULT-VALUE}). A check of up to 30s ends early on a fast"
+              + " disk. A longer check writes continuously with no byte limit, reports when"
+              + " throughput drops, and bases the verdict on the lower rate.")
   @Within(min = "1s", max = "24h")
   private long time;
 

@@ -15,7 +15,8 @@ import org.ackmark.wal.Level;
 import org.ackmark.wal.Variant;
 
 /**
- * One durability configuration of a storage system, such as PostgreSQL's {@code fsync = off}, with its sync behaviour and possible data loss. Immutable.
+ * One durability configuration of a storage system, such as PostgreSQL's {@code fsync = off}, with
+ * its sync behaviour and possible data loss. Immutable.
  *
  * @param set names and values that take effect together
  * @param also other values, as {@code name=value}, with which the same holds

@@ -2,7 +2,10 @@ package org.ackmark.bench.systems;
 
 import org.ackmark.results.Labelled;
 
-/** The type of evidence for a statement about a storage system: documented, inferred from source code, tested or unverified. */
+/**
+ * The type of evidence for a statement about a storage system: documented, inferred from source
+ * code, tested or unverified.
+ */
 enum Evidence implements Labelled {
   /** The source states it. */
   READ(""),

@@ -20,11 +20,15 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The {@code ackmark explain} command, which describes the durability settings of storage systems and recommends settings for a requirement. */
+/**
+ * The {@code ackmark explain} command, which describes the durability settings of storage systems
+ * and recommends settings for a requirement.
+ */
 @Command(
     name = "explain",
     description =
-        "Explain the durability settings of PostgreSQL, Kafka, Redis and others: possible data loss, and performance on this machine.",
+        "Explain the durability settings of PostgreSQL, Kafka, Redis and others: possible data"
+            + " loss, and performance on this machine.",
     exitCodeList = {
       "0:success; with --for, a setting meets the requirement",
       "1:with --for, no setting meets the requirement",
@@ -37,7 +41,8 @@ import picocli.CommandLine.Option;
       "         ackmark explain redis appendfsync",
       "         ackmark explain postgresql --for 'p99<2ms,lose nothing'",
       "",
-      "Performance estimates come from the benchmark runs in results/runs. Measurements of the actual systems come from ackmark systems."
+      "Performance estimates come from the benchmark runs in results/runs. Measurements of the"
+          + " actual systems come from ackmark systems."
     })
 final class ExplainCommand extends ResultCommand {
   private static final String SYSTEMS = "systems";
@@ -49,7 +54,8 @@ final class ExplainCommand extends ResultCommand {
       names = "--for",
       paramLabel = "REQUIREMENT",
       description =
-          "Show which settings meet this requirement, such as 'p99<2ms,lose nothing' or '20k/s,lose 1s,survive kernel'. Without SYSTEM, shows one setting per system.")
+          "Show which settings meet this requirement, such as 'p99<2ms,lose nothing' or '20k/s,lose"
+              + " 1s,survive kernel'. Without SYSTEM, shows one setting per system.")
   private Requirement requirement;
 
   @Override

@@ -13,7 +13,10 @@ import org.ackmark.results.text.Columns;
 import org.ackmark.results.text.Paragraphs;
 import org.ackmark.results.text.TableStyle;
 
-/** Formats the terminal output of {@code ackmark explain}: storage systems, their durability settings and recommendations. */
+/**
+ * Formats the terminal output of {@code ackmark explain}: storage systems, their durability
+ * settings and recommendations.
+ */
 final class ExplainText {
   private static final String INDENT = "    ";
   private static final String KERNEL =
@@ -39,7 +42,8 @@ final class ExplainText {
     text.out.line("");
     text.out.paragraph(KERNEL);
     text.out.paragraph(
-        "ackmark explain SYSTEM lists a system's settings. Add --for 'lose nothing' for a recommendation.");
+        "ackmark explain SYSTEM lists a system's settings. Add --for 'lose nothing' for a"
+            + " recommendation.");
     return text.out.shown();
   }
 
@@ -75,7 +79,8 @@ final class ExplainText {
     text.out.paragraph("Version: %s. Source: %s.".formatted(system.version(), system.source()));
     if (whole) {
       text.out.paragraph(
-          "Specify a SETTING to see its sources and where to configure it. Use --for 'p99<2ms,lose nothing' for a recommendation.");
+          "Specify a SETTING to see its sources and where to configure it. Use --for 'p99<2ms,lose"
+              + " nothing' for a recommendation.");
     }
     return text.out.shown();
   }
@@ -154,7 +159,8 @@ final class ExplainText {
     TreeSet<String> runs = new TreeSet<>();
     here.values().forEach(each -> runs.add(each.run()));
     if (!runs.isEmpty()) {
-      out.paragraph("Figures marked 'Here' were measured on this disk in " + String.join(", ", runs) + ".");
+      out.paragraph(
+          "Figures marked 'Here' were measured on this disk in " + String.join(", ", runs) + ".");
     }
     TreeSet<String> missing = new TreeSet<>();
     settings.forEach(setting -> missing.add(setting.variant()));
@@ -245,7 +251,8 @@ final class ExplainText {
   private void lines(StorageSystem system, DurabilitySetting setting) {
     out.line("");
     if (setting.lines().isEmpty()) {
-      out.paragraph("No configuration lines to add. " + (setting.note() == null ? "" : setting.note()));
+      out.paragraph(
+          "No configuration lines to add. " + (setting.note() == null ? "" : setting.note()));
       return;
     }
     out.paragraph("Set in " + system.configuredIn() + ":");

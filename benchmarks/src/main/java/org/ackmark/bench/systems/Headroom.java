@@ -6,7 +6,8 @@ import org.ackmark.bench.measure.RateDrops;
 import org.ackmark.results.Objective.Outcome;
 
 /**
- * A disk's maximum throughput as a multiple of a workload's rate. A value of 1 means no spare capacity. Immutable.
+ * A disk's maximum throughput as a multiple of a workload's rate. A value of 1 means no spare
+ * capacity. Immutable.
  *
  * @param median of the rounds; after a lasting drop, all values are those of the rounds after it
  * @param slowest the slowest round, leaving out a tenth of the rounds

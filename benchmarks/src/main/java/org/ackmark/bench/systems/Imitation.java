@@ -6,7 +6,10 @@ import org.ackmark.results.Quantities;
 import org.ackmark.results.watch.SyncMethod;
 import org.ackmark.wal.io.FileMethod;
 
-/** Converts one file group of a workload recorded by {@code ackmark watch} into a synthetic stream of writes and syncs. Immutable. */
+/**
+ * Converts one file group of a workload recorded by {@code ackmark watch} into a synthetic stream
+ * of writes and syncs. Immutable.
+ */
 record Imitation(WatchedFiles files) {
   /** Rarer syncs would hardly occur in a round, so only their bytes are imitated. */
   private static final double MIN_SYNCS_PER_SECOND = 0.5;

@@ -14,7 +14,9 @@ import org.ackmark.results.Limit;
 import org.ackmark.results.ProbePoint;
 
 /**
- * Finds the bottleneck after a disk check, by running sequential commits while monitoring the machine. Running afterwards keeps monitoring overhead out of the check, and observes the disk at its final throughput level. Not thread-safe; single use.
+ * Finds the bottleneck after a disk check, by running sequential commits while monitoring the
+ * machine. Running afterwards keeps monitoring overhead out of the check, and observes the disk at
+ * its final throughput level. Not thread-safe; single use.
  */
 final class LimitTrial implements Probe.Progress {
   private static final long MAX_NS = 3_000_000_000L;

@@ -9,12 +9,16 @@ import org.ackmark.results.systems.MeasuredSystems;
 import org.ackmark.results.systems.SettingLoss;
 import org.ackmark.wal.spi.LogProvider;
 
-/** Looks up the crash test results that {@code ackmark systems} saved for the third-party logs in a benchmark run. */
+/**
+ * Looks up the crash test results that {@code ackmark systems} saved for the third-party logs in a
+ * benchmark run.
+ */
 public final class ListedLosses {
   private ListedLosses() {}
 
   /**
-   * Returns the losses by the names of the logs. Results for another release or adapter are ignored.
+   * Returns the losses by the names of the logs. Results for another release or adapter are
+   * ignored.
    */
   public static Map<String, MeasuredSetting> of(
       Collection<LogProvider> logs, MeasuredSystems measured) {

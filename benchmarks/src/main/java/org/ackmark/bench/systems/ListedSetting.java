@@ -24,7 +24,8 @@ import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.spi.LogProvider;
 
 /**
- * One entry in {@code settings.yaml}: a storage system, a durability setting, and the driver script or log used to crash-test it. Immutable.
+ * One entry in {@code settings.yaml}: a storage system, a durability setting, and the driver script
+ * or log used to crash-test it. Immutable.
  *
  * @param setting such as {@code journal_mode = WAL, synchronous = FULL}
  * @param kind the meaning of {@code command}

@@ -25,13 +25,16 @@ import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.files.StoredRun;
 
 /**
- * Looks up saved performance and data loss results for log variants on this machine. For each variant, uses the latest undisturbed run with the same CPU, file system and disks.
+ * Looks up saved performance and data loss results for log variants on this machine. For each
+ * variant, uses the latest undisturbed run with the same CPU, file system and disks.
  */
 record LocalCosts(Path runs, Environment here) {
   /** Facts that may change by an update without affecting the disk. */
   private static final List<String> CHANGING = List.of("jdk.", "kernel.", "networkInterfaces");
 
-  /** Creates a search in the directory {@code runs} for runs on the disk below {@code directory}. */
+  /**
+   * Creates a search in the directory {@code runs} for runs on the disk below {@code directory}.
+   */
   LocalCosts(Path runs, Path directory) {
     this(
         runs,

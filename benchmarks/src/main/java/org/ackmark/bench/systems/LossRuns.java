@@ -28,11 +28,13 @@ import org.ackmark.results.systems.RunLoss;
 import org.ackmark.results.systems.SettingLoss;
 
 /**
- * Crash-tests storage system settings in turn, for one crash type and file system. Saves the measured data loss after each run. Not thread-safe; single use.
+ * Crash-tests storage system settings in turn, for one crash type and file system. Saves the
+ * measured data loss after each run. Not thread-safe; single use.
  */
 final class LossRuns implements PowerLab.Schedule {
   static final String OTHER_SETUP =
-      "the existing results used different settings, or a different driver or adapter; use another --out";
+      "the existing results used different settings, or a different driver or adapter; use another"
+          + " --out";
 
   private static final StateBudget NO_BUDGET =
       StateBudget.ofStates(1); // each run has its own number of states

@@ -3,8 +3,8 @@ package org.ackmark.bench.systems;
 import org.ackmark.results.ProbePoint;
 
 /**
- * A period without a throughput drop during a long disk check. Times are relative to the first write.
- * Immutable.
+ * A period without a throughput drop during a long disk check. Times are relative to the first
+ * write. Immutable.
  *
  * @param commitsPerSecond number of commits per second that the disk sustained
  * @param alone commits with their own syncs, one after another

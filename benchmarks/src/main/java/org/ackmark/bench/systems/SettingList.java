@@ -33,7 +33,8 @@ import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
 
 /**
- * Parses the YAML list of settings that {@code ackmark systems} measures. If an entry does not specify its allowed data loss, the value comes from {@code systems.yaml}.
+ * Parses the YAML list of settings that {@code ackmark systems} measures. If an entry does not
+ * specify its allowed data loss, the value comes from {@code systems.yaml}.
  */
 final class SettingList {
   private static final String NOUN = "settings file";

@@ -7,8 +7,8 @@ import org.ackmark.bench.input.NearestName;
 import org.ackmark.bench.input.UsageException;
 
 /**
- * A storage system setting as given on the command line: {@code fsync}, {@code fsync=off}, or a comma-separated list.
- * Immutable.
+ * A storage system setting as given on the command line: {@code fsync}, {@code fsync=off}, or a
+ * comma-separated list. Immutable.
  */
 record SettingName(List<Part> parts) {
   /** The value that stands for any whole number above 1. */

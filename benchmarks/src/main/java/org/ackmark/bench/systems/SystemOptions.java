@@ -25,7 +25,8 @@ final class SystemOptions {
   @Option(
       names = "--file",
       description =
-          "Also use the systems in this YAML file; benchmarks/docs/system-files.md describes its format.")
+          "Also use the systems in this YAML file; benchmarks/docs/system-files.md describes its"
+              + " format.")
   private Path file;
 
   /** Returns whether a system, or a file of systems, was named. */

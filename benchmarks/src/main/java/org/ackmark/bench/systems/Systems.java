@@ -24,7 +24,10 @@ import org.ackmark.bench.systems.StorageSystem.Remark;
 import org.ackmark.bench.systems.StorageSystem.Requirement;
 import org.ackmark.bench.systems.StorageSystem.Writes;
 
-/** The catalogue of storage systems for {@code ackmark explain} and {@code ackmark check}, loaded from YAML. Immutable. */
+/**
+ * The catalogue of storage systems for {@code ackmark explain} and {@code ackmark check}, loaded
+ * from YAML. Immutable.
+ */
 record Systems(List<StorageSystem> all) {
   private static final String NOUN = "systems file";
 

@@ -35,12 +35,17 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The {@code ackmark systems} command, which measures and shows the performance and crash data loss of real storage systems. */
+/**
+ * The {@code ackmark systems} command, which measures and shows the performance and crash data loss
+ * of real storage systems.
+ */
 @Command(
     name = "systems",
     description = {
-      "Show measured performance and data loss for the durability settings of PostgreSQL, SQLite, Redis and others.",
-      "Data loss is measured in power-loss and disk-fault tests, and shown next to the documented limit."
+      "Show measured performance and data loss for the durability settings of PostgreSQL, SQLite,"
+          + " Redis and others.",
+      "Data loss is measured in power-loss and disk-fault tests, and shown next to the documented"
+          + " limit."
     },
     exitCodeList = {
       "0:success",
@@ -77,7 +82,8 @@ public final class SystemsCommand extends ResultCommand {
       names = "--measure",
       paramLabel = "TIME",
       description =
-          "First run missing crash tests for about this long. Requires root, and takes a few minutes per setting and file system.")
+          "First run missing crash tests for about this long. Requires root, and takes a few"
+              + " minutes per setting and file system.")
   @Within(min = "1s", max = "8760h")
   private Long measureNs;
 
@@ -86,7 +92,9 @@ public final class SystemsCommand extends ResultCommand {
       description = "First run missing performance tests in --dir (3 s per setting).")
   private boolean cost;
 
-  @Option(names = "--allow-busy", description = "With --cost, only warn if other processes use the disk.")
+  @Option(
+      names = "--allow-busy",
+      description = "With --cost, only warn if other processes use the disk.")
   private boolean allowBusy;
 
   @Option(
@@ -101,7 +109,8 @@ public final class SystemsCommand extends ResultCommand {
       split = ",",
       paramLabel = "CLASS",
       description =
-          "With --measure, the failures to test: power, or the disk faults full, eio and stall (default: power).")
+          "With --measure, the failures to test: power, or the disk faults full, eio and stall"
+              + " (default: power).")
   private List<CrashClass> classes = new ArrayList<>();
 
   @Option(
@@ -115,7 +124,8 @@ public final class SystemsCommand extends ResultCommand {
       names = "--out",
       paramLabel = "DIR",
       description =
-          "Results directory (default: results/runs/systems in the checkout). Without --out, the results bundled with Ackmark are also shown.")
+          "Results directory (default: results/runs/systems in the checkout). Without --out, the"
+              + " results bundled with Ackmark are also shown.")
   private Path out;
 
   @Override
@@ -140,8 +150,7 @@ public final class SystemsCommand extends ResultCommand {
             ? JsonText.pretty(settings, Redactor.standard())
             : SystemsTable.render(settings, terminal.style()));
     if (!json && !MeasuredSystems.in(List.of(folder())).settings(order).containsAll(settings)) {
-      terminal.note(
-          "some results were measured on another machine and come from results/recorded");
+      terminal.note("some results were measured on another machine and come from results/recorded");
     }
     return code == ExitCode.OK && !measured.unreadable().isEmpty() ? ExitCode.USAGE : code;
   }

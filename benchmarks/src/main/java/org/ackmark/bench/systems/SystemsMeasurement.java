@@ -26,7 +26,8 @@ import org.ackmark.results.json.Redactor;
 import org.ackmark.results.systems.MeasuredSystems;
 
 /**
- * Runs the storage system benchmarks and crash tests that are missing from a results directory. Saves each result as soon as it is complete. Not thread-safe.
+ * Runs the storage system benchmarks and crash tests that are missing from a results directory.
+ * Saves each result as soon as it is complete. Not thread-safe.
  */
 final class SystemsMeasurement {
   private static final String ENVIRONMENT = "environment.json";
@@ -66,7 +67,8 @@ final class SystemsMeasurement {
         skip(
             setting,
             setting.kind() == ListedSetting.Kind.LOG
-                ? "the log adapter is not loaded; build the third-party adapters with ./ackmark run peers, or load your own with --log-path"
+                ? "the log adapter is not loaded; build the third-party adapters with ./ackmark run"
+                    + " peers, or load your own with --log-path"
                 : "it is not installed");
       } else {
         versions.put(setting, version.get());

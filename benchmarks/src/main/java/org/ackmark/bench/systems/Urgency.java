@@ -2,7 +2,10 @@ package org.ackmark.bench.systems;
 
 import org.ackmark.results.systems.SettingLoss;
 
-/** The scheduling priority for further crash tests of a storage system setting, from highest to lowest. */
+/**
+ * The scheduling priority for further crash tests of a storage system setting, from highest to
+ * lowest.
+ */
 enum Urgency {
   HARDLY_TRIED,
   /** It has lost nothing so far, which takes many runs to be conclusive. */

@@ -26,10 +26,14 @@ import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.Quantities;
 
 /**
- * Checks whether a disk can sustain a workload recorded by {@code ackmark watch}. Writes at the recorded rates to measure sync latency, and at full speed to measure headroom. Immutable.
+ * Checks whether a disk can sustain a workload recorded by {@code ackmark watch}. Writes at the
+ * recorded rates to measure sync latency, and at full speed to measure headroom. Immutable.
  */
 final class WorkloadCheck {
-  /** A program that ran at full speed has no headroom on its own disk, and an imitation is not exact. */
+  /**
+   * A program that ran at full speed has no headroom on its own disk, and an imitation is not
+   * exact.
+   */
   private static final double TOLERANCE = 0.3;
 
   /** The share of its steps that a paced entry may miss, as after a stall near the end. */
@@ -74,8 +78,8 @@ final class WorkloadCheck {
   }
 
   /**
-   * Writes to the disk and evaluates the result. Blocks for {@code totalNs} and a few seconds more; a short
-   * check of a fast disk ends earlier.
+   * Writes to the disk and evaluates the result. Blocks for {@code totalNs} and a few seconds more;
+   * a short check of a fast disk ends earlier.
    *
    * @param diagnosis diagnosis of the same directory
    * @throws IOException if a write or a sync failed, so the device can't be trusted
@@ -104,7 +108,8 @@ final class WorkloadCheck {
   }
 
   /**
-   * A short check measures sync latency first, before heavy writing slows the disk. A long check measures it last, to capture the effect of sustained load.
+   * A short check measures sync latency first, before heavy writing slows the disk. A long check
+   * measures it last, to capture the effect of sustained load.
    */
   private Measured measure(MeasuredDirectory directory, long totalNs, Progress progress)
       throws IOException, UnavailableException {
@@ -214,7 +219,8 @@ final class WorkloadCheck {
     return workload.unseen().isEmpty()
         ? Optional.empty()
         : Optional.of(
-            "the trace missed some of the program's I/O (to check the rest, delete 'unseen' in the workload file)");
+            "the trace missed some of the program's I/O (to check the rest, delete 'unseen' in the"
+                + " workload file)");
   }
 
   /** Returns null if the headroom says all. */
@@ -227,7 +233,8 @@ final class WorkloadCheck {
     }
     if (often == Outcome.INCONCLUSIVE) {
       return headroom.fastest() < 1 || headroom.median() < 1 + TOLERANCE
-          ? "the disk has almost no headroom, which is acceptable only if the program was traced at full load"
+          ? "the disk has almost no headroom, which is acceptable only if the program was traced at"
+              + " full load"
           : "some measurement rounds were too slow";
     }
     return slo.orElseThrow().statistics().stream().anyMatch(each -> each.of(commits) == null)

@@ -6,7 +6,8 @@ import org.ackmark.results.Latency;
 import org.ackmark.results.Objective.Outcome;
 
 /**
- * The result of {@code ackmark check --workload}, which tests whether a disk can sustain a program's recorded workload. Immutable.
+ * The result of {@code ackmark check --workload}, which tests whether a disk can sustain a
+ * program's recorded workload. Immutable.
  *
  * @param directory description of the devices below the directory
  * @param reason why the outcome is inconclusive, or which bound is missed; absent otherwise

@@ -12,7 +12,10 @@ import org.ackmark.results.text.Paragraphs;
 import org.ackmark.results.text.Phrases;
 import org.ackmark.results.text.TableStyle;
 
-/** Formats the result of {@code ackmark check --workload} for the terminal, starting with the verdict. */
+/**
+ * Formats the result of {@code ackmark check --workload} for the terminal, starting with the
+ * verdict.
+ */
 record WorkloadText(WorkloadResult result, TableStyle style) {
   private static final double LITTLE_ROOM = 1.5;
 
@@ -73,7 +76,8 @@ record WorkloadText(WorkloadResult result, TableStyle style) {
         switch (result.outcome()) {
           case MET -> "YES, this disk is fast enough for " + program + reservation() + ".";
           case NOT_MET -> "NO, this disk is too slow for " + program + why + ".";
-          case INCONCLUSIVE -> "INCONCLUSIVE whether this disk is fast enough for " + program + why + ".";
+          case INCONCLUSIVE ->
+              "INCONCLUSIVE whether this disk is fast enough for " + program + why + ".";
         };
     return result.headroom() == null
         ? verdict
@@ -162,7 +166,9 @@ record WorkloadText(WorkloadResult result, TableStyle style) {
 
   private static String groupCommit(Grouped grouped) {
     Long p50Ns = grouped.writeAndSync().p50Ns();
-    return ("With group commit and enough clients, a program adapts to a slower disk by using fewer, larger syncs, at higher commit latency. With %s syncs merged into one (%s%s), this disk sustains %s times the workload.")
+    return ("With group commit and enough clients, a program adapts to a slower disk by using"
+            + " fewer, larger syncs, at higher commit latency. With %s syncs merged into one"
+            + " (%s%s), this disk sustains %s times the workload.")
         .formatted(
             grouped.factor(),
             Quantities.size(grouped.bytesPerSync()),

@@ -10,7 +10,8 @@ import org.ackmark.results.Quantities;
 import org.ackmark.wal.Variant;
 
 /**
- * The write size, sync method and batch size that a disk check uses to imitate a storage system. Immutable.
+ * The write size, sync method and batch size that a disk check uses to imitate a storage system.
+ * Immutable.
  *
  * @param method the system calls, and the state of the written blocks
  * @param groupSize number of commits that can share a sync; 1 if each has its own

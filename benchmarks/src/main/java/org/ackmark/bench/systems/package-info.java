@@ -1,5 +1,6 @@
 /**
- * Three commands that cover the durability guarantees, performance and data loss of third-party storage systems.
+ * Three commands that cover the durability guarantees, performance and data loss of third-party
+ * storage systems.
  *
  * <pre>
  *   explain   systems.yaml ── Systems ── StorageSystem ── DurabilitySetting ──▶ ExplainText
@@ -13,6 +14,8 @@
  *   systems   settings.yaml ── SettingList ── ListedSetting ── SystemsMeasurement ── CostRuns, LossRuns
  * </pre>
  *
- * <p>The facts about each system, with their sources, are in {@code systems.yaml}, which also documents its keys. A long disk check uses {@code SustainedProbe}. {@code RateDrops} splits the throughput series into plateaus, and the last plateau determines the verdict.
+ * <p>The facts about each system, with their sources, are in {@code systems.yaml}, which also
+ * documents its keys. A long disk check uses {@code SustainedProbe}. {@code RateDrops} splits the
+ * throughput series into plateaus, and the last plateau determines the verdict.
  */
 package org.ackmark.bench.systems;

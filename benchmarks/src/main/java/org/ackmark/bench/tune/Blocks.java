@@ -8,7 +8,8 @@ import org.ackmark.results.stats.Interval;
 import org.ackmark.results.stats.SignedRank;
 
 /**
- * Computes estimates and confidence intervals from repeated load tests of one log configuration. Each test is one sample. Latencies are log-transformed because their noise is multiplicative.
+ * Computes estimates and confidence intervals from repeated load tests of one log configuration.
+ * Each test is one sample. Latencies are log-transformed because their noise is multiplicative.
  */
 final class Blocks {
   /** The two-sided confidence; each bound alone holds with 95 %. */

@@ -6,7 +6,8 @@ import org.ackmark.bench.objective.Slo;
 import org.ackmark.results.Objective.Outcome;
 
 /**
- * Checks one latency limit, such as {@code p99<2ms}, against repeated load tests. The limit must hold both for the typical test, with statistical confidence, and for all records combined.
+ * Checks one latency limit, such as {@code p99<2ms}, against repeated load tests. The limit must
+ * hold both for the typical test, with statistical confidence, and for all records combined.
  *
  * @param blocks the loads that show the typical block
  * @param loads the loads whose records count, which include the blocks

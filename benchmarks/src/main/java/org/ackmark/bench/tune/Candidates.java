@@ -18,7 +18,8 @@ import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.spi.LogProvider;
 
 /**
- * The initial log configurations for a tuning search. Also lists the configurations ruled out in advance by their durability guarantee or by the disk's capabilities. Immutable.
+ * The initial log configurations for a tuning search. Also lists the configurations ruled out in
+ * advance by their durability guarantee or by the disk's capabilities. Immutable.
  *
  * @param tried third-party logs and the setting in use, then the variants, the likeliest first
  * @param ruledOut each with its reason

@@ -9,7 +9,10 @@ import java.util.stream.Stream;
 import org.ackmark.bench.objective.Slo;
 import org.ackmark.results.Objective.Outcome;
 
-/** Suggests relaxed latency objectives that a log configuration's existing measurements already meet, using the normal verification rules. */
+/**
+ * Suggests relaxed latency objectives that a log configuration's existing measurements already
+ * meet, using the normal verification rules.
+ */
 final class ConfirmedBounds {
   private static final MathContext TWO_DIGITS_UP = new MathContext(2, RoundingMode.UP);
 

@@ -8,7 +8,10 @@ import java.util.stream.Stream;
 import org.ackmark.bench.objective.Slo;
 import org.ackmark.results.tune.KnobCurve;
 
-/** Converts tuning trials into curves of response time against parameter value, for the result file and the report. */
+/**
+ * Converts tuning trials into curves of response time against parameter value, for the result file
+ * and the report.
+ */
 record CurveRecords(TrialTable table, Candidate chosen) {
   /** Two values show a direction, three a curve. */
   private static final int MIN_POINTS_BESIDE = 3;

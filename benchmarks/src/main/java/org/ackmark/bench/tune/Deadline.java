@@ -5,7 +5,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Enforces a timeout by interrupting the working thread. As with Ctrl-C, an interrupted load test stops its JVM and leaves its files complete.
+ * Enforces a timeout by interrupting the working thread. As with Ctrl-C, an interrupted load test
+ * stops its JVM and leaves its files complete.
  */
 final class Deadline {
   private final Thread worker = Thread.currentThread();

@@ -6,7 +6,10 @@ import java.util.Optional;
 import org.ackmark.bench.objective.Requirement;
 import org.ackmark.wal.io.FileMethod;
 
-/** Checks, before any load test, whether the disk's raw write-and-sync latency makes the latency objective impossible. */
+/**
+ * Checks, before any load test, whether the disk's raw write-and-sync latency makes the latency
+ * objective impossible.
+ */
 final class FloorCheck {
   /** Noise only makes a device slower, so the best of several rounds counts. */
   private static final int ROUNDS = 3;

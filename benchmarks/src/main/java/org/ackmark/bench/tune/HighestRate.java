@@ -8,7 +8,9 @@ import org.ackmark.bench.load.LoadPlan;
 import org.ackmark.results.Objective.Outcome;
 
 /**
- * Finds the highest commit rate at which the best log configuration meets the latency objective. Used when {@code --rate} is omitted. Raises the rate after a pass and lowers it otherwise, within the time budget. Not thread-safe; single use.
+ * Finds the highest commit rate at which the best log configuration meets the latency objective.
+ * Used when {@code --rate} is omitted. Raises the rate after a pass and lowers it otherwise, within
+ * the time budget. Not thread-safe; single use.
  */
 final class HighestRate {
   private static final double UP = 1.2;

@@ -11,12 +11,14 @@ import org.ackmark.results.Quantities;
 import org.ackmark.wal.Level;
 
 /**
- * Searches for the log configuration with the lowest p99 latency at a fixed commit rate. Not thread-safe; single use.
+ * Searches for the log configuration with the lowest p99 latency at a fixed commit rate. Not
+ * thread-safe; single use.
  *
  * <ol>
  *   <li>Sweeps the parameters of the most promising log variant over orders of magnitude.
  *   <li>Tries the other variants with the best values so far.
- *   <li>Bisects the parameter ranges around the best configuration, and retests the top candidates, until results stop improving or time runs out.
+ *   <li>Bisects the parameter ranges around the best configuration, and retests the top candidates,
+ *       until results stop improving or time runs out.
  * </ol>
  */
 final class KnobSearch {

@@ -7,7 +7,10 @@ import org.ackmark.results.Limit;
 import org.ackmark.results.Limit.Cause;
 import org.ackmark.results.Observation;
 
-/** Writes notes for a tuning result about the best configuration's bottleneck and about machine stalls during other load tests. */
+/**
+ * Writes notes for a tuning result about the best configuration's bottleneck and about machine
+ * stalls during other load tests.
+ */
 final class LimitNotes {
   private LimitNotes() {}
 

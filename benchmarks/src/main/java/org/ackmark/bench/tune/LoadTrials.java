@@ -14,7 +14,8 @@ import org.ackmark.results.latency.LatencyInterval;
 import org.ackmark.results.latency.Timing;
 
 /**
- * Runs and records the tuner's load tests on the real machine. Raw disk latency is measured before and after each test. Not thread-safe.
+ * Runs and records the tuner's load tests on the real machine. Raw disk latency is measured before
+ * and after each test. Not thread-safe.
  */
 final class LoadTrials implements SettingTrials {
   private final RateObserver observer;

@@ -10,7 +10,9 @@ import org.ackmark.wal.Wal;
 import org.ackmark.wal.WalOptions;
 
 /**
- * Estimates crash recovery time from this machine's log replay throughput. Replay starts at the last snapshot, so its length depends on how often the application takes snapshots. The log configuration only sets the segment size, which is the unit of truncation. Immutable.
+ * Estimates crash recovery time from this machine's log replay throughput. Replay starts at the
+ * last snapshot, so its length depends on how often the application takes snapshots. The log
+ * configuration only sets the segment size, which is the unit of truncation. Immutable.
  *
  * @param withinNs the longest allowed recovery
  * @param bytesPerSecond the replay rate of this machine
@@ -68,7 +70,8 @@ record Recovery(long withinNs, double bytesPerSecond, int recordBytes, boolean c
             .formatted(Quantities.size((long) bytes), Quantities.exactTime(withinNs))
         + (cold
             ? " (measured with a cold page cache)"
-            : ", if the disk is as fast as cached reads (the log could not be evicted from the page cache)")
+            : ", if the disk is as fast as cached reads (the log could not be evicted from the page"
+                + " cache)")
         + ". At %s/s that much is written in %s: take a snapshot at least that often."
             .formatted(Quantities.number(ratePerSecond), Quantities.time(seconds * 1e9));
   }

@@ -11,7 +11,9 @@ import org.ackmark.results.Quantities;
 import org.ackmark.wal.Variant;
 
 /**
- * Selects the two best log configurations when {@code --rate} is omitted. Each configuration starts at a low commit rate, which rises as long as the latency objective is met. Each round eliminates the slower half. Not thread-safe; single use.
+ * Selects the two best log configurations when {@code --rate} is omitted. Each configuration starts
+ * at a low commit rate, which rises as long as the latency objective is met. Each round eliminates
+ * the slower half. Not thread-safe; single use.
  */
 final class RisingSearch {
   /** The largest number of rates that are tried of each finalist. */

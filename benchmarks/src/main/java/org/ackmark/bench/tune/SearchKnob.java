@@ -7,7 +7,9 @@ import org.ackmark.wal.Variant.Policy;
 import org.ackmark.wal.WalOptions;
 
 /**
- * A log parameter that the tuner varies, such as the group commit delay. Distances are counted in steps between adjacent values in {@link SearchSpace}. For durations, five steps are a factor of about 3. {@code LAG} is tuned first because it limits {@code INTERVAL}.
+ * A log parameter that the tuner varies, such as the group commit delay. Distances are counted in
+ * steps between adjacent values in {@link SearchSpace}. For durations, five steps are a factor of
+ * about 3. {@code LAG} is tuned first because it limits {@code INTERVAL}.
  */
 enum SearchKnob {
   DELAY("maxDelay", 5, 1),

@@ -17,7 +17,8 @@ import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.io.FileMethod;
 
 /**
- * Defines the values that the tuner may try for each log parameter, given the user's requirement and the disk's characteristics. Immutable.
+ * Defines the values that the tuner may try for each log parameter, given the user's requirement
+ * and the disk's characteristics. Immutable.
  *
  * @param starts the settings from which the search starts
  */
@@ -39,7 +40,9 @@ record SearchSpace(Requirement requirement, Candidates.Facts facts, List<Candida
 
   private static final long MAX_LAG_NS = 1_000_000_000;
 
-  /** Below this many commits per sync, fewer than 1 in 5,000 groups start with five waiting commits. */
+  /**
+   * Below this many commits per sync, fewer than 1 in 5,000 groups start with five waiting commits.
+   */
   private static final double MIN_COMMITS_PER_SYNC = 0.5;
 
   /** Returns the knobs that have more than one value for this setting. */

@@ -82,7 +82,8 @@ record SettingLoad(
   }
 
   /**
-   * Returns the load re-evaluated against looser bounds, which may allow a stall at the end of its window.
+   * Returns the load re-evaluated against looser bounds, which may allow a stall at the end of its
+   * window.
    */
   SettingLoad under(Slo looser) {
     return !failed()

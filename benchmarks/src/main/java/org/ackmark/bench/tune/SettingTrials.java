@@ -3,7 +3,10 @@ package org.ackmark.bench.tune;
 import java.io.IOException;
 import java.util.List;
 
-/** Runs load tests of log configurations for the tuner. Each call blocks until its test ends. Not thread-safe. */
+/**
+ * Runs load tests of log configurations for the tuner. Each call blocks until its test ends. Not
+ * thread-safe.
+ */
 interface SettingTrials {
   /** The purpose of a trial, which decides its length and whether its files are new. */
   enum Stage {

@@ -5,7 +5,9 @@ import java.util.stream.Stream;
 import org.ackmark.bench.objective.Interference;
 
 /**
- * Counts a stall that exceeded the maximum-latency limit against every log configuration it could equally have affected. Otherwise the tuner would recommend a configuration or rate that avoided the stall by chance.
+ * Counts a stall that exceeded the maximum-latency limit against every log configuration it could
+ * equally have affected. Otherwise the tuner would recommend a configuration or rate that avoided
+ * the stall by chance.
  */
 final class SharedStalls {
   private SharedStalls() {}

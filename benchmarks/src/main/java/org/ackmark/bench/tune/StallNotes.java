@@ -9,7 +9,10 @@ import org.ackmark.bench.objective.Interference;
 import org.ackmark.bench.objective.Slo;
 import org.ackmark.results.Quantities;
 
-/** Writes notes for a tuning result about the load tests in which a log configuration missed its objective. */
+/**
+ * Writes notes for a tuning result about the load tests in which a log configuration missed its
+ * objective.
+ */
 record StallNotes(VerifiedSetting setting) {
   /** Returns a sentence for each kind of miss that the figures of the answer do not show. */
   List<String> notes() {
@@ -38,7 +41,9 @@ record StallNotes(VerifiedSetting setting) {
   Optional<String> openAnswer() {
     return interference()
         .or(() ->
-            Optional.of("More load tests cannot cancel out a stall. Try again when the machine is idle.")
+            Optional.of(
+                    "More load tests cannot cancel out a stall. Try again when the machine is"
+                        + " idle.")
                 .filter(_ -> setting.isBroken()))
         .map(why -> why + " " + confirmed());
   }
@@ -66,10 +71,12 @@ record StallNotes(VerifiedSetting setting) {
     List<Slo> confirmed = ConfirmedBounds.of(setting);
     String rate = Quantities.number(setting.finalist().ratePerSecond());
     return confirmed.isEmpty()
-        ? "Too few undisturbed load tests sustained %s/s to confirm a relaxed objective.".formatted(rate)
+        ? "Too few undisturbed load tests sustained %s/s to confirm a relaxed objective."
+            .formatted(rate)
         : confirmed.stream()
             .map(slo -> "--slo '" + slo + "'")
-            .collect(Collectors.joining(" and ", "The measurements do meet ", " at " + rate + "/s."));
+            .collect(
+                Collectors.joining(" and ", "The measurements do meet ", " at " + rate + "/s."));
   }
 
   private List<SettingLoad> misses(List<SettingLoad> loads) {

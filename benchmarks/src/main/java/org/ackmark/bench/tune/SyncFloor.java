@@ -9,7 +9,8 @@ import org.ackmark.results.Quantities;
 import org.ackmark.wal.Level;
 
 /**
- * A lower bound on durable commit latency, derived from the disk's raw write-and-sync latency. Immutable.
+ * A lower bound on durable commit latency, derived from the disk's raw write-and-sync latency.
+ * Immutable.
  *
  * @param syncNs time of the smallest write and its sync
  * @param serial whether a sync waits for the one in progress

@@ -12,7 +12,10 @@ import org.ackmark.results.latency.LatencyHistogram;
 import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.io.FileMethod;
 
-/** Measures a disk's best-case sync latency, and whether concurrent syncs overlap or are serialised. Not thread-safe. */
+/**
+ * Measures a disk's best-case sync latency, and whether concurrent syncs overlap or are serialised.
+ * Not thread-safe.
+ */
 record SyncProbe(Disk disk) implements FloorCheck.Device {
   private static final long FILE_BYTES = 1 << 20;
   private static final long SLICE_NS = 100_000_000;

@@ -4,7 +4,10 @@ import java.util.List;
 import org.ackmark.bench.objective.Slo;
 import org.ackmark.results.latency.LatencyHistogram;
 
-/** Computes a latency percentile or maximum over the combined records of several load tests, so that a stall in one test is not hidden. */
+/**
+ * Computes a latency percentile or maximum over the combined records of several load tests, so that
+ * a stall in one test is not hidden.
+ */
 final class Tails {
   private Tails() {}
 

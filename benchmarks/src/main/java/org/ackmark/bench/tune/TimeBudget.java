@@ -10,7 +10,8 @@ import org.ackmark.bench.tune.SettingTrials.Stage;
 import org.ackmark.results.latency.Quantile;
 
 /**
- * Plans load test durations so that tuning fits in the {@code --time} limit. {@link TimedTrials} enforces the limit at run time. Immutable.
+ * Plans load test durations so that tuning fits in the {@code --time} limit. {@link TimedTrials}
+ * enforces the limit at run time. Immutable.
  *
  * @param budgetNs time for the whole command
  */

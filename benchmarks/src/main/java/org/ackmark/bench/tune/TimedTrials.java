@@ -12,7 +12,8 @@ import org.ackmark.bench.measure.WarmWorkers;
 import org.ackmark.results.Quartiles;
 
 /**
- * Enforces the tuner's time limit. Uses the duration of recent load tests to predict whether another test fits, and interrupts work that overruns. Not thread-safe.
+ * Enforces the tuner's time limit. Uses the duration of recent load tests to predict whether
+ * another test fits, and interrupts work that overruns. Not thread-safe.
  */
 final class TimedTrials implements SettingTrials {
   /** Loads of the verification also create new files. */

@@ -12,7 +12,9 @@ import org.ackmark.bench.objective.Slo;
 import org.ackmark.results.Quartiles;
 
 /**
- * Stores the tuner's short trials at one commit rate, and scores each log configuration. The score is the logarithm of p99 latency plus penalties. Lower is better, and a difference of 0.1 is about 10 %. Not thread-safe.
+ * Stores the tuner's short trials at one commit rate, and scores each log configuration. The score
+ * is the logarithm of p99 latency plus penalties. Lower is better, and a difference of 0.1 is about
+ * 10 %. Not thread-safe.
  */
 final class TrialTable {
   /** Puts a setting that misses its rate, or a bound other than p99, behind those that don't. */

@@ -20,7 +20,8 @@ import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.spi.LogProvider;
 
 /**
- * The inputs and time budget of an {@code ackmark tune} run, fixed before the disk is measured. Immutable.
+ * The inputs and time budget of an {@code ackmark tune} run, fixed before the disk is measured.
+ * Immutable.
  *
  * @param writers largest number of records in flight
  * @param inUse the setting in use today; empty if it was not named
@@ -47,7 +48,8 @@ record TunePlan(
   void requirePossible() {
     if (requirement.slo().isEmpty() && requirement.ratePerSecond().isEmpty()) {
       throw new UsageException(
-          "no objective given; specify a latency limit such as --slo 'p99<2ms', a rate such as --rate 20k/s, or both");
+          "no objective given; specify a latency limit such as --slo 'p99<2ms', a rate such as"
+              + " --rate 20k/s, or both");
     }
     if (!budget().fits()) {
       throw new UsageException(
@@ -64,7 +66,9 @@ record TunePlan(
     return Candidates.of(requirement, new Candidates.Facts(0, null, writers), inUse, foreign);
   }
 
-  /** Returns the candidates once the routes to real hosts are known, which determine the worst zone. */
+  /**
+   * Returns the candidates once the routes to real hosts are known, which determine the worst zone.
+   */
   Candidates candidates(Candidates.Facts facts, MeasuredRoutes routes) {
     return Candidates.of(requirement.with(routes), facts, inUse, foreign);
   }

@@ -33,7 +33,10 @@ import org.ackmark.results.tune.TuneResult;
 import org.ackmark.results.tune.TuneWords;
 import org.ackmark.wal.io.PosixDisk;
 
-/** Runs {@code ackmark tune} on this machine and records each load test. Not thread-safe; single use. */
+/**
+ * Runs {@code ackmark tune} on this machine and records each load test. Not thread-safe; single
+ * use.
+ */
 final class TuneSession implements Experiment {
   private static final int METHOD_VERSION = 3;
   private static final String PROFILE = "tune";
@@ -118,7 +121,8 @@ final class TuneSession implements Experiment {
       recording.throwIfStopped(); // Ctrl-C may have come together with the end of the budget
       Optional<String> failure = tuning.best().failure();
       if (failure.isPresent()) {
-        return new ExperimentEnd(RunStatus.FAILED, "all load tests failed: " + failure.get(), List.of());
+        return new ExperimentEnd(
+            RunStatus.FAILED, "all load tests failed: " + failure.get(), List.of());
       }
       List<String> zones =
           new ZoneLoads(candidates.space().requirement(), trials).notes(tuning.best().finalist());

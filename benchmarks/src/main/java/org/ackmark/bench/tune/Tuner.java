@@ -10,7 +10,9 @@ import org.ackmark.bench.objective.Requirement;
 import org.ackmark.bench.tune.SettingTrials.Stage;
 
 /**
- * Finds a log configuration that meets the user's requirement. Searches with short trials, then verifies the best two configurations. All log, disk and clock access goes through {@link TimedTrials}. Not thread-safe; single use.
+ * Finds a log configuration that meets the user's requirement. Searches with short trials, then
+ * verifies the best two configurations. All log, disk and clock access goes through {@link
+ * TimedTrials}. Not thread-safe; single use.
  */
 final class Tuner {
   /** Among settings that differ by less than this factor, the one nearest the defaults wins. */
@@ -103,8 +105,9 @@ final class Tuner {
     }
     finalists.stream()
         .skip(1)
-        .forEach(
-            each -> ruledOut.addFirst(RuledOut.untried(each.candidate(), "not verified within the time limit")));
+        .forEach(each ->
+            ruledOut.addFirst(
+                RuledOut.untried(each.candidate(), "not verified within the time limit")));
     return List.of(finalists.getFirst());
   }
 

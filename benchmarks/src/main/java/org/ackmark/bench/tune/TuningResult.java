@@ -6,7 +6,8 @@ import java.util.OptionalLong;
 import org.ackmark.results.Objective.Outcome;
 
 /**
- * The tuner's in-memory result: the best log configuration and the alternatives considered. Immutable.
+ * The tuner's in-memory result: the best log configuration and the alternatives considered.
+ * Immutable.
  *
  * @param best the recommended setting; the nearest one if none is verified to meet the requirement
  * @param runnerUp the one that was verified beside it; empty if there was no other

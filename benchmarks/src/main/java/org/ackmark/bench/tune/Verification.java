@@ -14,7 +14,10 @@ import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.stats.SignedRank;
 
 /**
- * Retests the tuner's best log configurations in rounds, on new files and in alternating order. Only these tests determine the verdict, because a short trial can be won by chance. Once the ranking is known, only the best configuration is tested, until its result is conclusive or time runs out. Not thread-safe; single use.
+ * Retests the tuner's best log configurations in rounds, on new files and in alternating order.
+ * Only these tests determine the verdict, because a short trial can be won by chance. Once the
+ * ranking is known, only the best configuration is tested, until its result is conclusive or time
+ * runs out. Not thread-safe; single use.
  */
 final class Verification {
   private static final int MAX_BLOCKS = 60;

@@ -10,7 +10,8 @@ import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.stats.Interval;
 
 /**
- * The final load tests of one log configuration during tuning, and whether they meet the objective. Immutable.
+ * The final load tests of one log configuration during tuning, and whether they meet the objective.
+ * Immutable.
  *
  * @param slo the bounds; empty if only the rate must be held
  * @param blocks the loads that count

@@ -16,7 +16,9 @@ import org.ackmark.results.Quantities;
 import org.ackmark.results.Zoning;
 
 /**
- * Load-tests the recommended log configuration with other leader locations and zone outages. Tuning itself uses only the zone layout in which the objective must be met, so each other layout is tested once here. Not thread-safe.
+ * Load-tests the recommended log configuration with other leader locations and zone outages. Tuning
+ * itself uses only the zone layout in which the objective must be met, so each other layout is
+ * tested once here. Not thread-safe.
  */
 record ZoneLoads(Requirement requirement, SettingTrials trials) {
 
@@ -33,7 +35,8 @@ record ZoneLoads(Requirement requirement, SettingTrials trials) {
     List<String> notes = new ArrayList<>();
     notes.add(
         home.emulated() && terms.zones().orElseThrow().leader().isEmpty()
-            ? "Place the leader in %s: no other zone is closer to a write quorum.".formatted(home.places())
+            ? "Place the leader in %s: no other zone is closer to a write quorum."
+                .formatted(home.places())
             : "The leader ran in %s.%s"
                 .formatted(home.leader(), home.emulated() ? "" : " " + Zoning.ONE_PLACE));
     if (verified.zoning().orElseThrow().down() != null) {

@@ -1,5 +1,6 @@
 /**
- * The command {@code ackmark tune}, which finds a log configuration that meets a latency, throughput and durability objective.
+ * The command {@code ackmark tune}, which finds a log configuration that meets a latency,
+ * throughput and durability objective.
  *
  * <pre>
  *   Requirement (Slo, rate, LossBound, CrashKind, ReplicaTerms) ── Candidates: worth a trial, or ruled out
@@ -15,6 +16,8 @@
  *   TuneSession: all of that on this machine, with LoadTrials and LossCheck, as a recorded run
  * </pre>
  *
- * <p>A configuration can win short trials by chance (see TUNA, EuroSys 2025). The verdict therefore comes only from a separate verification, with new processes, new files and alternating order. The tuner does not access logs, disks or clocks directly, so tests can simulate them.
+ * <p>A configuration can win short trials by chance (see TUNA, EuroSys 2025). The verdict therefore
+ * comes only from a separate verification, with new processes, new files and alternating order. The
+ * tuner does not access logs, disks or clocks directly, so tests can simulate them.
  */
 package org.ackmark.bench.tune;

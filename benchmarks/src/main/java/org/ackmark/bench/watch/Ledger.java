@@ -30,7 +30,10 @@ final class Ledger implements ProgramListener {
   Instant startedAt;
   long startNs;
 
-  /** Creates a ledger that redacts each path first: redaction rules would not match a partial path or a wildcard pattern. */
+  /**
+   * Creates a ledger that redacts each path first: redaction rules would not match a partial path
+   * or a wildcard pattern.
+   */
   Ledger(Redactor redactor) {
     this.redactor = redactor;
     families = new Families(redactor);
@@ -104,7 +107,8 @@ final class Ledger implements ProgramListener {
       case "msync" -> SyncMethod.MSYNC;
       case "syncfs" -> SyncMethod.SYNCFS;
       case "sync" -> SyncMethod.SYNC;
-      default -> throw new IllegalArgumentException("call=" + call.name() + ", expected a sync call");
+      default ->
+          throw new IllegalArgumentException("call=" + call.name() + ", expected a sync call");
     };
   }
 

@@ -32,8 +32,8 @@ final class NamePattern {
   }
 
   /**
-   * Returns a path that stands for two. It keeps each directory and name that they share, and has the
-   * general one where they differ.
+   * Returns a path that stands for two. It keeps each directory and name that they share, and has
+   * the general one where they differ.
    *
    * @param general a pattern of both, with as many directories
    */

@@ -6,9 +6,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/**
- * A bounded map that evicts the least recently used entry.
- */
+/** A bounded map that evicts the least recently used entry. */
 final class Recent<K, V> {
   private final Map<K, V> entries = new LinkedHashMap<>(16, 0.75f, true);
   private final int maxEntries;

@@ -123,7 +123,8 @@ final class RenameLedger {
   /**
    * Ends the watch, and returns the renames, those without a sync first.
    *
-   * @param untilNs later renames are not reported as unsynced, because their directory sync may still follow
+   * @param untilNs later renames are not reported as unsynced, because their directory sync may
+   *     still follow
    */
   List<Renames> end(long untilNs) {
     folders.forEach(folder -> folder.countUnsynced(untilNs));

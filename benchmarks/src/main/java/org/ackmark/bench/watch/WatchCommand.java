@@ -39,8 +39,10 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "watch",
     description = {
-      "Watch how a running program writes and syncs its files, and save the I/O pattern as a workload file.",
-      "Traces all threads and child processes. Never pauses or modifies the program, and never reads the written data. Needs root."
+      "Watch how a running program writes and syncs its files, and save the I/O pattern as a"
+          + " workload file.",
+      "Traces all threads and child processes. Never pauses or modifies the program, and never"
+          + " reads the written data. Needs root."
     },
     modelTransformer = WatchCommand.OptionsFirst.class,
     exitCodeList = {
@@ -63,7 +65,9 @@ public final class WatchCommand extends ResultCommand {
   @Parameters(paramLabel = "COMMAND", description = "After --: a program to start and watch.")
   private List<String> command = List.of();
 
-  @Option(names = "--pid", description = "ID of the process to watch, such as a server's main process.")
+  @Option(
+      names = "--pid",
+      description = "ID of the process to watch, such as a server's main process.")
   private Integer pid;
 
   @Option(
@@ -77,7 +81,8 @@ public final class WatchCommand extends ResultCommand {
       names = "--out",
       paramLabel = "DIR",
       description =
-          "Store the results in this directory, which must be empty or new (default: results/runs/<time>-watch in the checkout).")
+          "Store the results in this directory, which must be empty or new (default:"
+              + " results/runs/<time>-watch in the checkout).")
   private Path out;
 
   private final Redactor redactor = Redactor.standard();
@@ -95,7 +100,8 @@ public final class WatchCommand extends ResultCommand {
   @Override
   protected ExitCode run() throws IOException, InterruptedException {
     if ((pid == null) == command.isEmpty()) {
-      throw new UsageException("specify exactly one program to watch: either --pid N or -- COMMAND");
+      throw new UsageException(
+          "specify exactly one program to watch: either --pid N or -- COMMAND");
     }
     try (Interruption interruption = Interruption.polled()) {
       return pid == null ? startAndWatch(interruption) : watchRunning(interruption);

@@ -8,6 +8,7 @@
  *                           └─▶ SlowCalls, SyncingTime ────────────────┘
  * </pre>
  *
- * <p>System calls are aggregated, not stored. Every data structure has a fixed size limit, so memory use is bounded regardless of the duration or the program.
+ * <p>System calls are aggregated, not stored. Every data structure has a fixed size limit, so
+ * memory use is bounded regardless of the duration or the program.
  */
 package org.ackmark.bench.watch;

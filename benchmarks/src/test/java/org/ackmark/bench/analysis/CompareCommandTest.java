@@ -212,7 +212,8 @@ class CompareCommandTest {
     String run = session("holed", Duration.ZERO, false).toString();
     Invocation gate = Invocation.of("gate", "--baseline", folder.resolve("none").toString(), run);
     assertEquals(ExitCode.FAILED.code(), gate.code());
-    assertTrue(gate.err().contains("6 of 12 observations failed, starting with sync (why)"), gate::err);
+    assertTrue(
+        gate.err().contains("6 of 12 observations failed, starting with sync (why)"), gate::err);
   }
 
   @Test
@@ -231,7 +232,8 @@ class CompareCommandTest {
       Invocation invocation = Invocation.of(command, run.toString());
       assertEquals(ExitCode.NOT_MET.code(), invocation.code(), invocation::err);
       assertTrue(invocation.out().contains("REGRESSED: group"), invocation::out);
-      assertTrue(invocation.err().startsWith("Note: the comparison was not saved"), invocation::err);
+      assertTrue(
+          invocation.err().startsWith("Note: the comparison was not saved"), invocation::err);
     }
     Invocation asked =
         Invocation.of("gate", run.toString(), "--out", run.resolve("compare.json").toString());
@@ -244,7 +246,8 @@ class CompareCommandTest {
     String run = paired("run", 1).toString();
     String single = single("single", Duration.ZERO, 1e5).toString();
     assertFault("takes one run, or a base and a candidate, not 3", "compare", run, single, run);
-    assertFault("margin '0.05' needs a percent sign: 0.05% or 5%?", "gate", run, "--margin", "0.05");
+    assertFault(
+        "margin '0.05' needs a percent sign: 0.05% or 5%?", "gate", run, "--margin", "0.05");
     assertEquals(ExitCode.OK.code(), Invocation.of("gate", run, "--margin", "5").code());
     assertFault("compare it with stored runs using --baseline", "gate", single);
     assertFault("specify the results directory of a run", "compare", run + "/run.json", single);

@@ -143,7 +143,8 @@ class ForeignLogIT {
     Files.delete(jar);
     Path copy = SOURCE.compile(Files.createDirectory(folder.resolve("copy")));
     assertRefused(
-        "the log Outside is on the class path twice: %s and %s".formatted(folder.toRealPath(), copy),
+        "the log Outside is on the class path twice: %s and %s"
+            .formatted(folder.toRealPath(), copy),
         "--log-path",
         copy.toString());
   }

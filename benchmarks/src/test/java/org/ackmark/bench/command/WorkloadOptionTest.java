@@ -21,7 +21,9 @@ class WorkloadOptionTest {
     Path file =
         Files.writeString(
             folder.resolve("w.yaml"),
-            ("version: 1\nfiles: {name: aof, sync: fsync, syncRate: 1/s, writeRate: %s, bytesPerSync: %s}")
+            ("version: 1\n"
+                    + "files: {name: aof, sync: fsync, syncRate: 1/s, writeRate: %s, bytesPerSync:"
+                    + " %s}")
                 .formatted(writeRate, bytesPerSync));
     List<String> words = new ArrayList<>(List.of(command.split(" ")));
     words.addAll(List.of("--workload", file.toString(), "--dir", folder.resolve("d").toString()));
@@ -32,9 +34,12 @@ class WorkloadOptionTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "load                     | 1024 | 2048 | 1,024 records/s, 2 KiB per record, based on the writes",
-        "load --record-bytes 1KiB | 1024 | 1024 | Workload: 1,024 records/s, based on the writes of aof.",
-        "tune --rate 777/s        | 777  | 2048 | Workload: 2 KiB per record, based on the writes of aof.",
+        "load                     | 1024 | 2048 | 1,024 records/s, 2 KiB per record, based on the"
+            + " writes",
+        "load --record-bytes 1KiB | 1024 | 1024 | Workload: 1,024 records/s, based on the writes of"
+            + " aof.",
+        "tune --rate 777/s        | 777  | 2048 | Workload: 2 KiB per record, based on the writes"
+            + " of aof.",
       })
   void shouldTakeOnlyWhatWasNotGiven(String command, String rate, int bytes, String line)
       throws IOException {
@@ -48,7 +53,8 @@ class WorkloadOptionTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "load              | is 17 MiB, but the maximum record size is 16 MiB; specify --record-bytes",
+        "load              | is 17 MiB, but the maximum record size is 16 MiB; specify"
+            + " --record-bytes",
         "check etcd        | leave out the system",
         "check --rate 1k/s | leave out --rate",
       })

@@ -41,7 +41,9 @@ class ReplayTest {
     Invocation lost = replay(state("a", 7));
     assertEquals(ExitCode.DATA_LOST.code(), lost.code(), lost.toString());
     assertTrue(lost.out().contains("then: records are missing"), lost.out());
-    assertTrue(lost.out().contains("now:  the recovered log ends at lsn=0, but must reach lsn=7"), lost.out());
+    assertTrue(
+        lost.out().contains("now:  the recovered log ends at lsn=0, but must reach lsn=7"),
+        lost.out());
     Files.delete(folder.resolve("failed/a/state.json"));
     state("b", 0);
     Invocation kept = replay(folder.resolve("failed"));
@@ -53,7 +55,8 @@ class ReplayTest {
   void shouldSayWhatCanNotBeRepeated() throws Exception {
     assertRefused("contains no saved crash state", replay(folder));
     Path state = state("a", 7);
-    assertRefused("was saved by a log test, not a driver test", replay(state, "--exec", "./driver"));
+    assertRefused(
+        "was saved by a log test, not a driver test", replay(state, "--exec", "./driver"));
     assertRefused("omit --check", replay(state, "--check", "true"));
     assertRefused("omit --before", replay(state, "--before", "3"));
     state("b", 7);

@@ -128,7 +128,9 @@ class ProbeTextTest {
 
   @Test
   void shouldSayWhenRoundsLieApart() {
-    assertTrue(verdict("ext4-virtio", 1.0, 6250, 35).contains("UNSTEADY: repeated measurements differ by 35 %"));
+    assertTrue(
+        verdict("ext4-virtio", 1.0, 6250, 35)
+            .contains("UNSTEADY: repeated measurements differ by 35 %"));
   }
 
   @Test

@@ -154,9 +154,12 @@ class LoadTextTest {
   void shouldSayWhichRatePassesAndAnswerInOneSentence() {
     String text = render(OptionalLong.of(20_000), trial(20_000, 100_000, RESPONSE, List.of()));
     assertTrue(text.contains("group 20,000/s  p99 1.41 ms < 2 ms  PASS"), text);
-    assertTrue(text.contains("group meets the response time objective p99<2ms at up to 20,000/s here"), text);
+    assertTrue(
+        text.contains("group meets the response time objective p99<2ms at up to 20,000/s here"),
+        text);
     assertTrue(text.contains("Bottleneck at 20,000/s: none."), text);
-    assertTrue(text.contains("20,000/s: 2 latencies above one hour were recorded as one hour"), text);
+    assertTrue(
+        text.contains("20,000/s: 2 latencies above one hour were recorded as one hour"), text);
     assertTrue(text.contains("the sender waited 3 times because 4,096 records"), text);
   }
 

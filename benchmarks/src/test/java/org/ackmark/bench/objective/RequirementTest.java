@@ -22,7 +22,8 @@ class RequirementTest {
         "20k/s,Survive Process               | 20000/s,lose nothing,survive process",
         "rate 5/s,lose 1 MiB,survive kernel  | 5/s,lose 1MiB,survive kernel",
         "p50<1ms,lose 0                      | p50<1ms,lose nothing,survive power",
-        "P99 < 10 ms, 20k/sec, Lose None, survive OS | p99<10ms,20000/s,lose nothing,survive kernel",
+        "P99 < 10 ms, 20k/sec, Lose None, survive OS | p99<10ms,20000/s,lose nothing,survive"
+            + " kernel",
         "lose 0,20k/s | 20000/s,lose nothing,survive power",
       })
   void shouldReadItsPartsInAnyOrder(String text, String normal) {
@@ -34,8 +35,10 @@ class RequirementTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "p99<2           | needs a unit (ns, us, ms, s, min, h) and '2' has none; did you mean 'p99<2ms'?",
-        "p98<2ms         | has unsupported statistic 'p98'; only p50, p90, p95, p99, p99.9, max are supported",
+        "p99<2           | needs a unit (ns, us, ms, s, min, h) and '2' has none; did you mean"
+            + " 'p99<2ms'?",
+        "p98<2ms         | has unsupported statistic 'p98'; only p50, p90, p95, p99, p99.9, max are"
+            + " supported",
         "p99<2ms,20,000/s | did you mean '20/s' or '20000/s'?",
         "lose 1.000ms    | did you mean '1ms' or '1000ms'?",
         "lose 1ms,lose 5ms | has both 'lose 1ms' and 'lose 5ms'; specify only one",
@@ -47,9 +50,12 @@ class RequirementTest {
         "rate 20k        | did you mean '20k/s'?",
         "rate 200        | needs a unit (/s, k/s, M/s) and '200' has none; did you mean '200/s'?",
         "rate 0/s        | must be from 1/s to 100M/s, but is 0/s",
-        "lose much       | must be 'nothing', a time such as 10ms or a size such as 1MiB, not 'much'",
-        "lose -1ms       | must be 'nothing', a time such as 10ms or a size such as 1MiB, not '-1ms'",
-        "survive fire    | has 'survive fire', which can't be 'fire'; valid values: process, kernel, power",
+        "lose much       | must be 'nothing', a time such as 10ms or a size such as 1MiB, not"
+            + " 'much'",
+        "lose -1ms       | must be 'nothing', a time such as 10ms or a size such as 1MiB, not"
+            + " '-1ms'",
+        "survive fire    | has 'survive fire', which can't be 'fire'; valid values: process,"
+            + " kernel, power",
         "survive pwoer   | can't be 'pwoer'; did you mean 'power'?",
       })
   void shouldAnswerWhatIsWrongWithTheNearestValidForm(String text, String sentence) {

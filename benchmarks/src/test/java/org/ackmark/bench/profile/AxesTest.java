@@ -35,7 +35,8 @@ class AxesTest {
       "workloads.level=written,synced,received"
     };
     String message = refusal(axes);
-    assertTrue(message.contains("1,688,849,860,263,936 parameter combinations"), message); // 2^48 * 6
+    assertTrue(
+        message.contains("1,688,849,860,263,936 parameter combinations"), message); // 2^48 * 6
   }
 
   @Test

@@ -21,7 +21,9 @@ class BadKeyTest {
         Refusals.of(
             "unknown key, none near",
             "extends: quick\ncolour: red\n",
-            "2:1: unknown key 'colour'; valid values: description, figures, extends, blocks, seed, primaryMetric, observation, powerCuts, finalists, openLoadPercent, log, group, async, variants, workloads"),
+            "2:1: unknown key 'colour'; valid values: description, figures, extends, blocks, seed,"
+                + " primaryMetric, observation, powerCuts, finalists, openLoadPercent, log, group,"
+                + " async, variants, workloads"),
         Refusals.of(
             "unknown nested key",
             "extends: quick\nobservation:\n  time: 2s\n  warmup: 1s\n",
@@ -105,7 +107,8 @@ class BadKeyTest {
               - {benchmark: commit}
               - {benchmark: commit, writers: [8, 1]}
             """,
-            "5:5: this workload repeats the configuration 'sync_commit_platform-1_1KiB' of an earlier workload"),
+            "5:5: this workload repeats the configuration 'sync_commit_platform-1_1KiB' of an"
+                + " earlier workload"),
         Refusals.of(
             "variant that nothing runs",
             "extends: quick\nworkloads: [{benchmark: commit, variants: [sync]}]\n",
@@ -113,7 +116,8 @@ class BadKeyTest {
         Refusals.of(
             "knob that the variant doesn't read",
             "extends: quick\nvariants:\n  - {variant: sync, group: {maxDelay: 1us}}\n",
-            "3:29: 'group.maxDelay' has no effect on variant 'sync'; it applies to group, group-direct, mmap-group"),
+            "3:29: 'group.maxDelay' has no effect on variant 'sync'; it applies to group,"
+                + " group-direct, mmap-group"),
         Refusals.of(
             "key that the benchmark doesn't read",
             "extends: quick\nworkloads:\n  - {benchmark: recovery, writers: 8}\n",
@@ -143,7 +147,8 @@ class BadKeyTest {
         Refusals.of(
             "two documents",
             "extends: quick\n---\nblocks: 2\n",
-            "2:1: invalid YAML: expected a single document in the stream, but found another document"),
+            "2:1: invalid YAML: expected a single document in the stream, but found another"
+                + " document"),
         Refusals.of(
             "wrong indentation",
             "extends: quick\n  blocks: 2\n",
@@ -151,7 +156,8 @@ class BadKeyTest {
         Refusals.of(
             "tab",
             "extends: quick\nobservation:\n\ttime: 2s\n",
-            "3:1: invalid YAML: while scanning for the next token, found character '\\t(TAB)' that cannot start any token. (Do not use \\t(TAB) for indentation)"));
+            "3:1: invalid YAML: while scanning for the next token, found character '\\t(TAB)' that"
+                + " cannot start any token. (Do not use \\t(TAB) for indentation)"));
   }
 
   @ParameterizedTest(name = "{0}")

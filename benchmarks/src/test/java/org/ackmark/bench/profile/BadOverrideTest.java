@@ -29,7 +29,8 @@ class BadOverrideTest {
         Refusals.of(
             "no unit",
             "group.maxDelay=200",
-            "-p group.maxDelay=200: 'maxDelay' needs a unit (ns, us, ms, s, min, h) and '200' has none"),
+            "-p group.maxDelay=200: 'maxDelay' needs a unit (ns, us, ms, s, min, h) and '200' has"
+                + " none"),
         Refusals.of(
             "list for a value",
             "blocks=1,2",
@@ -58,7 +59,8 @@ class BadOverrideTest {
   @Test
   void overrideOfWhatNoVariantReadsIsRefused() {
     assertEquals(
-        "-p async.interval=5ms: 'async.interval' has no effect on the variants of this profile; it applies to async, mmap-async",
+        "-p async.interval=5ms: 'async.interval' has no effect on the variants of this profile; it"
+            + " applies to async, mmap-async",
         Refusals.messageOf(
             () -> ProfileReader.read("quick", List.of("variants=sync", "async.interval=5ms"))));
   }

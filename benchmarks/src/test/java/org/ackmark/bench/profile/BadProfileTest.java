@@ -15,7 +15,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Files that are not profiles, and profiles with an invalid base. */
 class BadProfileTest {
   private static final String CHOICE =
-      "specify a YAML file, or one of smoke, quick, quorum, quorum-peers, quorum-ratis, quorum-faults, quorum-hedging, quorum-zones, gate, standard, full, quorum-full";
+      "specify a YAML file, or one of smoke, quick, quorum, quorum-peers, quorum-ratis,"
+          + " quorum-faults, quorum-hedging, quorum-zones, gate, standard, full, quorum-full";
 
   @TempDir Path directory;
 
@@ -64,7 +65,8 @@ class BadProfileTest {
   void controlCharactersAreNoProfile() throws IOException {
     Path file = Files.writeString(directory.resolve("log.yaml"), "blocks: \u0001\n");
     String message = Refusals.messageOf(() -> ProfileReader.read(file.toString()));
-    assertEquals(file + ": invalid YAML: ", message.substring(0, (file + ": invalid YAML: ").length()));
+    assertEquals(
+        file + ": invalid YAML: ", message.substring(0, (file + ": invalid YAML: ").length()));
     assertEquals(1, message.lines().count());
   }
 
@@ -93,8 +95,7 @@ class BadProfileTest {
     Path a = Files.writeString(directory.resolve("a.yaml"), "extends: b.yaml\n");
     Path b = Files.writeString(directory.resolve("b.yaml"), "extends: ./a.yaml\n");
     Refusals.assertMessage(
-        "%s:1:1: profile inheritance has a cycle: %s extends %s extends %s"
-            .formatted(b, a, b, a),
+        "%s:1:1: profile inheritance has a cycle: %s extends %s extends %s".formatted(b, a, b, a),
         a);
   }
 

@@ -208,7 +208,7 @@ class WatchedWorkloadTest {
     WatchedWorkload workload =
         read(
             "version: 1\nfiles: {name: a, sync: fsync, bytesPerSync: 1MiB, writeRate: %s/s, syncRate: %s/s}"
-                    .formatted(writes, syncs));
+                .formatted(writes, syncs));
     assertEquals(commits, workload.log().commitsPerSecond());
   }
 

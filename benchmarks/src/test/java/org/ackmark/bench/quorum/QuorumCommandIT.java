@@ -67,7 +67,8 @@ class QuorumCommandIT {
           new JsonMapper().readTree(out.resolve("jmh.json").toFile()).findValuesAsText("forks"));
       assertTrue(run.out().contains("on all replicas, take\n    2/2/1 SYNCED: "), run.out());
       assertFalse(run.out().contains(" 0 ns"), run.out());
-      assertTrue(Files.readString(out.resolve("report.html")).contains("Throughput and fault tolerance"));
+      assertTrue(
+          Files.readString(out.resolve("report.html")).contains("Throughput and fault tolerance"));
     }
   }
 
@@ -181,11 +182,13 @@ class QuorumCommandIT {
     "stale --quorum 5/1/1 --processes 3, '5 replicas, but --processes is 3: must be the same'",
     "stale --delay 20s --processes 3, '--delay is 20s, must be from 0ns to 10s'",
     "run --namespaces 8, '--namespaces is 8, must be from 1 to 7'",
-    "'run --quorum 1/1/1,5/3/3 --processes 3', '5 replicas, but --processes is 3: must be the same'",
+    "'run --quorum 1/1/1,5/3/3 --processes 3', '5 replicas, but --processes is 3: must be the"
+        + " same'",
     "check --processes 8, '--processes is 8, must be from 1 to 7'",
     "check --replication abd-5-3-3-synced --processes 3, '5 replicas, but --processes is 3'",
     "check --replication abd-3-2-2-synced-hosts, requires a hosts file: specify --hosts FILE",
-    "check --replication abd-3-2-2-synced-processes --namespaces 3, specify conflicting replica placements",
+    "check --replication abd-3-2-2-synced-processes --namespaces 3, specify conflicting replica"
+        + " placements",
     "stale --processes 3 --namespaces 3, specify only one",
     "stale --delay 1ms, '--delay works only between processes: add --processes 3'",
     "stale --after 3, needs a unit",

@@ -53,7 +53,8 @@ class HostKeysIT {
     Hosts.Host nobody = new Hosts.Host(1, "127.0.0.1", 1, null, "ackmark", "data");
     Hosts hosts = new Hosts(List.of(nobody), secret.toString(), null, 1);
     NodeException refused = assertThrows(NodeException.class, () -> HostList.describe(hosts));
-    assertTrue(refused.getMessage().contains("does not contain a valid secret"), refused.getMessage());
+    assertTrue(
+        refused.getMessage().contains("does not contain a valid secret"), refused.getMessage());
   }
 
   private Path file(String name) {

@@ -112,7 +112,8 @@ class HostsCommandIT {
     Files.writeString(path("two").resolve("node-identity"), "the same");
     try (TwoNodes nodes = TwoNodes.start(path("one"), path("two"), null)) {
       Path hosts = withLongTimeout(nodes.hosts(path("hosts.yaml"), null));
-      requireRefused(2, "byzantium and cyrene use the same data directory, or copies of it", run(), hosts);
+      requireRefused(
+          2, "byzantium and cyrene use the same data directory, or copies of it", run(), hosts);
     }
   }
 

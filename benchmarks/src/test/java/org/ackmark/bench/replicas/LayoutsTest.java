@@ -50,7 +50,8 @@ class LayoutsTest {
   @Test
   void longRoundTripDoesNotHideTheOutageThatLeavesANarrowLink() {
     String yaml =
-        "{replicas: [a, b, c], roundTrip: 9ms, links: [{between: [a, b], roundTrip: 1ms%s}, {between: [a, c], roundTrip: 2ms}]}";
+        "{replicas: [a, b, c], roundTrip: 9ms, links: [{between: [a, b], roundTrip: 1ms%s},"
+            + " {between: [a, c], roundTrip: 2ms}]}";
     assertEquals(List.of("a", "b", "c", "b without a"), layouts(zones(yaml.formatted("")), 2));
     assertEquals(
         List.of("a", "b", "c", "a without b", "a without c", "b without a"),
@@ -98,7 +99,8 @@ class LayoutsTest {
   void twoCopiesInOneZoneDoNotOutliveIt() {
     Zones five =
         zones(
-            "{replicas: [a, a, b, c, d], roundTrip: 2ms, links: [{between: [a, a], roundTrip: 0s}]}");
+            "{replicas: [a, a, b, c, d], roundTrip: 2ms, links: [{between: [a, a], roundTrip:"
+                + " 0s}]}");
     assertFalse(terms("5/4/2", Failures.ZONE, five).leavesACopy());
     assertFalse(terms("5/3/3", Failures.ZONE, five).leavesACopy());
   }

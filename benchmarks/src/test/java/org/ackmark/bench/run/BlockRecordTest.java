@@ -44,8 +44,7 @@ class BlockRecordTest {
     String table = table(2);
     assertEquals(0, table.lines().filter(line -> line.startsWith("~ ")).count(), table);
     assertTrue(
-        table.contains(
-            "based on 1 of 2 blocks (disturbed blocks excluded): group (writers 1)"),
+        table.contains("based on 1 of 2 blocks (disturbed blocks excluded): group (writers 1)"),
         table);
   }
 

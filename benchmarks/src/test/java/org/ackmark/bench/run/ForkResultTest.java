@@ -24,7 +24,9 @@ class ForkResultTest {
             null,
             null);
     assertEquals(
-        marked ? "the measurement reached its byte limit after only 89.0 ms; raise observation.bytes" : null,
+        marked
+            ? "the measurement reached its byte limit after only 89.0 ms; raise observation.bytes"
+            : null,
         result.markedIfShort(plannedMs * 1_000_000).remark());
   }
 }

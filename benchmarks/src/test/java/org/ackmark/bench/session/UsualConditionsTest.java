@@ -125,7 +125,8 @@ class UsualConditionsTest {
       assertEquals(List.of(disturbed), marked(run), "seed " + seed);
     }
     assertEquals(
-        "other processes used the disk: 100 syncs per 100 log syncs; up to 20 is typical in this run",
+        "other processes used the disk: 100 syncs per 100 log syncs; up to 20 is typical in this"
+            + " run",
         UsualConditions.marked(flushing(i -> i == 3 ? 3 : 2)).get(3).reason());
   }
 
@@ -151,7 +152,8 @@ class UsualConditionsTest {
   void shouldSayWhatWasUnusual() {
     List<Observation> run = run(i -> i == 6 ? 2_000_000 : 200_000 + i);
     assertEquals(
-        "the disk did 500 syncs/s before the measurement and 5,000 after; 3,846 to 6,499 is typical in this run",
+        "the disk did 500 syncs/s before the measurement and 5,000 after; 3,846 to 6,499 is typical"
+            + " in this run",
         UsualConditions.marked(run).get(3).reason());
   }
 
@@ -170,10 +172,7 @@ class UsualConditionsTest {
             .toList();
     assertEquals(List.of(4), marked(run));
     assertTrue(
-        UsualConditions.marked(run)
-            .get(4)
-            .reason()
-            .startsWith("30 % of the requested CPU time"));
+        UsualConditions.marked(run).get(4).reason().startsWith("30 % of the requested CPU time"));
   }
 
   @Test

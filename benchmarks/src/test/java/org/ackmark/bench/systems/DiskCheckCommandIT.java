@@ -65,7 +65,9 @@ class DiskCheckCommandIT {
     try (DiskFolder folder = new DiskFolder()) {
       Invocation check =
           Invocation.of("check", "--time", "1s", "--allow-busy", "--dir", folder.path().toString());
-      assertTrue(check.out().contains("\nBottleneck (from a short follow-up test)"), check.out() + check.err());
+      assertTrue(
+          check.out().contains("\nBottleneck (from a short follow-up test)"),
+          check.out() + check.err());
     }
   }
 

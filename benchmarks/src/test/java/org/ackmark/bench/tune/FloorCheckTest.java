@@ -88,6 +88,8 @@ class FloorCheckTest {
             .of(SLOW, all);
     assertEquals(Outcome.NOT_MET, result.outcome());
     String advice = result.notes().getLast();
-    assertTrue(advice.matches(".*above 39.. ms, a setting that allows data loss .* less than 5.03 ms."), advice);
+    assertTrue(
+        advice.matches(".*above 39.. ms, a setting that allows data loss .* less than 5.03 ms."),
+        advice);
   }
 }

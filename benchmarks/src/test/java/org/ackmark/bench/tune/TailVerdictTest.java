@@ -150,7 +150,8 @@ class TailVerdictTest {
     SettingLoad missed =
         new SettingLoad(0, 800, slow.response(), "missed", false, Interference.COMPILER, null);
     assertAnswer(Outcome.INCONCLUSIVE, "JIT compilation may be the cause", tune(P99, _ -> slow));
-    assertAnswer(Outcome.INCONCLUSIVE, "JIT compilation may be the cause", tune("800/s", _ -> missed));
+    assertAnswer(
+        Outcome.INCONCLUSIVE, "JIT compilation may be the cause", tune("800/s", _ -> missed));
     assertAnswer(Outcome.MET, "5 blocks", tune(P99, _ -> stalled(0, Interference.COMPILER)));
   }
 

@@ -72,7 +72,8 @@ class TuneRecordsTest {
         text.startsWith(
             "Take mmap-group: p99 1.00 ms at 20,000/s (1.00 ms to 1.00 ms in "
                 + result.best().blocks()
-                + " blocks), with the upper confidence bound 50 % below the limit of p99<2ms; when the power fails it loses nothing (promised)."),
+                + " blocks), with the upper confidence bound 50 % below the limit of p99<2ms; when"
+                + " the power fails it loses nothing (promised)."),
         text);
     assertTrue(
         text.contains("If 20 ms and 4 MiB may be lost: async, p99 about 40.0 µs (one short trial)"),
@@ -189,7 +190,8 @@ class TuneRecordsTest {
     String text = text(result);
     assertTrue(
         text.startsWith(
-            "No setting meets p99<100us at 20,000/s and loses at most 1 ms when the power fails here; group comes nearest: p99 1.00 ms"),
+            "No setting meets p99<100us at 20,000/s and loses at most 1 ms when the power fails"
+                + " here; group comes nearest: p99 1.00 ms"),
         text);
   }
 
@@ -202,11 +204,13 @@ class TuneRecordsTest {
         result
             .settle()
             .matches(
-                "A verdict needs about \\d+ verification rounds\\. Use --time \\d+m\\.|The result is too close.*"));
+                "A verdict needs about \\d+ verification rounds\\. Use --time \\d+m\\.|The result"
+                    + " is too close.*"));
     assertTrue(
         text(result)
             .startsWith(
-                "Inconclusive: the load tests did not show that a setting meets p99<2ms at 20,000/s"));
+                "Inconclusive: the load tests did not show that a setting meets p99<2ms at"
+                    + " 20,000/s"));
   }
 
   @Test

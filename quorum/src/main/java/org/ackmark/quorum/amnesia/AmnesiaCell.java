@@ -4,7 +4,8 @@ import java.util.Optional;
 import org.ackmark.quorum.Quorum;
 
 /**
- * The predicted and observed loss of an acknowledged write for one quorum configuration, after k replicas crash and lose their unsynced data. Immutable.
+ * The predicted and observed loss of an acknowledged write for one quorum configuration, after k
+ * replicas crash and lose their unsynced data. Immutable.
  *
  * @param quorum N, R, W and the level of the acknowledgements
  * @param forgetful number of replicas that restarted at once: k

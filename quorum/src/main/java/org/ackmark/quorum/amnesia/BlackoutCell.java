@@ -1,8 +1,8 @@
 package org.ackmark.quorum.amnesia;
 
 /**
- * The predicted and observed loss of an acknowledged write for one quorum configuration, after all replicas lose power simultaneously.
- * Immutable.
+ * The predicted and observed loss of an acknowledged write for one quorum configuration, after all
+ * replicas lose power simultaneously. Immutable.
  *
  * @param n number of replicas
  * @param r number of replicas that answer the read

@@ -6,9 +6,9 @@ import java.util.stream.IntStream;
 import org.ackmark.wal.Level;
 
 /**
- * Tests whether an acknowledged write survives a simultaneous power loss on all replicas. It covers every N up
- * to a limit, every R and W, and every number D of synced copies among the W. Dynamo's durable
- * write, "memory on W, disk on one", is D = 1.
+ * Tests whether an acknowledged write survives a simultaneous power loss on all replicas. It covers
+ * every N up to a limit, every R and W, and every number D of synced copies among the W. Dynamo's
+ * durable write, "memory on W, disk on one", is D = 1.
  */
 public final class BlackoutTable {
   private BlackoutTable() {}

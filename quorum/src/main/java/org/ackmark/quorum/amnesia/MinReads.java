@@ -5,7 +5,9 @@ import java.util.Locale;
 import java.util.OptionalInt;
 import java.util.function.IntFunction;
 
-/** Formats tables of the smallest read quorum R for which every read returns an acknowledged write. */
+/**
+ * Formats tables of the smallest read quorum R for which every read returns an acknowledged write.
+ */
 final class MinReads {
   private MinReads() {}
 

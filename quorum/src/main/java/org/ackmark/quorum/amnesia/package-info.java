@@ -1,10 +1,12 @@
 /**
- * Tests whether an acknowledged write survives when replicas crash and lose their unsynced data (amnesia).
+ * Tests whether an acknowledged write survives when replicas crash and lose their unsynced data
+ * (amnesia).
  *
- * <p>A rule predicts the outcome (R + W − k &gt; N, {@link org.ackmark.quorum.Quorum#meetsAfterAmnesia}),
- * and an experiment with real logs on simulated disks checks the prediction: write once, cut the power of some
- * of the replicas that acknowledged, start them again, and read with every possible set of R
- * replicas. A cell of the table is safe when no choice of replicas misses the write.
+ * <p>A rule predicts the outcome (R + W − k &gt; N, {@link
+ * org.ackmark.quorum.Quorum#meetsAfterAmnesia}), and an experiment with real logs on simulated
+ * disks checks the prediction: write once, cut the power of some of the replicas that acknowledged,
+ * start them again, and read with every possible set of R replicas. A cell of the table is safe
+ * when no choice of replicas misses the write.
  *
  * <pre>
  *   AmnesiaTable   k of the W that acknowledged lose data   for each N, R, W, level, k

@@ -4,10 +4,11 @@ import java.util.Arrays;
 import java.util.stream.IntStream;
 
 /**
- * Groups the operations on one key by value, for the linearizability check. Cluster 0 is the initial value, written at −∞, with
- * the reads that found nothing. Every other cluster is a write and the reads that returned its
- * value. Only successful operations and writes that may have happened count. An indeterminate write
- * whose value was never read has its earliest end at +∞. Such a write imposes no order on other values, because it may never have taken effect.
+ * Groups the operations on one key by value, for the linearizability check. Cluster 0 is the
+ * initial value, written at −∞, with the reads that found nothing. Every other cluster is a write
+ * and the reads that returned its value. Only successful operations and writes that may have
+ * happened count. An indeterminate write whose value was never read has its earliest end at +∞.
+ * Such a write imposes no order on other values, because it may never have taken effect.
  *
  * <p>Not thread-safe while it is built; immutable afterwards.
  */

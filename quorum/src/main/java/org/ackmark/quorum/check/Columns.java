@@ -3,8 +3,9 @@ package org.ackmark.quorum.check;
 import java.util.Arrays;
 
 /**
- * Columnar storage for an operation history, in primitive arrays with 34 bytes per operation. Not thread-safe. {@link
- * HistoryRecorder} publishes a row by its {@code state}; {@link History} never changes the columns.
+ * Columnar storage for an operation history, in primitive arrays with 34 bytes per operation. Not
+ * thread-safe. {@link HistoryRecorder} publishes a row by its {@code state}; {@link History} never
+ * changes the columns.
  */
 final class Columns {
   /** The states of a row. 0, the value in a new array, is a row that is not filled yet. */

@@ -1,7 +1,9 @@
 package org.ackmark.quorum.check;
 
 /**
- * A brute-force linearizability checker for short register histories, which tries all operation orders. Tests use it as the reference for {@link RegisterChecker}. Values need not be unique. Thread-safe.
+ * A brute-force linearizability checker for short register histories, which tries all operation
+ * orders. Tests use it as the reference for {@link RegisterChecker}. Values need not be unique.
+ * Thread-safe.
  */
 public final class ExhaustiveChecker {
   /**
@@ -13,7 +15,8 @@ public final class ExhaustiveChecker {
   private ExhaustiveChecker() {}
 
   /**
-   * Searches each key for a legal order that respects the real-time order of non-overlapping operations.
+   * Searches each key for a legal order that respects the real-time order of non-overlapping
+   * operations.
    *
    * @throws IllegalArgumentException when a key has more than {@link #MOST_OPERATIONS} operations
    */

@@ -9,9 +9,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A history of client reads and writes with their results, in any order. It is the only input to the consistency checkers.
- * Immutable and thread-safe. Stored as columns of primitives (34 bytes for each operation), so that
- * the history of a whole benchmark fits into memory.
+ * A history of client reads and writes with their results, in any order. It is the only input to
+ * the consistency checkers. Immutable and thread-safe. Stored as columns of primitives (34 bytes
+ * for each operation), so that the history of a whole benchmark fits into memory.
  */
 public final class History implements Iterable<Operation> {
   private final List<String> keys;

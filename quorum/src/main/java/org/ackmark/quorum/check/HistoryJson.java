@@ -20,9 +20,9 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Writes and reads an operation history as JSON for the Porcupine linearizability checker. Go can decode each line into
- * Porcupine's {@code Operation}; only the types for input and output must be defined. Reading a
- * written file gives the same history.
+ * Writes and reads an operation history as JSON for the Porcupine linearizability checker. Go can
+ * decode each line into Porcupine's {@code Operation}; only the types for input and output must be
+ * defined. Reading a written file gives the same history.
  *
  * <pre>
  *   {"clientId":0,"input":{"key":"x","op":"write","value":7},"call":10,"output":{"outcome":"ok"},"return":20}

@@ -12,10 +12,11 @@ import java.util.function.LongSupplier;
 import java.util.function.LongUnaryOperator;
 
 /**
- * Records client reads and writes as a {@link History} for consistency checking. Each operation costs two clock readings and one
- * atomic increment, without locks or allocation. Thread-safe; one thread may invoke an operation
- * and another complete it. The chunks of memory double in size, so a short history is small, and a
- * long one (at most 2^30 operations) wastes at most half of its memory.
+ * Records client reads and writes as a {@link History} for consistency checking. Each operation
+ * costs two clock readings and one atomic increment, without locks or allocation. Thread-safe; one
+ * thread may invoke an operation and another complete it. The chunks of memory double in size, so a
+ * short history is small, and a long one (at most 2^30 operations) wastes at most half of its
+ * memory.
  *
  * <pre>
  *   long ticket = recorder.invoke(alice, "x", Kind.WRITE, 17);   // just before the call

@@ -8,8 +8,10 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
- * The acknowledged writes that are missing after a crash. A write has survived if its key holds the written value, or a value that is not provably older. An acknowledged write therefore counts as lost exactly when it began after the surviving value was known to be stored. For keys that were written once, this means that
- * every acknowledged value must be found. Immutable.
+ * The acknowledged writes that are missing after a crash. A write has survived if its key holds the
+ * written value, or a value that is not provably older. An acknowledged write therefore counts as
+ * lost exactly when it began after the surviving value was known to be stored. For keys that were
+ * written once, this means that every acknowledged value must be found. Immutable.
  *
  * @param acknowledged number of writes that had been acknowledged
  * @param lost the acknowledged writes that are missing, in the order of their completion

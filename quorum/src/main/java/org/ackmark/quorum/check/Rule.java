@@ -8,10 +8,11 @@ public enum Rule {
   NEVER_WRITTEN,
   /** A read ended before the write of its value began. */
   READ_BEFORE_WRITE,
-  /**
-   * The intervals during which the register must have held two different values overlap.
-   */
+  /** The intervals during which the register must have held two different values overlap. */
   FORWARD_ZONES_OVERLAP,
-  /** A value was written and replaced within an interval during which the register must have held another value. */
+  /**
+   * A value was written and replaced within an interval during which the register must have held
+   * another value.
+   */
   BACKWARD_ZONE_INSIDE
 }

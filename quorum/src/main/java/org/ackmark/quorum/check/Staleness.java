@@ -7,7 +7,8 @@ import java.util.TreeMap;
 import java.util.stream.LongStream;
 
 /**
- * Measures the staleness of the reads in an operation history. Quorums with R + W ≤ N guarantee no bound on staleness. It uses the two measures of "Probabilistically bounded staleness" (Bailis et
+ * Measures the staleness of the reads in an operation history. Quorums with R + W ≤ N guarantee no
+ * bound on staleness. It uses the two measures of "Probabilistically bounded staleness" (Bailis et
  * al., VLDB 2012), takes O(n log n), and counts only provable staleness:
  *
  * <ul>

@@ -5,7 +5,8 @@ import java.util.List;
 /**
  * A linearizability violation on one key. Immutable.
  *
- * @param operations operations that have no legal order; the set is minimal, so removing any read makes it linearizable
+ * @param operations operations that have no legal order; the set is minimal, so removing any read
+ *     makes it linearizable
  * @param explanation a readable explanation with one line for each step of the contradiction
  */
 public record Violation(String key, Rule rule, List<Operation> operations, String explanation) {

@@ -1,5 +1,6 @@
 /**
- * Checks the operation history of a replicated store for consistency, and exports it for third-party checkers.
+ * Checks the operation history of a replicated store for consistency, and exports it for
+ * third-party checkers.
  *
  * <pre>
  *   clients --&gt; HistoryRecorder --&gt; History --+--&gt; RegisterChecker    linearizable per key? O(n log n), says why not

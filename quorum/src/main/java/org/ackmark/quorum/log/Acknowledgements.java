@@ -17,7 +17,9 @@ import org.ackmark.wal.commit.Waiters;
 import org.ackmark.wal.commit.Watermarks;
 
 /**
- * Tracks the threads and listeners that wait for a replicated log to acknowledge records, and enforces their timeout. The completion worker calls the listeners, in LSN order per level. Thread-safe.
+ * Tracks the threads and listeners that wait for a replicated log to acknowledge records, and
+ * enforces their timeout. The completion worker calls the listeners, in LSN order per level.
+ * Thread-safe.
  */
 final class Acknowledgements {
   /** The log's watermarks, and callbacks for awaited records. */
@@ -190,7 +192,8 @@ final class Acknowledgements {
   }
 
   /**
-   * Defers a listener's commit request until all listeners have run. If 64 listeners commit again, the log then sends one message and syncs once, instead of sending the first record separately.
+   * Defers a listener's commit request until all listeners have run. If 64 listeners commit again,
+   * the log then sends one message and syncs once, instead of sending the first record separately.
    *
    * @return false when the caller is not a listener
    */

@@ -6,7 +6,10 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import org.ackmark.wal.Level;
 
-/** Tracks the highest awaited LSN for each durability level (received, written, synced). Thread-safe. */
+/**
+ * Tracks the highest awaited LSN for each durability level (received, written, synced).
+ * Thread-safe.
+ */
 final class AwaitedLsns {
   private static final List<Level> HIGHEST_FIRST = List.of(Level.values()).reversed();
 

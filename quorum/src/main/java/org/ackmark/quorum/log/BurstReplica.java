@@ -12,7 +12,10 @@ import org.ackmark.wal.Level;
 import org.ackmark.wal.io.Uninterrupted;
 
 /**
- * A replica wrapper that performs group commit on the network thread, with one write and sync for all requests that arrived together. This avoids thread handoffs, which cost a considerable fraction of a sync on machines with few CPUs. The thread reads no requests during a sync, so the next batch accumulates in the network buffers. Not thread-safe.
+ * A replica wrapper that performs group commit on the network thread, with one write and sync for
+ * all requests that arrived together. This avoids thread handoffs, which cost a considerable
+ * fraction of a sync on machines with few CPUs. The thread reads no requests during a sync, so the
+ * next batch accumulates in the network buffers. Not thread-safe.
  */
 final class BurstReplica implements Service {
   private record Awaited(long lsn, Level level, AckListener.Brief reached) {}
@@ -69,7 +72,8 @@ final class BurstReplica implements Service {
       return null;
     } catch (IOException e) {
       return e;
-    } catch (IllegalArgumentException e) { // for example when a leader on this node has truncated it
+    } catch (
+        IllegalArgumentException e) { // for example when a leader on this node has truncated it
       return new IOException(e.getMessage(), e);
     }
   }

@@ -4,7 +4,9 @@ import java.io.IOException;
 import org.ackmark.wal.io.Uninterrupted;
 
 /**
- * A shared/exclusive lock for the replicated log. Replays and the removal of old records share the lock, and tail truncation holds it exclusively. A truncation starts a new term, which must be ready within the timeout, so it begins only when no replay can delay it. Thread-safe.
+ * A shared/exclusive lock for the replicated log. Replays and the removal of old records share the
+ * lock, and tail truncation holds it exclusively. A truncation starts a new term, which must be
+ * ready within the timeout, so it begins only when no replay can delay it. Thread-safe.
  */
 final class CutGate {
   /** A thread that has run out of stack can't notify, so those that wait also poll. */
@@ -31,7 +33,9 @@ final class CutGate {
   void requireOutside(String call) {
     if (inside.isBound()) {
       throw new IllegalStateException(
-          "call=" + call + ": not allowed in a record visitor, because the call waits for all replays");
+          "call="
+              + call
+              + ": not allowed in a record visitor, because the call waits for all replays");
     }
   }
 

@@ -5,9 +5,14 @@ import java.util.Deque;
 import java.util.Iterator;
 
 /**
- * Flow control for replication to one follower. Tracks the requests in flight, oldest first, and decides when another request may be sent.
+ * Flow control for replication to one follower. Tracks the requests in flight, oldest first, and
+ * decides when another request may be sent.
  *
- * <p>The first few requests are sent immediately. On a high-latency link, a fixed request limit would delay records by up to a whole round trip. Further requests are therefore paced, at intervals of a small fraction of the oldest request's age. A record then waits for about that fraction of a round trip. For an unresponsive follower, the number of requests grows only logarithmically with time.
+ * <p>The first few requests are sent immediately. On a high-latency link, a fixed request limit
+ * would delay records by up to a whole round trip. Further requests are therefore paced, at
+ * intervals of a small fraction of the oldest request's age. A record then waits for about that
+ * fraction of a round trip. For an unresponsive follower, the number of requests grows only
+ * logarithmically with time.
  *
  * <p>Not thread-safe.
  */

@@ -13,7 +13,11 @@ import org.ackmark.quorum.net.NodeId;
 import org.ackmark.wal.Level;
 
 /**
- * Replicates the leader's log to one follower. After the follower has adopted the leader's term, records are pipelined to it, with a limit on the bytes in flight. An up-to-date follower is served from memory, and a lagging follower from the leader's log. If that log no longer has the required records, a snapshot is sent. An unresponsive follower is polled periodically, and replication resumes from the position that it reports.
+ * Replicates the leader's log to one follower. After the follower has adopted the leader's term,
+ * records are pipelined to it, with a limit on the bytes in flight. An up-to-date follower is
+ * served from memory, and a lagging follower from the leader's log. If that log no longer has the
+ * required records, a snapshot is sent. An unresponsive follower is polled periodically, and
+ * replication resumes from the position that it reports.
  *
  * <p>Thread-safe; never blocks on disk I/O.
  */
@@ -196,7 +200,8 @@ final class FollowerLink {
         case Stands stands -> heard(stands.standing(), flight, awaited);
         case Wants wants -> shipping.wanted(wants);
         case Failed failed -> fail(failed.reason());
-        case Refused refused -> fail("the replica follows a newer leader with term=" + refused.promised());
+        case Refused refused ->
+            fail("the replica follows a newer leader with term=" + refused.promised());
         default -> throw new IllegalArgumentException("reply=" + reply + " to " + flight.request);
       }
     }

@@ -5,9 +5,10 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * The term history of a replica's log: the leader term of each LSN range, and the last LSN. An LSN and its term identify one
- * record and everything before it. So two logs agree up to the highest LSN at which both have the same term (the log matching property of Ongaro and Ousterhout). The terms of records below a
- * low-water mark may be unknown. Immutable.
+ * The term history of a replica's log: the leader term of each LSN range, and the last LSN. An LSN
+ * and its term identify one record and everything before it. So two logs agree up to the highest
+ * LSN at which both have the same term (the log matching property of Ongaro and Ousterhout). The
+ * terms of records below a low-water mark may be unknown. Immutable.
  *
  * @param runs ascending in term and LSN; runs that would begin after the end are removed
  * @param lastLsn LSN of the last record

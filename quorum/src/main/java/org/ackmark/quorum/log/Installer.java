@@ -11,8 +11,9 @@ import org.ackmark.wal.store.CorruptSnapshotException;
 import org.ackmark.wal.store.SnapshotCopies;
 
 /**
- * Reads and installs the snapshots that bring a replica up to date when the required log records have been deleted. A log without a key-value store has no snapshots, so the replica just skips those records. Used by one
- * thread at a time, except for {@link #snapshotLsn}.
+ * Reads and installs the snapshots that bring a replica up to date when the required log records
+ * have been deleted. A log without a key-value store has no snapshots, so the replica just skips
+ * those records. Used by one thread at a time, except for {@link #snapshotLsn}.
  */
 final class Installer {
   /** The result of {@link #replacedLsn} without a store: every record may be deleted. */
@@ -93,7 +94,10 @@ final class Installer {
     return new Wants(lsn, lsn == takingLsn ? takenBytes : 0);
   }
 
-  /** Makes the copy durable, under a name that no store reads; returns an error text, or an empty string. */
+  /**
+   * Makes the copy durable, under a name that no store reads; returns an error text, or an empty
+   * string.
+   */
   String seal(long lsn) throws IOException {
     takingLsn = 0;
     try {

@@ -13,7 +13,9 @@ import org.ackmark.wal.commit.Epoch;
 import org.ackmark.wal.io.Uninterrupted;
 
 /**
- * The leader of a replicated log, across successive terms until it fails or is closed. It accepts records, limits the amount of unacknowledged data, and notifies waiting threads and listeners. Thread-safe.
+ * The leader of a replicated log, across successive terms until it fails or is closed. It accepts
+ * records, limits the amount of unacknowledged data, and notifies waiting threads and listeners.
+ * Thread-safe.
  */
 final class Leader implements Acknowledgements.Source {
   /**
@@ -70,7 +72,8 @@ final class Leader implements Acknowledgements.Source {
     try {
       want(level, lsn);
     } catch (IOException e) {
-      acknowledgements.moved(); // ended, or the record was truncated: waiting threads get the reason
+      acknowledgements
+          .moved(); // ended, or the record was truncated: waiting threads get the reason
     }
   }
 
@@ -102,7 +105,10 @@ final class Leader implements Acknowledgements.Source {
         });
   }
 
-  /** Truncates the log and continues in a new term; if that is not possible, the log fails permanently. */
+  /**
+   * Truncates the log and continues in a new term; if that is not possible, the log fails
+   * permanently.
+   */
   CompletableFuture<Long> cutAfter(long lsn) throws IOException {
     Leadership present = requireWorking();
     try {
@@ -276,7 +282,9 @@ final class Leader implements Acknowledgements.Source {
     }
   }
 
-  /** Sleeps until W replicas have reached {@code lsn}, the log is truncated below it, or it ends. */
+  /**
+   * Sleeps until W replicas have reached {@code lsn}, the log is truncated below it, or it ends.
+   */
   void awaitPassively(long lsn, Epoch epoch, Level level) throws InterruptedException {
     acknowledgements.awaitPassively(lsn, epoch, level);
   }

@@ -14,7 +14,10 @@ import org.ackmark.quorum.net.Timer.Pending;
 import org.ackmark.wal.Level;
 
 /**
- * Runs the start-up protocol of a new leader. It collects Paxos-style promises for a new term, selects the most up-to-date replica log, and updates the leader's log to match. It then waits until W replicas have adopted the term. If a replica reports a higher term, start-up is retried with a term above that. Single use. Thread-safe; runs on the threads that deliver the replies.
+ * Runs the start-up protocol of a new leader. It collects Paxos-style promises for a new term,
+ * selects the most up-to-date replica log, and updates the leader's log to match. It then waits
+ * until W replicas have adopted the term. If a replica reports a higher term, start-up is retried
+ * with a term above that. Single use. Thread-safe; runs on the threads that deliver the replies.
  */
 final class LeaderStart {
   /** The number of requests without a reply after which another replica's history is chosen. */

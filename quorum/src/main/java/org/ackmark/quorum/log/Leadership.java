@@ -14,7 +14,10 @@ import org.ackmark.wal.WalFailedException;
 import org.ackmark.wal.io.Uninterrupted;
 
 /**
- * The state of a replicated log's leader during one term, created once the leader's local replica has adopted that term. It passes records to the local log and to the followers in parallel, and tracks each replica's progress. Thread-safe. Only {@link #append} may block, when the local log blocks.
+ * The state of a replicated log's leader during one term, created once the leader's local replica
+ * has adopted that term. It passes records to the local log and to the followers in parallel, and
+ * tracks each replica's progress. Thread-safe. Only {@link #append} may block, when the local log
+ * blocks.
  */
 final class Leadership {
   /**
@@ -167,7 +170,9 @@ final class Leadership {
     }
   }
 
-  /** Failures other than {@link WalFailedException} come from truncation or closing by this leader. */
+  /**
+   * Failures other than {@link WalFailedException} come from truncation or closing by this leader.
+   */
   private void ownReached(IOException failure) {
     if (failure instanceof WalFailedException) {
       over(failure);

@@ -7,7 +7,8 @@ import org.ackmark.quorum.net.NodeId;
 import org.ackmark.quorum.net.Timer;
 
 /**
- * The configuration of a replicated log's leader: cluster members, quorum, network, timer, threads and options.
+ * The configuration of a replicated log's leader: cluster members, quorum, network, timer, threads
+ * and options.
  *
  * @param self the leader's own node
  * @param members all replicas, including {@code self}. Each has its own number, which is part of

@@ -10,9 +10,7 @@ import org.ackmark.quorum.net.WireIn;
 import org.ackmark.quorum.net.WireOut;
 import org.ackmark.wal.Level;
 
-/**
- * Encodes the messages of the replicated log: a type byte, followed by the message's fields.
- */
+/** Encodes the messages of the replicated log: a type byte, followed by the message's fields. */
 public final class LogCodec implements Codec {
   private static final int PROTOCOL = 1;
   private static final int RUN_BYTES = Long.BYTES + Integer.BYTES + Long.BYTES;

@@ -6,8 +6,8 @@ import java.time.Duration;
  * The settings of a replicated log; immutable.
  *
  * @param timeout how long a caller waits for W replicas before it gets an error
- * @param retry the time without a reply after which a request to a replica is retried; should be longer than a
- *     sync takes
+ * @param retry the time without a reply after which a request to a replica is retried; should be
+ *     longer than a sync takes
  * @param bufferBytes the maximum number of bytes of records that W replicas have not written yet;
  *     beyond it, appending blocks
  * @param tailBytes the maximum number of bytes of records kept in memory until every replica has

@@ -23,8 +23,8 @@ sealed interface LogRequest extends Message {
   record FetchSnapshot(Term term, long lsn, long offset, int maxBytes) implements LogRequest {}
 
   /**
-   * Requests that the replica takes over the history with which the leader's term begins: it truncates
-   * what differs, and adopts the term once it has the whole history.
+   * Requests that the replica takes over the history with which the leader's term begins: it
+   * truncates what differs, and adopts the term once it has the whole history.
    */
   record Adopt(Term term, History history) implements LogRequest {}
 

@@ -4,7 +4,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 
-/** A {@link Workers} implementation that calls acknowledgement listeners on the network thread, and runs blocking work on one background thread. */
+/**
+ * A {@link Workers} implementation that calls acknowledgement listeners on the network thread, and
+ * runs blocking work on one background thread.
+ */
 final class NetworkWorkers implements Workers {
   private final WorkerThread background;
   private final Executor network;

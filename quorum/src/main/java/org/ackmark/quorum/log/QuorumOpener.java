@@ -9,7 +9,10 @@ import org.ackmark.wal.Wal;
 import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.store.LogOpener;
 
-/** Opens the local replica and starts a replicated log with this node as leader. See {@link QuorumWal#opener}. */
+/**
+ * Opens the local replica and starts a replicated log with this node as leader. See {@link
+ * QuorumWal#opener}.
+ */
 record QuorumOpener(
     LogCluster cluster, LogOpener copies, boolean snapshots, Consumer<Service> attach)
     implements LogOpener {

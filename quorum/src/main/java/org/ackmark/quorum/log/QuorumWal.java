@@ -22,25 +22,29 @@ import org.ackmark.wal.commit.Epoch;
 import org.ackmark.wal.store.LogOpener;
 
 /**
- * A replicated write-ahead log with N replicas and write quorum W. This object is the fixed leader. LSNs and record contents match the leader's local log. Each watermark (the written or durable LSN) is the W-th largest
- * of the replicas' watermarks, including the leader's. So a record is acknowledged when the fastest
- * W replicas have it, and a slow or failed replica adds no latency while W replicas answer.
+ * A replicated write-ahead log with N replicas and write quorum W. This object is the fixed leader.
+ * LSNs and record contents match the leader's local log. Each watermark (the written or durable
+ * LSN) is the W-th largest of the replicas' watermarks, including the leader's. So a record is
+ * acknowledged when the fastest W replicas have it, and a slow or failed replica adds no latency
+ * while W replicas answer.
  *
- * <p><b>Durability.</b> {@link #guarantee} applies to a fault that hits
- * all replicas at once. In addition, with W copies at {@link Level#SYNCED}, the log serves while up
- * to N − W replicas are down, every restart is harmless, and an acknowledged record survives the
- * permanent loss of any W − 1 disks. Below {@link Level#SYNCED}, each replica that loses its memory
- * counts as a lost disk until the record is synced.
+ * <p><b>Durability.</b> {@link #guarantee} applies to a fault that hits all replicas at once. In
+ * addition, with W copies at {@link Level#SYNCED}, the log serves while up to N − W replicas are
+ * down, every restart is harmless, and an acknowledged record survives the permanent loss of any W
+ * − 1 disks. Below {@link Level#SYNCED}, each replica that loses its memory counts as a lost disk
+ * until the record is synced.
  *
  * <p><b>There is no election.</b> While the leader is down, nothing is written. An operator must
  * restart it or start another node as leader. Two leaders at once are harmless: the one that
- * started last deposes the other, which then fails permanently with a {@link DeposedException} as the
- * cause. A deposed leader acknowledges nothing, but may serve stale reads until it detects the new leader.
+ * started last deposes the other, which then fails permanently with a {@link DeposedException} as
+ * the cause. A deposed leader acknowledges nothing, but may serve stale reads until it detects the
+ * new leader.
  *
  * <p>When fewer than W replicas answer, waiting callers get a {@link TooFewReplicasException} after
- * the timeout, and the log stays usable. An append also blocks, up to the timeout, while the buffer of unacknowledged records is full. No call waits for replicas on the thread of {@link Workers#onNetwork}: {@code
- * append} fails at once if there is no space, {@code close} closes at once, and other blocking calls throw an
- * {@link IllegalStateException}. Thread-safe.
+ * the timeout, and the log stays usable. An append also blocks, up to the timeout, while the buffer
+ * of unacknowledged records is full. No call waits for replicas on the thread of {@link
+ * Workers#onNetwork}: {@code append} fails at once if there is no space, {@code close} closes at
+ * once, and other blocking calls throw an {@link IllegalStateException}. Thread-safe.
  */
 public final class QuorumWal implements Wal {
   /** The maximum number of bytes of a request that brings one record, without the record. */
@@ -102,7 +106,8 @@ public final class QuorumWal implements Wal {
 
   /**
    * Returns an opener for a store, which opens this node's replica and the replicated log. Replicas
-   * that need records below the store's low-water mark get the store's snapshot instead. Every replica receives the snapshot before it deletes its own records.
+   * that need records below the store's low-water mark get the store's snapshot instead. Every
+   * replica receives the snapshot before it deletes its own records.
    *
    * @param copies opens this node's own log
    * @param snapshots whether a store keeps snapshots in the same directory
@@ -124,7 +129,10 @@ public final class QuorumWal implements Wal {
     int maxBytes = cluster.network().mostPayloadBytes() - MAX_REQUEST_HEAD_BYTES;
     if (recordBytes > maxBytes) {
       throw new IllegalArgumentException(
-          "recordBytes=" + recordBytes + ": exceeds the replication network's limit of " + maxBytes);
+          "recordBytes="
+              + recordBytes
+              + ": exceeds the replication network's limit of "
+              + maxBytes);
     }
   }
 
@@ -196,7 +204,8 @@ public final class QuorumWal implements Wal {
   }
 
   /**
-   * {@inheritDoc} Applies to a fault that hits every replica at once, and equals the guarantee of a single copy at this level. The class comment describes the other faults that the log survives.
+   * {@inheritDoc} Applies to a fault that hits every replica at once, and equals the guarantee of a
+   * single copy at this level. The class comment describes the other faults that the log survives.
    */
   @Override
   public Guarantee guarantee() {
@@ -272,8 +281,9 @@ public final class QuorumWal implements Wal {
   }
 
   /**
-   * {@inheritDoc} The removed LSNs are reused in a new term: the leader starts again on
-   * the same node, and W replicas must follow. If they do not within the timeout, the log fails permanently, and only reopening it shows whether the truncation took effect.
+   * {@inheritDoc} The removed LSNs are reused in a new term: the leader starts again on the same
+   * node, and W replicas must follow. If they do not within the timeout, the log fails permanently,
+   * and only reopening it shows whether the truncation took effect.
    */
   @Override
   public void truncateAfter(long lsn) throws IOException {

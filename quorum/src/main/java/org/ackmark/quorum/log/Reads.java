@@ -9,7 +9,10 @@ import org.ackmark.wal.Wal;
 import org.ackmark.wal.WalClosedException;
 import org.ackmark.wal.commit.Epoch;
 
-/** Replays and tails a replicated log. It reads the leader's local log, up to the last record that a write quorum has stored. Thread-safe. */
+/**
+ * Replays and tails a replicated log. It reads the leader's local log, up to the last record that a
+ * write quorum has stored. Thread-safe.
+ */
 final class Reads {
   /**
    * After so many records a follower that is behind checks for an interrupt, and frees segments.

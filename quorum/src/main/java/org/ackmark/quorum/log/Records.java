@@ -4,8 +4,8 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * A batch of consecutive log records for replication. Several threads may send the same instance, so the bytes and the buffers'
- * positions must not be changed.
+ * A batch of consecutive log records for replication. Several threads may send the same instance,
+ * so the bytes and the buffers' positions must not be changed.
  *
  * @param firstLsn LSN of the first record, or of the one that would follow when there is none
  */

@@ -23,10 +23,14 @@ import org.ackmark.wal.io.FailStopDisk;
 import org.ackmark.wal.store.LogOpener;
 
 /**
- * One replica of a replicated log, consisting of a local log of any variant and persistent leader-term state. It accepts requests only from the leader with the highest known term. The leader's local copy is also a replica.
+ * One replica of a replicated log, consisting of a local log of any variant and persistent
+ * leader-term state. It accepts requests only from the leader with the highest known term. The
+ * leader's local copy is also a replica.
  *
- * <p>Thread-safe; requests are handled one after another. Term changes and truncations block on disk I/O. Appends do not block; the replica replies when the records reach the requested level. The first I/O error permanently fails the replica and its log. An invalid request
- * gets a failure as its reply and has no other effect.
+ * <p>Thread-safe; requests are handled one after another. Term changes and truncations block on
+ * disk I/O. Appends do not block; the replica replies when the records reach the requested level.
+ * The first I/O error permanently fails the replica and its log. An invalid request gets a failure
+ * as its reply and has no other effect.
  */
 public final class Replica implements Service, Closeable {
   /**
@@ -47,7 +51,9 @@ public final class Replica implements Service, Closeable {
   private volatile String failure = ""; // written under this
 
   /**
-   * Serialises the leader's appends with promises, and thus with all changes by a later leader. It is separate from this object's monitor, which a truncation holds while waiting for a visitor that may append.
+   * Serialises the leader's appends with promises, and thus with all changes by a later leader. It
+   * is separate from this object's monitor, which a truncation holds while waiting for a visitor
+   * that may append.
    */
   private final Object appending = new Object();
 
@@ -60,8 +66,8 @@ public final class Replica implements Service, Closeable {
 
   /**
    * Opens the replica in {@code disk}, or creates a new one. Completes the installation of a
-   * snapshot if a crash interrupted it. Blocks on disk I/O. A directory without a log gives a
-   * new, empty replica. <b>A replica that has lost its disk must not rejoin under its old identity</b>:
+   * snapshot if a crash interrupted it. Blocks on disk I/O. A directory without a log gives a new,
+   * empty replica. <b>A replica that has lost its disk must not rejoin under its old identity</b>:
    * it would report to leaders that it holds nothing, although it has acknowledged records.
    *
    * @param opener opens the log in the same directory
@@ -153,10 +159,10 @@ public final class Replica implements Service, Closeable {
   }
 
   /**
-   * Returns a group-commit view of this replica, for a network that calls {@link Service#caughtUp}, as all networks except
-   * the simulated one do. The network thread then writes and syncs once for all requests that
-   * arrived together, and replies. On a network that does not call it, requests that wait for the
-   * log get no reply.
+   * Returns a group-commit view of this replica, for a network that calls {@link Service#caughtUp},
+   * as all networks except the simulated one do. The network thread then writes and syncs once for
+   * all requests that arrived together, and replies. On a network that does not call it, requests
+   * that wait for the log get no reply.
    */
   public Service inBursts() {
     return new BurstReplica(this);

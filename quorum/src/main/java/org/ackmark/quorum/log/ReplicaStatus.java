@@ -3,12 +3,14 @@ package org.ackmark.quorum.log;
 import org.ackmark.wal.Level;
 
 /**
- * The terms and log positions that a replica reports to the leader. Reports may arrive out of order. For the same restart count ({@code opening}) and adopted term, the report with the higher LSNs is newer.
+ * The terms and log positions that a replica reports to the leader. Reports may arrive out of
+ * order. For the same restart count ({@code opening}) and adopted term, the report with the higher
+ * LSNs is newer.
  *
  * @param promised the replica refuses lower terms
  * @param adopted the term whose leader's whole history the replica last held
- * @param opening how often the replica has been opened; records reported before the latest restart may be
- *     lost
+ * @param opening how often the replica has been opened; records reported before the latest restart
+ *     may be lost
  * @param firstLsn the replica's low-water mark
  * @param receivedLsn the last record that the replica has and shares with the leader
  * @param snapshotLsn the newest snapshot that the replica keeps in place of records; 0 for none

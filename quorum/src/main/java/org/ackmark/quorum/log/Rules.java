@@ -8,7 +8,8 @@ import org.ackmark.wal.Level;
 import org.ackmark.wal.Wal;
 
 /**
- * The safety rules of the log replication protocol, which the package comment proves correct. Mutation tests override one rule at a time and check that records are then lost. Stateless.
+ * The safety rules of the log replication protocol, which the package comment proves correct.
+ * Mutation tests override one rule at a time and check that records are then lost. Stateless.
  */
 class Rules {
   static final Rules CORRECT = new Rules();

@@ -3,7 +3,10 @@ package org.ackmark.quorum.log;
 import java.io.IOException;
 import org.ackmark.quorum.log.LogReply.Wants;
 
-/** Sends the newest snapshot to a follower in chunks. All state is guarded by the {@link FollowerLink}'s monitor; the snapshot file is read without that lock. */
+/**
+ * Sends the newest snapshot to a follower in chunks. All state is guarded by the {@link
+ * FollowerLink}'s monitor; the snapshot file is read without that lock.
+ */
 final class SnapshotSender {
   private final Leadership lead;
   private final FollowerLink link;

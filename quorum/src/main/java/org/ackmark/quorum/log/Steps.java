@@ -5,8 +5,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Serialises the steps of an asynchronous operation that produces one result. Steps run one at a time on the calling threads, and are ignored once the result is set. The result is published without holding a lock, because its consumer may
- * block until another thread has run its step. Thread-safe.
+ * Serialises the steps of an asynchronous operation that produces one result. Steps run one at a
+ * time on the calling threads, and are ignored once the result is set. The result is published
+ * without holding a lock, because its consumer may block until another thread has run its step.
+ * Thread-safe.
  */
 final class Steps<T> {
   private final CompletableFuture<T> outcome = new CompletableFuture<>();

@@ -6,9 +6,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The leader's in-memory cache of recent log records, used to serve up-to-date followers. A record is evicted when every replica has written it. If a replica lags and the cache exceeds its size limit, the oldest records are evicted too, but only after the leader's log has written them and they can be read back. Thread-safe.
+ * The leader's in-memory cache of recent log records, used to serve up-to-date followers. A record
+ * is evicted when every replica has written it. If a replica lags and the cache exceeds its size
+ * limit, the oldest records are evicted too, but only after the leader's log has written them and
+ * they can be read back. Thread-safe.
  *
- * <p>Early eviction shortens garbage collection pauses, because cached records are in the young generation and are copied in each collection.
+ * <p>Early eviction shortens garbage collection pauses, because cached records are in the young
+ * generation and are copied in each collection.
  */
 final class Tail {
   private static final int INITIAL_SLOTS = 256;

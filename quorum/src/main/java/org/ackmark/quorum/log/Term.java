@@ -3,8 +3,10 @@ package org.ackmark.quorum.log;
 import org.ackmark.quorum.net.NodeId;
 
 /**
- * A leader term, which identifies one start of a replicated log's leader. Terms increase monotonically. Two leaders never have the same term, and a leader never
- * uses a term twice, because it stores a term before it uses it. Terms are distinct from log epochs, which are local to each replica.
+ * A leader term, which identifies one start of a replicated log's leader. Terms increase
+ * monotonically. Two leaders never have the same term, and a leader never uses a term twice,
+ * because it stores a term before it uses it. Terms are distinct from log epochs, which are local
+ * to each replica.
  *
  * @param count number of starts that the leader knew of, including this one
  * @param leader the number of the leader's node

@@ -16,8 +16,10 @@ import org.ackmark.wal.io.LogFile;
 import org.ackmark.wal.io.WholeFile;
 
 /**
- * Persists a replica's {@link TermState} in its log directory. The file is always synced, regardless of the log variant, because a replica that lost its promised term could accept an older leader again. Each change replaces the
- * file with a new {@link WholeFile}. Not thread-safe; the caller holds the log's lock.
+ * Persists a replica's {@link TermState} in its log directory. The file is always synced,
+ * regardless of the log variant, because a replica that lost its promised term could accept an
+ * older leader again. Each change replaces the file with a new {@link WholeFile}. Not thread-safe;
+ * the caller holds the log's lock.
  *
  * <pre>
  *   0        8         12      16             28            40

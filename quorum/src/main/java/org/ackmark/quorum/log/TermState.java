@@ -3,7 +3,8 @@ package org.ackmark.quorum.log;
 import java.util.List;
 
 /**
- * The persistent metadata of a replica: leader terms, restart count and any pending snapshot installation. Immutable. {@link ReplicaStatus} describes {@code promised} and {@code adopted}.
+ * The persistent metadata of a replica: leader terms, restart count and any pending snapshot
+ * installation. Immutable. {@link ReplicaStatus} describes {@code promised} and {@code adopted}.
  *
  * @param openings number of openings of the replica; reports of its log from earlier openings no
  *     longer count

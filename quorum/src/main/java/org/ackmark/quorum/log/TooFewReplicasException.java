@@ -3,9 +3,10 @@ package org.ackmark.quorum.log;
 import java.io.IOException;
 
 /**
- * Thrown when fewer replicas than the write quorum W answer within the timeout. The outcome of the write is <em>indeterminate</em>:
- * the record may be lost, be acknowledged to another caller later, or be found by the next leader.
- * The log stays usable, and acknowledges again when W replicas answer.
+ * Thrown when fewer replicas than the write quorum W answer within the timeout. The outcome of the
+ * write is <em>indeterminate</em>: the record may be lost, be acknowledged to another caller later,
+ * or be found by the next leader. The log stays usable, and acknowledges again when W replicas
+ * answer.
  */
 public final class TooFewReplicasException extends IOException {
   private static final long serialVersionUID = 1L;

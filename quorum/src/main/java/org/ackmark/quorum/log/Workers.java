@@ -4,19 +4,22 @@ import java.util.concurrent.Executor;
 import org.ackmark.quorum.net.Timer;
 
 /**
- * The executors on which a replicated log runs listeners and background work, to keep that work off the network and log threads. The
- * protocol itself starts no thread, so it runs on real threads as well as on the single thread of a
- * simulation.
+ * The executors on which a replicated log runs listeners and background work, to keep that work off
+ * the network and log threads. The protocol itself starts no thread, so it runs on real threads as
+ * well as on the single thread of a simulation.
  */
 public interface Workers extends AutoCloseable {
   /** Calls listeners, one after another, on one thread. */
   Executor completions();
 
-  /** Reads logs and deletes old records, one task after another. These tasks may block on disk I/O. */
+  /**
+   * Reads logs and deletes old records, one task after another. These tasks may block on disk I/O.
+   */
   Executor background();
 
   /**
-   * Whether the calling thread may block. False if this thread must itself process the event that would end the wait.
+   * Whether the calling thread may block. False if this thread must itself process the event that
+   * would end the wait.
    */
   boolean mayBlock();
 
@@ -43,7 +46,8 @@ public interface Workers extends AutoCloseable {
    * Returns workers that call listeners on the network thread. That thread also receives the
    * replies that listeners wait for and sends the records that they append, so no other thread has
    * to be woken. Nothing may block there: an append fails with a {@link TooFewReplicasException}
-   * when there is no space. If other threads fill the buffer, appends on the network thread may use up to twice the buffer size.
+   * when there is no space. If other threads fill the buffer, appends on the network thread may use
+   * up to twice the buffer size.
    *
    * @param network runs tasks one after another on one thread; must be closed after the log
    */

@@ -27,7 +27,8 @@
  *       (adopted term, last LSN). It waits for W promises if that is more: it can't serve without W
  *       replicas, and if one of them has promised a higher term, the leader learns of it before it
  *       decides anything.
- *   <li>The leader brings its own log to that history: it truncates divergent records, fetches missing records, syncs everything and adopts the term.
+ *   <li>The leader brings its own log to that history: it truncates divergent records, fetches
+ *       missing records, syncs everything and adopts the term.
  *   <li>Every follower does the same. The leader serves when W replicas, including itself, have
  *       adopted the term.
  *   <li>A record is acknowledged at a level when W replicas that have adopted the term have it at
@@ -36,13 +37,13 @@
  *
  * <h2>Why no acknowledged record is lost</h2>
  *
- * <b>One record for each LSN in a term.</b> A leader assigns each LSN once in its term, because
- * it can truncate its log only by starting another term. So if two logs both name term t at LSN l, they
- * hold the same records up to l: two logs agree up to the highest LSN at which both name the same
- * term. This requires the runs to be right at every moment of a change. When a log is brought to
- * another history, its new runs are stored after the truncation and before the first new record. Runs that
- * extend beyond the log's end have no meaning yet. They are kept, because the log may have lost
- * records that it will receive again.
+ * <b>One record for each LSN in a term.</b> A leader assigns each LSN once in its term, because it
+ * can truncate its log only by starting another term. So if two logs both name term t at LSN l,
+ * they hold the same records up to l: two logs agree up to the highest LSN at which both name the
+ * same term. This requires the runs to be right at every moment of a change. When a log is brought
+ * to another history, its new runs are stored after the truncation and before the first new record.
+ * Runs that extend beyond the log's end have no meaning yet. They are kept, because the log may
+ * have lost records that it will receive again.
  *
  * <p><b>A record acknowledged in term t is in every later history.</b> The record is on W replicas
  * that had adopted t and had promised no higher term. A later leader u has N − W + 1 promises, so
@@ -58,13 +59,14 @@
  * no acknowledged ones. What it has received is a prefix of the new history, which holds every
  * record acknowledged in a or before. So when two promises with the same adopted term a are
  * compared, the longer log holds every acknowledged record of the shorter one, even if one of the
- * logs is being changed. This is why a replica adopts a term at the end, and not when it truncates its
- * log.
+ * logs is being changed. This is why a replica adopts a term at the end, and not when it truncates
+ * its log.
  *
  * <p><b>A replica's reports are valid only until it restarts.</b> Promises, adoptions and runs are
  * synced before the replica replies, whatever the log's variant. For its records it reports three
- * watermarks, together with its restart count. A replica that restarts without the records
- * that it had not synced reports lower watermarks under a new number, and late replies from before the restart do not count.
+ * watermarks, together with its restart count. A replica that restarts without the records that it
+ * had not synced reports lower watermarks under a new number, and late replies from before the
+ * restart do not count.
  *
  * <h2>State after a crash at each step</h2>
  *
@@ -80,8 +82,9 @@
  *       replica has them, none was acknowledged, and the leader starts again.
  *   <li><b>The leader's own promise</b>, stored before it asks other replicas. Its next start uses
  *       a higher term, so no term is used twice.
- *   <li><b>Adopt</b> t. First the log is truncated at m; a crash leaves it whole or truncated. The removed
- *       records are not in H, so they were not acknowledged, and the next leader compares again.
+ *   <li><b>Adopt</b> t. First the log is truncated at m; a crash leaves it whole or truncated. The
+ *       removed records are not in H, so they were not acknowledged, and the next leader compares
+ *       again.
  *   <li>Then the runs of H are stored. The log ends at m and has the old runs or those of H, which
  *       are the same up to m.
  *   <li>Then the rest of H is appended and synced. A crash leaves any prefix of H, and the adopted
@@ -100,10 +103,11 @@
  *       replica replies to anything: skip the log to the end of the snapshot, give the snapshot its
  *       name, delete older ones, store that all of this is done. Each of these steps can be
  *       repeated.
- *   <li><b>Truncation by the caller</b> ({@code truncateAfter}). The leader starts again on the same node,
- *       and H is its own log up to the truncation. With W adoptions the log is truncated. With fewer, the next
- *       start finds the log either whole or truncated, and continues in a new term, so LSNs that are
- *       reused never collide with old LSNs of the same term.
+ *   <li><b>Truncation by the caller</b> ({@code truncateAfter}). The leader starts again on the
+ *       same node, and H is its own log up to the truncation. With W adoptions the log is
+ *       truncated. With fewer, the next start finds the log either whole or truncated, and
+ *       continues in a new term, so LSNs that are reused never collide with old LSNs of the same
+ *       term.
  * </ul>
  *
  * <p>{@code LogScheduleIT} crashes replicas at random moments and detects every rule that {@code
@@ -116,17 +120,17 @@
  * <ul>
  *   <li>A replica keeps its own runs below those of the leader, which begin at the leader's
  *       low-water mark. Otherwise it would no longer know in which term it wrote those records. A
- *       third replica could then not be compared with it and would truncate acknowledged records. If no
- *       common term is known, nothing is truncated, and the replica gets a snapshot.
+ *       third replica could then not be compared with it and would truncate acknowledged records.
+ *       If no common term is known, nothing is truncated, and the replica gets a snapshot.
  *   <li>Runs are never shortened to the end of the log. Otherwise a replica that lost unsynced
  *       records at its end would receive them again and assign them to an older term.
  *   <li>The leader reads its own watermarks, and records to be sent, before it checks that its own
- *       promise is still valid. Another leader may have truncated the leader's log and filled it again,
- *       and then an LSN and a term would identify two records.
+ *       promise is still valid. Another leader may have truncated the leader's log and filled it
+ *       again, and then an LSN and a term would identify two records.
  *   <li>A follower gets the leader's snapshot before it deletes records. Otherwise these records
  *       would be on only one disk, however large W is.
- *   <li>A pending truncation names its term, and is given up if the leader's own copy has another term:
- *       another leader may have acknowledged the records that it would remove.
+ *   <li>A pending truncation names its term, and is given up if the leader's own copy has another
+ *       term: another leader may have acknowledged the records that it would remove.
  *   <li>Followers are compared with everything that the leader's own copy knows, not with the
  *       history that the leader chose, because the holder of that history may know fewer terms.
  * </ul>

@@ -1,8 +1,6 @@
 package org.ackmark.quorum.net;
 
-/**
- * Converts the messages of one protocol to bytes and back. Stateless and thread-safe.
- */
+/** Converts the messages of one protocol to bytes and back. Stateless and thread-safe. */
 public interface Codec {
 
   /**

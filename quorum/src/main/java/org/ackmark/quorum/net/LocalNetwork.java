@@ -45,7 +45,8 @@ public final class LocalNetwork implements Network, AutoCloseable {
     Inbox inbox = new Inbox(service, thread(node));
     if (inboxes.putIfAbsent(node, inbox) != null) {
       inbox.thread.shutdown();
-      throw new IllegalArgumentException("node=" + node + " number=" + node.number() + " has already joined");
+      throw new IllegalArgumentException(
+          "node=" + node + " number=" + node.number() + " has already joined");
     }
     known.add(node);
   }

@@ -8,8 +8,8 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A {@link Timer} backed by the system clocks, with one thread that runs delayed tasks. If a task throws, the exception
- * goes to that thread's uncaught-exception handler. Thread-safe.
+ * A {@link Timer} backed by the system clocks, with one thread that runs delayed tasks. If a task
+ * throws, the exception goes to that thread's uncaught-exception handler. Thread-safe.
  */
 public final class LocalTimer implements Timer, AutoCloseable {
   private final ScheduledThreadPoolExecutor executor;

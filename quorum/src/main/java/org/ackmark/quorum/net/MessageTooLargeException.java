@@ -1,6 +1,9 @@
 package org.ackmark.quorum.net;
 
-/** Thrown when a request exceeds the network's message size limit. The request was not sent to any node. */
+/**
+ * Thrown when a request exceeds the network's message size limit. The request was not sent to any
+ * node.
+ */
 public final class MessageTooLargeException extends IllegalArgumentException {
   private static final long serialVersionUID = 1L;
 

@@ -14,7 +14,8 @@ public interface Service {
 
   /**
    * Returns whether this service has finished with the buffers in that codec's requests when {@link
-   * #handle} returns. A network may then pass views of its own memory, which it later reuses, instead of copies.
+   * #handle} returns. A network may then pass views of its own memory, which it later reuses,
+   * instead of copies.
    */
   default boolean borrows(Codec codec) {
     return false;
@@ -23,8 +24,8 @@ public interface Service {
   /**
    * Called when all requests that arrived together are handled and no further one has arrived. A
    * service can do batched work here, such as one sync for many requests. Runs on the thread that
-   * handles the requests and may block on disk I/O; all requests to this node wait meanwhile.
-   * A simulated network never calls this method.
+   * handles the requests and may block on disk I/O; all requests to this node wait meanwhile. A
+   * simulated network never calls this method.
    */
   default void caughtUp() {
     // most services reply to each request separately

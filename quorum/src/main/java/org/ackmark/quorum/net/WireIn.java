@@ -5,7 +5,8 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Decodes the message fields written by {@link WireOut}. The input comes from another node, so each length is validated against the remaining bytes before memory is allocated. Not thread-safe.
+ * Decodes the message fields written by {@link WireOut}. The input comes from another node, so each
+ * length is validated against the remaining bytes before memory is allocated. Not thread-safe.
  */
 public final class WireIn {
   private final ByteBuffer buffer;
@@ -73,7 +74,8 @@ public final class WireIn {
   /**
    * Checks that no bytes are left.
    *
-   * @throws BadMessageException when unread bytes remain */
+   * @throws BadMessageException when unread bytes remain
+   */
   public void end() throws BadMessageException {
     if (buffer.hasRemaining()) {
       throw new BadMessageException("remaining=" + buffer.remaining() + " after the message");

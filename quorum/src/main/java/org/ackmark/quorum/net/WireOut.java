@@ -4,7 +4,9 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Encodes the fields of a network message in big-endian order. In counting mode it only adds up their sizes, so the same code can compute a message's length and write the message. Not thread-safe.
+ * Encodes the fields of a network message in big-endian order. In counting mode it only adds up
+ * their sizes, so the same code can compute a message's length and write the message. Not
+ * thread-safe.
  */
 public final class WireOut {
   private final ByteBuffer buffer; // null to count

@@ -54,7 +54,8 @@ public final class Times {
   }
 
   /**
-   * Returns the latency distribution of two independent operations run in sequence, as {@code draws} sums of one random sample from each.
+   * Returns the latency distribution of two independent operations run in sequence, as {@code
+   * draws} sums of one random sample from each.
    */
   public Times plus(Times next, int draws, long seed) {
     SplittableRandom random = new SplittableRandom(seed);

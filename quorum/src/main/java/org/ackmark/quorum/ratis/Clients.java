@@ -27,7 +27,9 @@ import org.apache.ratis.util.JavaUtils;
 import org.apache.ratis.util.TimeDuration;
 
 /**
- * A connection to an Apache Ratis group that replaces its Ratis client after a failure. Ratis orders a client's requests with a sliding window. After one request has failed, the window rejects all later requests ({@code SlidingWindow.Client.fail}), even if the group has recovered.
+ * A connection to an Apache Ratis group that replaces its Ratis client after a failure. Ratis
+ * orders a client's requests with a sliding window. After one request has failed, the window
+ * rejects all later requests ({@code SlidingWindow.Client.fail}), even if the group has recovered.
  */
 final class Clients implements Route {
   /** One call of a Ratis client, which sends a message. */

@@ -24,7 +24,10 @@ final class LeadershipTransfer {
     while (!info.isLeaderReady()) {
       if (System.nanoTime() - deadlineNs >= 0) {
         throw new IOException(
-            "replica " + RatisGroup.index(replica.getId()) + " did not become leader within " + timeout,
+            "replica "
+                + RatisGroup.index(replica.getId())
+                + " did not become leader within "
+                + timeout,
             refusal);
       }
       RaftPeerId leader = info.getLeaderId();

@@ -22,7 +22,8 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.JavaUtils;
 
 /**
- * Submits requests directly to the in-process Ratis server while that server is the leader, and otherwise sends them over the network. Apache IoTDB calls Ratis in this way. Thread-safe.
+ * Submits requests directly to the in-process Ratis server while that server is the leader, and
+ * otherwise sends them over the network. Apache IoTDB calls Ratis in this way. Thread-safe.
  */
 final class LocalRoute implements Route {
   /**

@@ -17,7 +17,9 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 
 /**
- * Encodes the requests and replies of the key-value store on Apache Ratis. A write uses the store's log record format. A read result uses the same format, with one change per key found, and is empty if no key was found. Everything else is big-endian.
+ * Encodes the requests and replies of the key-value store on Apache Ratis. A write uses the store's
+ * log record format. A read result uses the same format, with one change per key found, and is
+ * empty if no key was found. Everything else is big-endian.
  *
  * <pre>
  *   read   | 1 | key |                                     reply  | record, or nothing |

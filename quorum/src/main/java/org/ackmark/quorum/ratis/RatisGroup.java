@@ -18,7 +18,8 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 
 /**
- * The name and replica addresses of an Apache Ratis group. All replicas and clients must use the same values. Immutable.
+ * The name and replica addresses of an Apache Ratis group. All replicas and clients must use the
+ * same values. Immutable.
  *
  * @param name the group's name. Ratis' identifier is derived from it, so groups with different
  *     names never mix
@@ -37,8 +38,7 @@ public record RatisGroup(String name, List<InetSocketAddress> addresses) {
     }
     for (InetSocketAddress address : addresses) {
       if (address.isUnresolved() || address.getPort() == 0) {
-        throw new IllegalArgumentException(
-            "address=" + address + " is unresolved or has port 0");
+        throw new IllegalArgumentException("address=" + address + " is unresolved or has port 0");
       }
     }
   }
@@ -138,7 +138,8 @@ public record RatisGroup(String name, List<InetSocketAddress> addresses) {
       List<InetSocketAddress> free = new ArrayList<>();
       for (int tries = 0; free.size() < count; tries++) {
         if (tries == PORTS) {
-          throw new BindException(HOST + " has fewer than " + count + " free ports from " + FIRST_PORT);
+          throw new BindException(
+              HOST + " has fewer than " + count + " free ports from " + FIRST_PORT);
         }
         InetSocketAddress next = new InetSocketAddress(HOST, nextPort());
         if (isFree(next)) {

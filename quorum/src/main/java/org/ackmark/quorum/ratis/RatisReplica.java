@@ -18,8 +18,8 @@ import org.apache.ratis.server.storage.RaftStorage;
 
 /**
  * One replica of a key-value store on Apache Ratis: a server in this process, with its log and its
- * snapshots in one directory. It takes part in the group while it is open, and recovers from its directory when reopened. Its clients are {@link RatisStore}s in this or any other
- * process.
+ * snapshots in one directory. It takes part in the group while it is open, and recovers from its
+ * directory when reopened. Its clients are {@link RatisStore}s in this or any other process.
  *
  * <p>Listens only on its own configured address. Thread-safe.
  */
@@ -98,7 +98,9 @@ public final class RatisReplica implements AutoCloseable {
       throw new IllegalArgumentException(
           "addresses="
               + group.addresses()
-              + ": Ratis connections have no authentication and no encryption; call RatisOptions.onTrustedNetwork() if the network is trusted, or use loopback addresses");
+              + ": Ratis connections have no authentication and no encryption; call"
+              + " RatisOptions.onTrustedNetwork() if the network is trusted, or use loopback"
+              + " addresses");
     }
   }
 
@@ -138,9 +140,7 @@ public final class RatisReplica implements AutoCloseable {
     return options.sync().guarantee();
   }
 
-  /**
-   * The index of the current leader, which may be this replica; empty if no leader is known.
-   */
+  /** The index of the current leader, which may be this replica; empty if no leader is known. */
   public OptionalInt leader() {
     RaftPeerId leader = division().getInfo().getLeaderId();
     return leader == null ? OptionalInt.empty() : OptionalInt.of(RatisGroup.index(leader));
@@ -178,9 +178,9 @@ public final class RatisReplica implements AutoCloseable {
   }
 
   /**
-   * Returns the failure that stopped this replica from acknowledging writes: its log could not be written or
-   * synced, one of Ratis' threads ended with an exception, or Ratis closed the replica. Empty while
-   * it works, and after {@link #close}.
+   * Returns the failure that stopped this replica from acknowledging writes: its log could not be
+   * written or synced, one of Ratis' threads ended with an exception, or Ratis closed the replica.
+   * Empty while it works, and after {@link #close}.
    */
   public Optional<Throwable> failure() {
     return machine

@@ -26,11 +26,12 @@ import org.apache.ratis.util.function.CheckedFunction;
  * <p>A write is acknowledged when a majority has it in its log, at the level of its {@link
  * RatisSync}, and the leader has applied it. Every operation ends within the timeout. If it does
  * not reach a leader with a majority by then, it fails with an {@link IOException}, and a write is
- * then indeterminate. Until the timeout, the operation is retried on every replica with the same request ID. It takes effect once, because replicas cache request IDs for one minute. A replica loses this cache when it restarts from a snapshot or installs one. A write that is retried after that,
- * within its timeout, may take effect twice.
+ * then indeterminate. Until the timeout, the operation is retried on every replica with the same
+ * request ID. It takes effect once, because replicas cache request IDs for one minute. A replica
+ * loses this cache when it restarts from a snapshot or installs one. A write that is retried after
+ * that, within its timeout, may take effect twice.
  *
- * <p>Thread-safe. Stages complete on a Ratis thread or a timer thread, which must not be
- * blocked.
+ * <p>Thread-safe. Stages complete on a Ratis thread or a timer thread, which must not be blocked.
  */
 public final class RatisStore implements KeyValue {
   /** The largest batch: 4 MiB as a record, because an entry must fit into Ratis' write buffer. */

@@ -4,8 +4,10 @@ import org.ackmark.wal.Guarantee;
 import org.ackmark.wal.Level;
 
 /**
- * The sync modes of the Apache Ratis log, and their durability guarantees. A mode's level is the minimum that a majority of replicas has reached when a write is acknowledged. The names are Ratis' own. The levels do not
- * follow from the names; they were found by counting and delaying the syncs.
+ * The sync modes of the Apache Ratis log, and their durability guarantees. A mode's level is the
+ * minimum that a majority of replicas has reached when a write is acknowledged. The names are
+ * Ratis' own. The levels do not follow from the names; they were found by counting and delaying the
+ * syncs.
  *
  * <pre>
  *                 acknowledges               level     survives        loss window
@@ -24,9 +26,9 @@ import org.ackmark.wal.Level;
 public enum RatisSync {
   /**
    * {@code fdatasync} on the log's own thread, for all written entries, at the latest after 128 of
-   * them. Nothing is acknowledged before the sync. The first failure fails the log permanently. Ratis
-   * does not sync directories, so the name of a new segment is durable only if the file system
-   * makes it durable with the segment's content, as ext4 and XFS do.
+   * them. Nothing is acknowledged before the sync. The first failure fails the log permanently.
+   * Ratis does not sync directories, so the name of a new segment is durable only if the file
+   * system makes it durable with the segment's content, as ext4 and XFS do.
    */
   FORCED(Level.SYNCED),
 

@@ -17,7 +17,8 @@ import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
 
 /**
- * Converts {@link RatisOptions} to Apache Ratis configuration properties. Properties that are not set here keep Ratis' defaults.
+ * Converts {@link RatisOptions} to Apache Ratis configuration properties. Properties that are not
+ * set here keep Ratis' defaults.
  */
 final class Settings {
   /** The maximum number of requests that one client may have in flight. */

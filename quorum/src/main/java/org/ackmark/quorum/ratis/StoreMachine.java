@@ -25,9 +25,9 @@ import org.apache.ratis.util.LifeCycle;
 import org.apache.ratis.util.MD5FileUtil;
 
 /**
- * The Apache Ratis state machine for the key-value store. Ratis' log is the write-ahead log. The store keeps its state in memory
- * and saves snapshots in the format of {@link org.ackmark.wal.store.LogStore}, under the file names
- * that Ratis requires.
+ * The Apache Ratis state machine for the key-value store. Ratis' log is the write-ahead log. The
+ * store keeps its state in memory and saves snapshots in the format of {@link
+ * org.ackmark.wal.store.LogStore}, under the file names that Ratis requires.
  *
  * <pre>
  *   entry of the log ── decode ── apply ── reply

@@ -1,5 +1,6 @@
 /**
- * Ackmark's key-value store replicated with Apache Ratis, a Raft implementation with leader election.
+ * Ackmark's key-value store replicated with Apache Ratis, a Raft implementation with leader
+ * election.
  *
  * <pre>
  *   {@link org.ackmark.quorum.ratis.RatisStore} ──── request ──▶ leader ── log ─┬─ majority has it ─ apply ─ reply

@@ -6,7 +6,9 @@ import java.util.Objects;
 import org.ackmark.quorum.net.NodeId;
 
 /**
- * The settings for hinted handoff. If a replica does not acknowledge a write in time, a fallback node stores the write as a hint and delivers it when the replica is back. A hint is a few bytes larger than its write, and is skipped if it would exceed the network's message size limit.
+ * The settings for hinted handoff. If a replica does not acknowledge a write in time, a fallback
+ * node stores the write as a hint and delivers it when the replica is back. A hint is a few bytes
+ * larger than its write, and is skipped if it would exceed the network's message size limit.
  *
  * @param mode whether hints are kept, and whether they count towards the write quorum
  * @param fallbacks the nodes that store hints, assigned to the late replicas in round-robin order

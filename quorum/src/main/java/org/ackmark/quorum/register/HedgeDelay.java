@@ -3,7 +3,8 @@ package org.ackmark.quorum.register;
 import java.util.Arrays;
 
 /**
- * Computes the delay before a hedged request is sent to the remaining replicas. The delay is either fixed, or a periodically updated percentile of recent response times. Thread-safe.
+ * Computes the delay before a hedged request is sent to the remaining replicas. The delay is either
+ * fixed, or a periodically updated percentile of recent response times. Thread-safe.
  */
 final class HedgeDelay {
   /** Large enough that several response times lie above the 99th percentile. */
@@ -16,7 +17,10 @@ final class HedgeDelay {
   private long observed; // guarded by this
   private volatile long delayNs; // written under this
 
-  /** Creates a delay that follows the percentile, or stays at {@code atFirstNs} if the percentile is 0. */
+  /**
+   * Creates a delay that follows the percentile, or stays at {@code atFirstNs} if the percentile is
+   * 0.
+   */
   HedgeDelay(int percent, long atFirstNs) {
     this.percent = percent;
     this.delayNs = atFirstNs;

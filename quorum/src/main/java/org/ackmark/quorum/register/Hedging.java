@@ -3,8 +3,10 @@ package org.ackmark.quorum.register;
 import java.time.Duration;
 
 /**
- * The hedging policy for register queries and write-backs. A hedged request goes first to just a quorum of replicas, and to the remaining replicas only if that quorum is slow. Writes always go to all replicas. See Dean and
- * Barroso, The Tail at Scale, CACM 56(2), 2013; Cassandra's {@code speculative_retry}.
+ * The hedging policy for register queries and write-backs. A hedged request goes first to just a
+ * quorum of replicas, and to the remaining replicas only if that quorum is slow. Writes always go
+ * to all replicas. See Dean and Barroso, The Tail at Scale, CACM 56(2), 2013; Cassandra's {@code
+ * speculative_retry}.
  */
 public sealed interface Hedging {
 

@@ -5,8 +5,8 @@ import java.util.Optional;
 import org.ackmark.wal.store.Bytes;
 
 /**
- * The storage format of a hint, which is a write saved for an unavailable replica. Big-endian, so that the hints of one replica are adjacent and
- * sorted by version tag.
+ * The storage format of a hint, which is a write saved for an unavailable replica. Big-endian, so
+ * that the hints of one replica are adjacent and sorted by version tag.
  *
  * <pre>
  *   key    | replica's number 4 | tag 8 | register's key     |

@@ -21,10 +21,10 @@ import org.ackmark.wal.store.Entry;
 import org.ackmark.wal.store.KeyValue;
 
 /**
- * Implements hinted handoff on a fallback node. It saves writes (hints) for unavailable replicas in a dedicated store, and delivers them when the
- * replicas are back. A hint is deleted when its replica has stored it. Hints survive a crash of
- * this node if its store does. A hint may be sent twice, or after newer writes; this is harmless,
- * because the higher tag wins.
+ * Implements hinted handoff on a fallback node. It saves writes (hints) for unavailable replicas in
+ * a dedicated store, and delivers them when the replicas are back. A hint is deleted when its
+ * replica has stored it. Hints survive a crash of this node if its store does. A hint may be sent
+ * twice, or after newer writes; this is harmless, because the higher tag wins.
  *
  * <p>Thread-safe. Never blocks, unless reading its store does. Keeps at most about {@link
  * #MAX_HINTS} hints and refuses more.

@@ -6,9 +6,9 @@ import org.ackmark.wal.store.Bytes;
 import org.ackmark.wal.store.LogStore;
 
 /**
- * A durable restart counter for a register coordinator. A coordinator that crashed may have left a write on
- * a few replicas. Without a new incarnation number, it could reuse that write's version tag for another value, and
- * replicas would disagree permanently.
+ * A durable restart counter for a register coordinator. A coordinator that crashed may have left a
+ * write on a few replicas. Without a new incarnation number, it could reuse that write's version
+ * tag for another value, and replicas would disagree permanently.
  */
 public final class Incarnation {
   private static final Bytes KEY = Bytes.utf8("incarnation");

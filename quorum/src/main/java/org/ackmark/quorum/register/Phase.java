@@ -1,7 +1,8 @@
 package org.ackmark.quorum.register;
 
 /**
- * The phases of a quorum read or write. Each phase is one round of requests to the replicas, and can fail.
+ * The phases of a quorum read or write. Each phase is one round of requests to the replicas, and
+ * can fail.
  */
 public enum Phase {
   /** A write asks for the highest tag; the new value has not been sent yet. */

@@ -3,8 +3,9 @@ package org.ackmark.quorum.register;
 import java.io.IOException;
 
 /**
- * Thrown when too few replicas answer within the timeout, or so many refuse the request that a quorum is impossible. The
- * write that failed is <em>not</em> undone if {@link #mayHaveTakenEffect} is true.
+ * Thrown when too few replicas answer within the timeout, or so many refuse the request that a
+ * quorum is impossible. The write that failed is <em>not</em> undone if {@link #mayHaveTakenEffect}
+ * is true.
  */
 public class QuorumNotReachedException extends IOException {
   private static final long serialVersionUID = 1L;

@@ -5,8 +5,8 @@ public enum ReadRepair {
   /** No repair. A later read may return an older value. */
   NONE,
   /**
-   * Sends the newer value to stale replicas without waiting. A later read may still return an older value, but
-   * for a shorter time.
+   * Sends the newer value to stale replicas without waiting. A later read may still return an older
+   * value, but for a shorter time.
    */
   ASYNC,
   /**

@@ -10,7 +10,8 @@ import org.ackmark.quorum.net.WireOut;
 import org.ackmark.wal.store.Bytes;
 
 /**
- * Encodes the messages of the replicated register protocol: a type byte, followed by the message's fields.
+ * Encodes the messages of the replicated register protocol: a type byte, followed by the message's
+ * fields.
  */
 public final class RegisterCodec implements Codec {
   private static final int PROTOCOL = 2;

@@ -6,7 +6,9 @@ import org.ackmark.quorum.net.NodeId;
 import org.ackmark.wal.store.Bytes;
 
 /**
- * The messages between the coordinators and replicas of replicated registers. Requests may safely be duplicated or reordered, because queries are read-only and the write with the highest version tag always wins.
+ * The messages between the coordinators and replicas of replicated registers. Requests may safely
+ * be duplicated or reordered, because queries are read-only and the write with the highest version
+ * tag always wins.
  */
 public sealed interface RegisterMessage extends Message {
 

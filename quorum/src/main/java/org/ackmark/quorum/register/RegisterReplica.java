@@ -10,8 +10,10 @@ import org.ackmark.wal.store.KeyValue;
 import org.ackmark.wal.store.Versioned;
 
 /**
- * One replica of a set of quorum-replicated registers. For each key, a local key-value store holds the value with the highest version tag received. It replies after its store has acknowledged a
- * write, so {@link org.ackmark.wal.store.StoreOptions#withLevel} of that store determines the quorum's acknowledgement level. Values that are read have also reached that level.
+ * One replica of a set of quorum-replicated registers. For each key, a local key-value store holds
+ * the value with the highest version tag received. It replies after its store has acknowledged a
+ * write, so {@link org.ackmark.wal.store.StoreOptions#withLevel} of that store determines the
+ * quorum's acknowledgement level. Values that are read have also reached that level.
  *
  * <p>Thread-safe. Never blocks, unless reading its store does.
  */

@@ -19,7 +19,8 @@ import org.ackmark.wal.store.KeyValue;
 import org.ackmark.wal.store.Versioned;
 
 /**
- * A leaderless key-value store that coordinates quorum reads and writes on N replicas. Each key is a register, replicated by the ABD protocol or by last writer wins (LWW).
+ * A leaderless key-value store that coordinates quorum reads and writes on N replicas. Each key is
+ * a register, replicated by the ABD protocol or by last writer wins (LWW).
  *
  * <pre>
  *   write  ABD: ask R for their tags, use a higher one ─┐

@@ -28,7 +28,8 @@ final class Repair {
   }
 
   /**
-   * Called when enough replicas have answered. If enough of them already hold the newest value, stale replicas are repaired asynchronously.
+   * Called when enough replicas have answered. If enough of them already hold the newest value,
+   * stale replicas are repaired asynchronously.
    *
    * @return completes when the read may return; fails when the read must fail
    */

@@ -1,8 +1,9 @@
 package org.ackmark.quorum.register;
 
 /**
- * A version tag that orders the writes to a replicated key. The write with the higher tag wins on every replica. A tag is packed
- * into the 63 bits of a version, in one of two layouts; a cluster uses only one of them.
+ * A version tag that orders the writes to a replicated key. The write with the higher tag wins on
+ * every replica. A tag is packed into the 63 bits of a version, in one of two layouts; a cluster
+ * uses only one of them.
  *
  * <pre>
  *   ABD   | sequence 35 bits | incarnation 16 | writer 12 |   from what a quorum holds
@@ -10,7 +11,9 @@ package org.ackmark.quorum.register;
  * </pre>
  *
  * <p>Two writers never create the same tag, because their numbers differ. No writer creates the
- * same tag twice. A counter ensures uniqueness while the writer runs, and its {@link Incarnation} ensures it across restarts. Last writer wins (LWW) relies on the clock instead, which fails if the clock is set back during a restart.
+ * same tag twice. A counter ensures uniqueness while the writer runs, and its {@link Incarnation}
+ * ensures it across restarts. Last writer wins (LWW) relies on the clock instead, which fails if
+ * the clock is set back during a restart.
  *
  * @param version the packed form; 0 for {@link #NONE}
  */

@@ -1,7 +1,9 @@
 package org.ackmark.quorum.register;
 
 /**
- * Generates strictly increasing version tags for one coordinator until it restarts. Tags increase across all keys, so concurrent writes that observe the same highest tag still get different new tags. Thread-safe.
+ * Generates strictly increasing version tags for one coordinator until it restarts. Tags increase
+ * across all keys, so concurrent writes that observe the same highest tag still get different new
+ * tags. Thread-safe.
  */
 final class TagGuard {
   private final int writer;

@@ -5,7 +5,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.ackmark.wal.store.Bytes;
 
-/** The strategy by which a register coordinator chooses the version tag of its next write. Never blocks. */
+/**
+ * The strategy by which a register coordinator chooses the version tag of its next write. Never
+ * blocks.
+ */
 @FunctionalInterface
 interface Tagging {
   /** Returns a tag that this coordinator has never used before. */

@@ -1,5 +1,6 @@
 /**
- * Leaderless read/write registers on N replicas. Each key is read and written independently, by quorums of R and W.
+ * Leaderless read/write registers on N replicas. Each key is read and written independently, by
+ * quorums of R and W.
  *
  * <pre>
  *   RegisterStore (coordinator)            RegisterReplica (one of N)

@@ -5,7 +5,8 @@ import java.io.IOException;
 import org.ackmark.quorum.net.Service;
 
 /**
- * The start-up code of a simulated node, which opens the node's data and returns its request handler. Called at every start. Only data on the node's disks survives a restart.
+ * The start-up code of a simulated node, which opens the node's data and returns its request
+ * handler. Called at every start. Only data on the node's disks survives a restart.
  */
 @FunctionalInterface
 public interface Boot {

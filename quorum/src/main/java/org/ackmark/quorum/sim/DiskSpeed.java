@@ -4,8 +4,8 @@ import java.time.Duration;
 import org.ackmark.wal.Level;
 
 /**
- * The write and sync latency of a simulated node's disk. Syncs of one log run one after
- * another; syncs requested at the same time end at the same time.
+ * The write and sync latency of a simulated node's disk. Syncs of one log run one after another;
+ * syncs requested at the same time end at the same time.
  *
  * @param writeNs time to {@link Level#WRITTEN}; {@link Level#RECEIVED} takes no time
  * @param syncNs time to {@link Level#SYNCED}

@@ -7,8 +7,9 @@ import java.util.function.BooleanSupplier;
 import org.ackmark.quorum.net.Timer;
 
 /**
- * The event loop of the cluster simulation, which runs tasks sequentially in virtual time. Tasks that are due at the same time run in the order in which they were scheduled. Time passes only between tasks. An exception from a task goes
- * to the caller of the loop. Not thread-safe.
+ * The event loop of the cluster simulation, which runs tasks sequentially in virtual time. Tasks
+ * that are due at the same time run in the order in which they were scheduled. Time passes only
+ * between tasks. An exception from a task goes to the caller of the loop. Not thread-safe.
  */
 public final class EventLoop {
   private static final Comparator<Event> ORDER =

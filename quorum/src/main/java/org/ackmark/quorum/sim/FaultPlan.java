@@ -9,7 +9,9 @@ import org.ackmark.quorum.net.NodeId;
 import org.ackmark.wal.sim.CrashClass;
 
 /**
- * Injects and clears random faults in a simulated cluster, deterministically for a given seed. Faults can overlap, but healing one partition, one-way cut or slow link heals all of them. Crashed nodes start again, so any loss of quorum is temporary. All nodes may be down at once.
+ * Injects and clears random faults in a simulated cluster, deterministically for a given seed.
+ * Faults can overlap, but healing one partition, one-way cut or slow link heals all of them.
+ * Crashed nodes start again, so any loss of quorum is temporary. All nodes may be down at once.
  */
 public final class FaultPlan {
   private static final int BAD_PERCENT = 15;

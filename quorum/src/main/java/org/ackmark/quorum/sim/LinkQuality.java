@@ -3,8 +3,9 @@ package org.ackmark.quorum.sim;
 import java.time.Duration;
 
 /**
- * The delay, loss rate and duplication rate of simulated network links. The delay of each message is uniformly distributed between the limits, so messages
- * can overtake each other if the limits differ.
+ * The delay, loss rate and duplication rate of simulated network links. The delay of each message
+ * is uniformly distributed between the limits, so messages can overtake each other if the limits
+ * differ.
  *
  * @param minDelayNs the shortest delay
  * @param maxDelayNs the longest delay

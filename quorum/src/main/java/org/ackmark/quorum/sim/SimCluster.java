@@ -7,7 +7,8 @@ import java.util.concurrent.CompletionStage;
 import org.ackmark.quorum.net.NodeId;
 
 /**
- * A deterministic simulation of a cluster that runs entirely on the caller's thread. Nodes run only while the caller advances virtual time with {@link #runFor} or {@link #await}.
+ * A deterministic simulation of a cluster that runs entirely on the caller's thread. Nodes run only
+ * while the caller advances virtual time with {@link #runFor} or {@link #await}.
  *
  * <pre>{@code
  * try (SimCluster cluster = new SimCluster(seed, LinkQuality.steady(Duration.ofMillis(1)))) {
@@ -88,7 +89,8 @@ public final class SimCluster implements AutoCloseable {
   public <T> T await(CompletionStage<T> stage) {
     var outcome = stage.toCompletableFuture();
     if (!loop.runUntil(outcome::isDone, PATIENCE)) {
-      throw new IllegalStateException("atNs=" + loop.nowNs() + ": the awaited operation did not complete");
+      throw new IllegalStateException(
+          "atNs=" + loop.nowNs() + ": the awaited operation did not complete");
     }
     return outcome.join();
   }

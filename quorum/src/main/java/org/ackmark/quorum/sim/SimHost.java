@@ -8,7 +8,10 @@ import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.store.LogOpener;
 
-/** The environment passed to a simulated node at start-up: its identity, its clock, the network and its directories. */
+/**
+ * The environment passed to a simulated node at start-up: its identity, its clock, the network and
+ * its directories.
+ */
 public final class SimHost {
   private static final long SEGMENT_BYTES = 32 << 10;
   private static final int BUFFER_BYTES = 1 << 14;

@@ -15,10 +15,10 @@ import org.ackmark.quorum.net.Network;
 import org.ackmark.quorum.net.NodeId;
 
 /**
- * The simulated network of a {@link SimCluster}, deterministic for a given seed. A message is
- * lost if its link is cut when it leaves or arrives, or if its receiver is down. A reply is also
- * lost if the node that sent the request has crashed since. Messages from a node to itself always
- * arrive, almost at once.
+ * The simulated network of a {@link SimCluster}, deterministic for a given seed. A message is lost
+ * if its link is cut when it leaves or arrives, or if its receiver is down. A reply is also lost if
+ * the node that sent the request has crashed since. Messages from a node to itself always arrive,
+ * almost at once.
  */
 public final class SimNetwork implements Network {
   private static final long LOCAL_DELAY_NS = 1_000;

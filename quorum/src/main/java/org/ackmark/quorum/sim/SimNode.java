@@ -12,8 +12,8 @@ import org.ackmark.wal.sim.CrashClass;
 import org.ackmark.wal.sim.SimDisk;
 
 /**
- * A simulated machine with disks and a clock; its {@link Boot} starts the software on it. It starts when it
- * is added to the cluster.
+ * A simulated machine with disks and a clock; its {@link Boot} starts the software on it. It starts
+ * when it is added to the cluster.
  */
 public final class SimNode {
   private final NodeId id;
@@ -84,7 +84,8 @@ public final class SimNode {
   }
 
   /**
-   * Crashes the machine. It stays down until {@link #start}. The crash is the worst case: only data that is guaranteed to survive it remains.
+   * Crashes the machine. It stays down until {@link #start}. The crash is the worst case: only data
+   * that is guaranteed to survive it remains.
    */
   public void crash(CrashClass crashClass) {
     if (!isUp()) {

@@ -3,7 +3,8 @@ package org.ackmark.quorum.sim;
 import org.ackmark.quorum.net.Timer;
 
 /**
- * The clock and timer of a simulated node, valid until the node next crashes. After the crash, pending tasks and replies are dropped.
+ * The clock and timer of a simulated node, valid until the node next crashes. After the crash,
+ * pending tasks and replies are dropped.
  */
 final class SimTimer implements Timer {
   private final EventLoop loop;

@@ -17,7 +17,9 @@ import org.ackmark.wal.WalClosedException;
 import org.ackmark.wal.WalCounters;
 
 /**
- * A log wrapper that simulates disk latency in virtual time and calls listeners on the simulation thread. The actual write and sync happen at the end of the delay, so an earlier crash prevents both. Listeners of one level are called in the order in which they were added. Blocking calls go
+ * A log wrapper that simulates disk latency in virtual time and calls listeners on the simulation
+ * thread. The actual write and sync happen at the end of the delay, so an earlier crash prevents
+ * both. Listeners of one level are called in the order in which they were added. Blocking calls go
  * directly to the log and take no virtual time.
  */
 final class SimWal implements Wal {
@@ -185,7 +187,8 @@ final class SimWal implements Wal {
   public void skipTo(long lsn) throws IOException {
     log.skipTo(lsn);
     notifyDropped(
-        List.copyOf(waiters), new IOException("the record was discarded; the log continues at lsn=" + lsn));
+        List.copyOf(waiters),
+        new IOException("the record was discarded; the log continues at lsn=" + lsn));
   }
 
   @Override

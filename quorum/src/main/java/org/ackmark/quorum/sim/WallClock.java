@@ -1,8 +1,12 @@
 package org.ackmark.quorum.sim;
 
-/** The wall clock of a simulated machine. It can be skewed, and the skew persists across restarts. */
+/**
+ * The wall clock of a simulated machine. It can be skewed, and the skew persists across restarts.
+ */
 public final class WallClock {
-  /** The time on all clocks when the simulation begins: 15 June 2025, in microseconds since 1970. */
+  /**
+   * The time on all clocks when the simulation begins: 15 June 2025, in microseconds since 1970.
+   */
   public static final long START_MICROS = 1_750_000_000_000_000L;
 
   private static final long NS_PER_MICRO = 1_000;

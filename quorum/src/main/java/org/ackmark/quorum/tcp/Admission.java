@@ -4,8 +4,8 @@ import org.ackmark.quorum.net.NodeId;
 import org.ackmark.quorum.net.Service;
 
 /**
- * Selects the request handler for an incoming connection from an authenticated cluster node. Called on the
- * network thread, which it must not block.
+ * Selects the request handler for an incoming connection from an authenticated cluster node. Called
+ * on the network thread, which it must not block.
  */
 @FunctionalInterface
 public interface Admission {

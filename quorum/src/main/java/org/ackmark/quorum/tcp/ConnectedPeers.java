@@ -8,8 +8,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
- * Tracks and limits a node's incoming connections. Authenticated and unauthenticated connections have separate limits. When there are too many unauthenticated connections, the oldest is closed, so that idle connections can't lock out legitimate nodes. Used on the
- * network thread, except for the counts.
+ * Tracks and limits a node's incoming connections. Authenticated and unauthenticated connections
+ * have separate limits. When there are too many unauthenticated connections, the oldest is closed,
+ * so that idle connections can't lock out legitimate nodes. Used on the network thread, except for
+ * the counts.
  */
 final class ConnectedPeers {
   /** The maximum number of connections in the handshake at a time. */
@@ -45,7 +47,8 @@ final class ConnectedPeers {
   }
 
   /**
-   * Marks a connection as authenticated. At the connection limit, an unresponsive connection is closed to make room.
+   * Marks a connection as authenticated. At the connection limit, an unresponsive connection is
+   * closed to make room.
    *
    * @throws IllegalArgumentException when there are too many
    */
@@ -59,7 +62,8 @@ final class ConnectedPeers {
 
   private boolean endOneThatIsSilent() {
     Optional<Heartbeats> silent = known.values().stream().filter(Heartbeats::silent).findAny();
-    silent.ifPresent(each -> each.end("the peer is unresponsive, and its connection slot is needed"));
+    silent.ifPresent(
+        each -> each.end("the peer is unresponsive, and its connection slot is needed"));
     return silent.isPresent();
   }
 }

@@ -13,7 +13,9 @@ import javax.net.ssl.SSLException;
 import org.ackmark.quorum.net.BadMessageException;
 
 /**
- * The last handler in every Netty pipeline. On an error, it closes only the affected connection. Each queued frame fails separately, so the errors are combined into one report after the connection has closed.
+ * The last handler in every Netty pipeline. On an error, it closes only the affected connection.
+ * Each queued frame fails separately, so the errors are combined into one report after the
+ * connection has closed.
  */
 final class ConnectionErrors extends ChannelInboundHandlerAdapter {
   /** How Netty's native transport begins a message: with the call and the error's number. */

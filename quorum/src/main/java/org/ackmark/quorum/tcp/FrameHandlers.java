@@ -7,7 +7,10 @@ import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPromise;
 import io.netty.handler.flush.FlushConsolidationHandler;
 
-/** Installs the Netty handlers that convert a connection's bytes into frames. Client and server use the same handlers. */
+/**
+ * Installs the Netty handlers that convert a connection's bytes into frames. Client and server use
+ * the same handlers.
+ */
 final class FrameHandlers {
   /** The maximum number of frames that wait to be sent together. */
   private static final int MAX_UNFLUSHED = 64;

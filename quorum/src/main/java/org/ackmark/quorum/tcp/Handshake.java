@@ -15,8 +15,9 @@ import org.ackmark.quorum.net.WireIn;
 import org.ackmark.quorum.net.WireOut;
 
 /**
- * A Netty handler for the mutual challenge-response authentication between two nodes. When both sides have proved that they hold the shared secret, this handler removes itself and passes the connection on. Until then no other frame is
- * accepted.
+ * A Netty handler for the mutual challenge-response authentication between two nodes. When both
+ * sides have proved that they hold the shared secret, this handler removes itself and passes the
+ * connection on. Until then no other frame is accepted.
  *
  * <pre>
  *   connecting side                                          listening side

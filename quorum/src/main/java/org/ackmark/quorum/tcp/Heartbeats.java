@@ -8,10 +8,14 @@ import java.util.concurrent.TimeUnit;
 import org.ackmark.quorum.tcp.TcpOptions.Times;
 
 /**
- * Sends and monitors heartbeats on a connection, to detect a powered-off host or a broken link. In the handshake, each side announces its heartbeat timeout, and the other side sends several heartbeats within that time. Nodes of the first release announce no timeout and receive no heartbeats.
+ * Sends and monitors heartbeats on a connection, to detect a powered-off host or a broken link. In
+ * the handshake, each side announces its heartbeat timeout, and the other side sends several
+ * heartbeats within that time. Nodes of the first release announce no timeout and receive no
+ * heartbeats.
  *
  * <p>A silent peer may only be slow, for example when its disk blocks its only thread. So a silent
- * connection is replaced when the peer answers on a new one, and is otherwise closed only after the request timeout.
+ * connection is replaced when the peer answers on a new one, and is otherwise closed only after the
+ * request timeout.
  */
 final class Heartbeats {
   /** The number of heartbeats per timeout, using the shorter of the two sides' timeouts. */

@@ -3,8 +3,8 @@ package org.ackmark.quorum.tcp;
 import java.net.SocketAddress;
 
 /**
- * A listener for the connection errors of a {@link TcpNetwork}. Called on the network thread, which it must not
- * block.
+ * A listener for the connection errors of a {@link TcpNetwork}. Called on the network thread, which
+ * it must not block.
  */
 @FunctionalInterface
 public interface Incidents {

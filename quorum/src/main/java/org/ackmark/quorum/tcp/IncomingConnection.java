@@ -9,8 +9,9 @@ import org.ackmark.quorum.net.NodeId;
 import org.ackmark.quorum.net.Service;
 
 /**
- * Serves requests on an authenticated incoming connection, with backpressure. If the other node does not read its replies, this
- * node stops reading its requests. Buffered data is limited to {@link #MAX_QUEUED_BYTES}, plus one reply and the requests from one socket read.
+ * Serves requests on an authenticated incoming connection, with backpressure. If the other node
+ * does not read its replies, this node stops reading its requests. Buffered data is limited to
+ * {@link #MAX_QUEUED_BYTES}, plus one reply and the requests from one socket read.
  */
 final class IncomingConnection extends SimpleChannelInboundHandler<ReceivedFrame> {
   /** Enough to keep a fast connection busy, and little enough for a slow one. */

@@ -11,7 +11,10 @@ import org.ackmark.quorum.net.Message;
 import org.ackmark.quorum.net.Network.ReplyListener;
 import org.ackmark.quorum.net.NodeId;
 
-/** Sends requests on an authenticated outgoing connection, and passes each reply to the listener of its request. */
+/**
+ * Sends requests on an authenticated outgoing connection, and passes each reply to the listener of
+ * its request.
+ */
 final class OutgoingConnection extends SimpleChannelInboundHandler<ReceivedFrame> {
   /** Limits the listeners that are kept for replies that never arrive. */
   private static final int MAX_WAITING = 1 << 16;

@@ -14,8 +14,8 @@ import org.ackmark.quorum.net.Network.ReplyListener;
 import org.ackmark.quorum.net.NodeId;
 
 /**
- * Maintains the outgoing connection to one remote node, and reconnects when the
- * connection breaks. Any number of threads may send; everything else runs on the network thread.
+ * Maintains the outgoing connection to one remote node, and reconnects when the connection breaks.
+ * Any number of threads may send; everything else runs on the network thread.
  */
 final class Peer {
   private static final String ABSENCE = "absence";
@@ -95,7 +95,8 @@ final class Peer {
     channel.pipeline().addBefore(ABSENCE, null, connection);
     asking = connection;
     if (silent != null) {
-      silent.pulse.end("unresponsive, replaced by a new connection"); // its requests stay unanswered
+      silent.pulse.end(
+          "unresponsive, replaced by a new connection"); // its requests stay unanswered
     }
   }
 

@@ -55,7 +55,8 @@ final class Pem {
       throw new IllegalArgumentException(
           "file="
               + file
-              + " contains no unencrypted PKCS#8 private key in PEM format; 'openssl pkcs8 -topk8 -nocrypt' converts other keys");
+              + " contains no unencrypted PKCS#8 private key in PEM format; 'openssl pkcs8 -topk8"
+              + " -nocrypt' converts other keys");
     }
     try {
       byte[] encoded = Base64.getMimeDecoder().decode(pem.group(1));
@@ -93,7 +94,8 @@ final class Pem {
   private static byte[] bytes(Path file) throws IOException {
     try {
       if (Files.size(file) > MAX_BYTES) {
-        throw new IllegalArgumentException("file=" + file + " is too large for a key or certificate file");
+        throw new IllegalArgumentException(
+            "file=" + file + " is too large for a key or certificate file");
       }
       return Files.readAllBytes(file);
     } catch (NoSuchFileException e) {

@@ -4,7 +4,10 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.DefaultByteBufHolder;
 import java.nio.ByteBuffer;
 
-/** A validated protocol frame whose payload still references Netty's receive buffer. The consumer must release it. */
+/**
+ * A validated protocol frame whose payload still references Netty's receive buffer. The consumer
+ * must release it.
+ */
 final class ReceivedFrame extends DefaultByteBufHolder {
   private final Frame frame;
 

@@ -277,8 +277,8 @@ public final class TcpNetwork implements Network, AutoCloseable {
   }
 
   /**
-   * Ends every connection and the network thread. Blocks until that is done, unless called on
-   * that thread.
+   * Ends every connection and the network thread. Blocks until that is done, unless called on that
+   * thread.
    */
   @Override
   public void close() {

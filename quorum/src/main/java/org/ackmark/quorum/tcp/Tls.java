@@ -26,12 +26,13 @@ import org.ackmark.quorum.net.BadMessageException;
 import org.ackmark.quorum.net.NodeId;
 
 /**
- * A node's mutual TLS configuration, for encrypting and authenticating its connections. The protocol is TLS
- * 1.3 from the JDK, and both sides are verified: each certificate chain must end at the cluster's certificate authority (CA),
- * and the certificate must contain the node's name as its common name or one of its DNS names. One
- * certificate may serve several nodes. Host names are not checked, because a node keeps its name on
- * whatever host it runs. The handshake with the secret still takes place inside the encrypted
- * connection. Immutable; later changes to the files have no effect.
+ * A node's mutual TLS configuration, for encrypting and authenticating its connections. The
+ * protocol is TLS 1.3 from the JDK, and both sides are verified: each certificate chain must end at
+ * the cluster's certificate authority (CA), and the certificate must contain the node's name as its
+ * common name or one of its DNS names. One certificate may serve several nodes. Host names are not
+ * checked, because a node keeps its name on whatever host it runs. The handshake with the secret
+ * still takes place inside the encrypted connection. Immutable; later changes to the files have no
+ * effect.
  */
 public final class Tls {
   private static final String PROTOCOL = "TLSv1.3";
@@ -167,7 +168,8 @@ public final class Tls {
       return "the peer does not use TLS, which this node requires";
     }
     return root instanceof GeneralSecurityException
-        ? "the peer's certificate is not valid now, or not signed by the trusted authority: " + root.getMessage()
+        ? "the peer's certificate is not valid now, or not signed by the trusted authority: "
+            + root.getMessage()
         : "TLS: " + root.getMessage();
   }
 

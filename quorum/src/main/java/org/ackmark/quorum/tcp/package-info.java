@@ -30,10 +30,10 @@
  * it. Everything above then takes place inside the encrypted connection, and each certificate must
  * contain the name of its node.
  *
- * <p>Both sides of a connection send heartbeats, if both support them. A peer that was silent for four
- * seconds is unreachable, and the node connects to it again. If the peer was only slow, the old
- * connection stays in use. After a network outage of any length the first answer takes about a second, because
- * TCP waits that long before it repeats an attempt to connect.
+ * <p>Both sides of a connection send heartbeats, if both support them. A peer that was silent for
+ * four seconds is unreachable, and the node connects to it again. If the peer was only slow, the
+ * old connection stays in use. After a network outage of any length the first answer takes about a
+ * second, because TCP waits that long before it repeats an attempt to connect.
  *
  * <p>A message that can't be sent now is dropped: when the peer is not connected, or is slow and
  * too much data waits for it. The protocols send their requests again.

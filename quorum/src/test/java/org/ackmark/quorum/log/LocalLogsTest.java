@@ -200,7 +200,8 @@ class LocalLogsTest {
 
         assertEquals(lsn, log.durableLsn());
         Throwable failure = assertThrows(ExecutionException.class, caller::get).getCause();
-        assertTrue(failure.getMessage().contains("was removed by a log truncation"), failure::toString);
+        assertTrue(
+            failure.getMessage().contains("was removed by a log truncation"), failure::toString);
       }
     }
   }

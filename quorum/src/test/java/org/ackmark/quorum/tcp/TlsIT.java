@@ -125,7 +125,9 @@ class TlsIT {
     InetSocketAddress address = athens(IN_CLEAR.withTls(ours.of("athens")));
     TcpNetwork client = network(BYZANTIUM, IN_CLEAR.withTls(theirs.of("byzantium")));
     assertRefused(
-        client, address, "the peer's certificate is not valid now, or not signed by the trusted authority");
+        client,
+        address,
+        "the peer's certificate is not valid now, or not signed by the trusted authority");
   }
 
   /** It believes in our authority, but its own certificate is of another one. */
@@ -140,7 +142,9 @@ class TlsIT {
     InetSocketAddress address = athens(IN_CLEAR.withTls(ours.of("athens")));
     TcpNetwork client = network(BYZANTIUM, IN_CLEAR.withTls(trustsBoth));
     assertRefused(
-        client, address, "the peer's certificate is not valid now, or not signed by the trusted authority");
+        client,
+        address,
+        "the peer's certificate is not valid now, or not signed by the trusted authority");
   }
 
   @Test

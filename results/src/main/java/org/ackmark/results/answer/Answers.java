@@ -16,7 +16,10 @@ import org.ackmark.results.text.TableStyle;
 import org.ackmark.results.text.Wrapping;
 
 /**
- * The recommendations of a benchmark run. For each durability guarantee, they name either a quorum setting or the fastest log at the highest and lowest concurrency. Only valid results are used, except that a log slowed by JIT compilation in every measurement is included with a warning. Immutable.
+ * The recommendations of a benchmark run. For each durability guarantee, they name either a quorum
+ * setting or the fastest log at the highest and lowest concurrency. Only valid results are used,
+ * except that a log slowed by JIT compilation in every measurement is included with a warning.
+ * Immutable.
  *
  * @param all one for each guarantee, strongest first; empty if the run supports none
  * @param notes notes that apply to all of them, one sentence each

@@ -21,7 +21,10 @@ import org.ackmark.results.crash.LossWords;
 import org.ackmark.results.crash.Losses;
 import org.ackmark.results.text.Phrases;
 
-/** Selects the fastest log for each durability guarantee in a benchmark run, and formats the recommendation. Immutable. */
+/**
+ * Selects the fastest log for each durability guarantee in a benchmark run, and formats the
+ * recommendation. Immutable.
+ */
 final class Choices {
   /** More guarantees would make the answer too long; the table shows them all. */
   private static final int MAX_PROMISES = 4;
@@ -181,8 +184,9 @@ final class Choices {
   }
 
   /**
-   * Returns what a simulation shows about a crash that the log guarantees to survive. The simulation
-   * includes such crashes, and a loss in one breaks the guarantee; its amounts are of power cuts.
+   * Returns what a simulation shows about a crash that the log guarantees to survive. The
+   * simulation includes such crashes, and a loss in one breaks the guarantee; its amounts are of
+   * power cuts.
    */
   private static Optional<String> simulated(CrashRow row, CrashClass crash) {
     String variant = row.log().variant();

@@ -15,7 +15,9 @@ import org.ackmark.results.summary.Pace;
 import org.ackmark.results.summary.Summary;
 import org.ackmark.results.summary.Work;
 
-/** A candidate for a recommendation: one benchmark configuration with its measurements. Immutable. */
+/**
+ * A candidate for a recommendation: one benchmark configuration with its measurements. Immutable.
+ */
 public record Contender(Summary summary, List<Observation> all) {
   /** Logs whose throughput differs by less than this factor count as equally fast. */
   private static final double SAME = 1.05;

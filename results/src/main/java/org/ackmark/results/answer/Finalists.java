@@ -14,7 +14,8 @@ import org.ackmark.results.summary.Pace;
 import org.ackmark.results.summary.Summary;
 
 /**
- * Selects the fastest third-party logs for repeated measurement. Under each load, logs are ranked by their best valid measurement, so one slow measurement does not eliminate a log. Immutable.
+ * Selects the fastest third-party logs for repeated measurement. Under each load, logs are ranked
+ * by their best valid measurement, so one slow measurement does not eliminate a log. Immutable.
  *
  * @param count the number that advance under each load; 0 for all
  * @param foreign the labels of the third-party logs

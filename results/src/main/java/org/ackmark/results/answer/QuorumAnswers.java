@@ -15,8 +15,8 @@ import org.ackmark.results.summary.Work;
 import org.ackmark.results.text.Phrases;
 
 /**
- * Formats the recommended quorum setting for the replicated log, and the trade-offs of faster and safer alternatives.
- * Immutable.
+ * Formats the recommended quorum setting for the replicated log, and the trade-offs of faster and
+ * safer alternatives. Immutable.
  *
  * @param settings one group, the safest first; not empty
  */
@@ -141,9 +141,11 @@ record QuorumAnswers(List<QuorumSetting> settings, ReplicaLosses losses) {
   private List<String> notes() {
     List<String> notes = new ArrayList<>();
     named(this::broken)
-        .ifPresent(names -> notes.add("Excluded for losing more than the guarantee allows: " + names));
+        .ifPresent(
+            names -> notes.add("Excluded for losing more than the guarantee allows: " + names));
     named(it -> !it.measured().valid())
-        .ifPresent(names -> notes.add("Excluded because the measurement was disturbed or failed: " + names));
+        .ifPresent(names ->
+            notes.add("Excluded because the measurement was disturbed or failed: " + names));
     int blocks = settings.stream().mapToInt(it -> it.measured().all().size()).max().orElseThrow();
     if (blocks < QuorumSetting.MIN_BLOCKS) {
       notes.add(

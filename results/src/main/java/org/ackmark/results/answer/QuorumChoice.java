@@ -8,7 +8,8 @@ import org.ackmark.results.Observation;
 import org.ackmark.results.Point;
 
 /**
- * Selects the quorum setting to recommend for the replicated log. Throughput varies by tens of percent between runs, so only a much larger difference affects the choice.
+ * Selects the quorum setting to recommend for the replicated log. Throughput varies by tens of
+ * percent between runs, so only a much larger difference affects the choice.
  */
 public final class QuorumChoice {
   /** A setting that survives less must be this many times as fast to be taken. */

@@ -17,7 +17,10 @@ import org.ackmark.results.summary.Pace;
 import org.ackmark.results.summary.Summary;
 import org.ackmark.results.text.Phrases;
 
-/** One setting of the replicated log (replica count, write quorum and durability level), with its fault tolerance and measured performance. Immutable. */
+/**
+ * One setting of the replicated log (replica count, write quorum and durability level), with its
+ * fault tolerance and measured performance. Immutable.
+ */
 public record QuorumSetting(Contender measured) {
   /** The safest first: by the machines that may fail, then by the level, then by the copies. */
   public static final Comparator<QuorumSetting> BY_SAFETY =
@@ -107,7 +110,9 @@ public record QuorumSetting(Contender measured) {
     return survivesPowerLoss() ? away : Math.min(away, Replication.mayForget(n, w));
   }
 
-  /** Returns whether N, W and level are all at most the other setting's, and at least one is lower. */
+  /**
+   * Returns whether N, W and level are all at most the other setting's, and at least one is lower.
+   */
   boolean doesLessThan(QuorumSetting other) {
     int replicas = other.quorum().replicas() - quorum().replicas();
     int copies = other.quorum().writeQuorum() - quorum().writeQuorum();

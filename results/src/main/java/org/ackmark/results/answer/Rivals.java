@@ -22,7 +22,10 @@ import org.ackmark.results.text.Paragraphs;
 import org.ackmark.results.text.TableStyle;
 
 /**
- * Compares the fastest third-party log under each load with each Ackmark log variant that has an equal or stronger guarantee. A variant is excluded if it violated its guarantee or its results are invalid. Third-party logs are never excluded for these reasons, because that would favour Ackmark. Immutable.
+ * Compares the fastest third-party log under each load with each Ackmark log variant that has an
+ * equal or stronger guarantee. A variant is excluded if it violated its guarantee or its results
+ * are invalid. Third-party logs are never excluded for these reasons, because that would favour
+ * Ackmark. Immutable.
  */
 public final class Rivals {
   /** The names of the knobs in which a third-party log's provider describes it. */
@@ -32,8 +35,7 @@ public final class Rivals {
   public static final String SETTINGS = "settings";
   public static final String ADAPTER_WORK = "adapterWork";
 
-  public static final String TITLE =
-      "Ackmark's throughput relative to the fastest third-party log";
+  public static final String TITLE = "Ackmark's throughput relative to the fastest third-party log";
 
   private static final String UNCLEAR = "?";
 

@@ -18,7 +18,10 @@ import org.ackmark.results.crash.ReplicaLoss;
 import org.ackmark.results.crash.ReplicaLosses;
 import org.ackmark.results.text.Phrases;
 
-/** Recommends an availability zone for the leader of a replicated log, and reports the effect of a zone outage. Pure. */
+/**
+ * Recommends an availability zone for the leader of a replicated log, and reports the effect of a
+ * zone outage. Pure.
+ */
 final class ZoneAnswers {
   private static final Comparator<ZonedPoint> NEAREST =
       Comparator.comparing(

@@ -9,7 +9,8 @@ import org.ackmark.results.Zoning;
 import org.ackmark.results.summary.Summary;
 
 /**
- * The aggregated measurements of a replicated log for one placement of its replicas in availability zones. Immutable.
+ * The aggregated measurements of a replicated log for one placement of its replicas in availability
+ * zones. Immutable.
  *
  * @param mediansNs the median commit time of each block that counts
  */

@@ -7,7 +7,8 @@ import java.util.List;
 import org.ackmark.results.files.StoredRun;
 
 /**
- * A named set of benchmark runs, all from one machine and profile, that serves as the reference for regression checks. Immutable.
+ * A named set of benchmark runs, all from one machine and profile, that serves as the reference for
+ * regression checks. Immutable.
  *
  * @param name name of the set, such as {@code main} or a release
  * @param profileHash hash of the runs' profile

@@ -15,7 +15,10 @@ import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.files.StoredRun;
 
 /**
- * Stores baselines (sets of reference runs) under {@code <fingerprint>_<profile hash>/<name>/<run>/}, so that different machine types can share one directory. Copies only the files that a comparison needs. Errors are reported as {@link ResultsException}. Two processes must not add runs concurrently.
+ * Stores baselines (sets of reference runs) under {@code <fingerprint>_<profile
+ * hash>/<name>/<run>/}, so that different machine types can share one directory. Copies only the
+ * files that a comparison needs. Errors are reported as {@link ResultsException}. Two processes
+ * must not add runs concurrently.
  */
 public final class BaselineStore {
   private static final List<String> COPIED =
@@ -101,7 +104,8 @@ public final class BaselineStore {
 
   private static void requireValid(StoredRun run) {
     if (run.run().status() != RunStatus.COMPLETE || run.torn()) {
-      throw new ResultsException(run.path(), "is not complete, so it cannot be added to a baseline");
+      throw new ResultsException(
+          run.path(), "is not complete, so it cannot be added to a baseline");
     }
     long valid = run.observations().stream().filter(o -> o.status() == Status.OK).count();
     if (2 * valid < run.observations().size()) {

@@ -12,7 +12,8 @@ import org.ackmark.results.compare.Rules;
 import org.ackmark.results.stats.Power;
 
 /**
- * The measurement noise of a machine, estimated by comparing a build with itself and stored in a calibration file. Immutable.
+ * The measurement noise of a machine, estimated by comparing a build with itself and stored in a
+ * calibration file. Immutable.
  *
  * @param profileHash hash of the run's profile
  * @param takenAt when the run began

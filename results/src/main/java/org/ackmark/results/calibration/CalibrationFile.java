@@ -14,8 +14,9 @@ import org.ackmark.results.json.JsonReader;
 import org.ackmark.results.json.JsonText;
 
 /**
- * Stores noise calibrations in a directory, with one file per machine and profile, named after the machine fingerprint and profile hash.
- * Files are replaced atomically and synced. Errors are reported as {@link ResultsException}.
+ * Stores noise calibrations in a directory, with one file per machine and profile, named after the
+ * machine fingerprint and profile hash. Files are replaced atomically and synced. Errors are
+ * reported as {@link ResultsException}.
  */
 public final class CalibrationFile {
   private final Path folder;

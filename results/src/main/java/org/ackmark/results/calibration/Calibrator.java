@@ -15,12 +15,13 @@ import org.apache.commons.statistics.distribution.ChiSquaredDistribution;
 import org.apache.commons.statistics.distribution.TDistribution;
 
 /**
- * Estimates a machine's measurement noise by comparing a build with itself. From the noise it derives the number of repetitions (blocks) and the tolerance (margin) for regression checks.
+ * Estimates a machine's measurement noise by comparing a build with itself. From the noise it
+ * derives the number of repetitions (blocks) and the tolerance (margin) for regression checks.
  *
  * <p>With n blocks, the margin must be (t₁ + t₂) · sd ÷ √n for an unchanged build to be found the
  * same in 8 of 10 comparisons, where t₁ is the quantile of the interval and t₂ that of the power.
- * It is never below the user's minimum. More blocks shrink the margin; the machine gets the smallest
- * number from 12 to 24 that detects a 20 % change in 95 of 100 comparisons. Pure.
+ * It is never below the user's minimum. More blocks shrink the margin; the machine gets the
+ * smallest number from 12 to 24 that detects a 20 % change in 95 of 100 comparisons. Pure.
  */
 public final class Calibrator {
   /** The confidence of the upper bound on the deviation, which a few values tend to understate. */

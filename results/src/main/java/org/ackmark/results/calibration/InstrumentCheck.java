@@ -20,8 +20,11 @@ import org.ackmark.results.compare.Verdict;
 import org.ackmark.results.files.StoredRun;
 
 /**
- * Measures how often the regression check reaches the correct verdict. The input is a long run of builds with known performance differences, or none. Many runs of normal length are derived from it, both by splitting and by resampling. Each is evaluated like a user's run, including the handling of disturbed measurements and of the control build. The margin must come from another run, or the check would be
- * circular. Pure and thread-safe.
+ * Measures how often the regression check reaches the correct verdict. The input is a long run of
+ * builds with known performance differences, or none. Many runs of normal length are derived from
+ * it, both by splitting and by resampling. Each is evaluated like a user's run, including the
+ * handling of disturbed measurements and of the control build. The margin must come from another
+ * run, or the check would be circular. Pure and thread-safe.
  */
 public final class InstrumentCheck {
   private final StoredRun stored;

@@ -5,8 +5,9 @@ import java.util.Locale;
 import org.ackmark.results.compare.Outcome;
 
 /**
- * Writes GitHub Actions annotations for a regression check: one for the verdict, up to five for the worst failed or regressed benchmarks, and up to five for the worst inconclusive benchmarks. GitHub
- * silently drops all but ten annotations of a kind per step.
+ * Writes GitHub Actions annotations for a regression check: one for the verdict, up to five for the
+ * worst failed or regressed benchmarks, and up to five for the worst inconclusive benchmarks.
+ * GitHub silently drops all but ten annotations of a kind per step.
  */
 public final class Annotations {
   private static final int MAX_PER_KIND = 5;

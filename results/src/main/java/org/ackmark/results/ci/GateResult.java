@@ -13,7 +13,8 @@ import org.ackmark.results.compare.Outcome;
 import org.ackmark.results.environment.Environment;
 
 /**
- * The result of a CI regression check ({@code ackmark gate}), from which the CI reports are rendered. Immutable.
+ * The result of a CI regression check ({@code ackmark gate}), from which the CI reports are
+ * rendered. Immutable.
  *
  * @param environment the machine of the evaluated run; absent if it could not be read
  * @param comparisons one for each candidate; empty if none could be made

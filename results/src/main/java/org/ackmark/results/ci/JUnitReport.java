@@ -15,9 +15,11 @@ import org.ackmark.results.environment.MachineLines;
 import org.ackmark.results.export.PointName;
 
 /**
- * Writes a regression check as JUnit XML for Jenkins, GitLab and others: one suite for the profile, one test case per benchmark, and one for the overall verdict. A regression is a failure, a failed or missing benchmark is an error, and an inconclusive benchmark is skipped. If the overall outcome is failed or inconclusive,
- * the last case is an error too, because a suite of skipped cases would be green. Properties
- * describe the machine.
+ * Writes a regression check as JUnit XML for Jenkins, GitLab and others: one suite for the profile,
+ * one test case per benchmark, and one for the overall verdict. A regression is a failure, a failed
+ * or missing benchmark is an error, and an inconclusive benchmark is skipped. If the overall
+ * outcome is failed or inconclusive, the last case is an error too, because a suite of skipped
+ * cases would be green. Properties describe the machine.
  *
  * <p>The elements and attributes satisfy the schemas of both Surefire and Jenkins' xUnit plugin.
  * These require {@code time}, which is always 0.

@@ -15,7 +15,8 @@ import org.ackmark.results.compare.Verdict;
 import org.ackmark.results.table.EffectCells;
 
 /**
- * The change in one benchmark's primary metric, with its CI outcome. A regression counts as inconclusive if the control (a second copy of the base build) also differed from the base.
+ * The change in one benchmark's primary metric, with its CI outcome. A regression counts as
+ * inconclusive if the control (a second copy of the base build) also differed from the base.
  */
 record JudgedEffect(Comparison comparison, Effect effect) {
   private static final Comparator<JudgedEffect> WORST_FIRST =

@@ -4,7 +4,8 @@ import java.util.List;
 import org.ackmark.results.SchemaVersion;
 
 /**
- * The performance comparison of a candidate build with a base build, stored in {@code compare.json}. Immutable.
+ * The performance comparison of a candidate build with a base build, stored in {@code
+ * compare.json}. Immutable.
  *
  * @param base the reference side
  * @param candidate the side under test

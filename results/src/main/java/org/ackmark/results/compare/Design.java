@@ -1,6 +1,9 @@
 package org.ackmark.results.compare;
 
-/** The experimental design of a performance comparison, which determines whether a verdict is possible. */
+/**
+ * The experimental design of a performance comparison, which determines whether a verdict is
+ * possible.
+ */
 public enum Design {
   /** Interleaved arms of one run, paired by block. */
   PAIRED_BLOCKS,

@@ -4,7 +4,9 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import org.ackmark.results.Point;
 
 /**
- * The change in one metric of one benchmark from the base build to the candidate build. Percentages are relative to the base, so -20 means 20 % lower. Values that could not be computed are absent, and {@code note} says why.
+ * The change in one metric of one benchmark from the base build to the candidate build. Percentages
+ * are relative to the base, so -20 means 20 % lower. Values that could not be computed are absent,
+ * and {@code note} says why.
  *
  * @param primary whether it is the point's declared metric; only those get a verdict
  * @param base median of the base

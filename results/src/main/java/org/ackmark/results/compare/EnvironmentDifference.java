@@ -14,7 +14,8 @@ import org.ackmark.results.environment.Environment;
 import org.ackmark.results.environment.Fingerprint;
 
 /**
- * A difference between the machines of two runs that may explain a difference in their results. Only differences in stable properties, such as the CPU model, change the machine fingerprint.
+ * A difference between the machines of two runs that may explain a difference in their results.
+ * Only differences in stable properties, such as the CPU model, change the machine fingerprint.
  *
  * <p>Names, paths and serial numbers are never shown, only that they differ. A value that is
  * redacted on one side counts as equal. Immutable.

@@ -9,7 +9,8 @@ import org.ackmark.results.stats.Power;
 import org.ackmark.results.stats.SignFlip;
 
 /**
- * Assigns verdicts to all primary metrics of a comparison, after correcting their p values for multiple testing by Holm's method. Pure.
+ * Assigns verdicts to all primary metrics of a comparison, after correcting their p values for
+ * multiple testing by Holm's method. Pure.
  */
 final class Family {
   private static final int MAX_SAMPLES = 400;

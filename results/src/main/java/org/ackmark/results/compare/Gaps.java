@@ -5,7 +5,8 @@ import java.util.stream.Stream;
 import org.ackmark.results.Metric;
 
 /**
- * The missing measurements of one benchmark in a comparison. With measurements missing, the verdict can be regressed or inconclusive, but never same or improved.
+ * The missing measurements of one benchmark in a comparison. With measurements missing, the verdict
+ * can be regressed or inconclusive, but never same or improved.
  *
  * @param failure what the candidate lacks: a benchmark that failed, missed its rate, was skipped or
  *     never ran; null if nothing

@@ -2,7 +2,9 @@ package org.ackmark.results.compare;
 
 import org.ackmark.results.stats.Interval;
 
-/** Derives a regression verdict from the confidence interval and p value of a measured change. Pure. */
+/**
+ * Derives a regression verdict from the confidence interval and p value of a measured change. Pure.
+ */
 final class Judgement {
   private Judgement() {}
 

@@ -5,7 +5,8 @@ import org.ackmark.results.Point;
 import org.ackmark.results.stats.Interval;
 
 /**
- * The change in a metric as ln(candidate ÷ base), before Holm's correction is applied and a verdict is assigned.
+ * The change in a metric as ln(candidate ÷ base), before Holm's correction is applied and a verdict
+ * is assigned.
  *
  * @param base median of the base; null if there is none
  * @param candidate median of the candidate; null if there is none

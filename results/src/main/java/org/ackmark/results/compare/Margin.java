@@ -4,7 +4,8 @@ import java.util.Locale;
 import org.ackmark.results.Checks;
 
 /**
- * The tolerance of a regression check: the largest change in a metric that counts as irrelevant. It is fixed before the comparison.
+ * The tolerance of a regression check: the largest change in a metric that counts as irrelevant. It
+ * is fixed before the comparison.
  *
  * @param percent such as 10: rises by up to 10 % and the falls that undo them, by up to 9.1 %, are
  *     within it

@@ -10,7 +10,8 @@ import org.ackmark.results.environment.Environment;
 import org.ackmark.results.environment.NetworkInterface;
 
 /**
- * Extracts the machine properties that are not part of the machine fingerprint but may still affect results. Time, uptime and bogomips are omitted, because they always differ.
+ * Extracts the machine properties that are not part of the machine fingerprint but may still affect
+ * results. Time, uptime and bogomips are omitted, because they always differ.
  */
 final class MinorFacts {
   /** A smaller relative change is unlikely to explain a changed result. */

@@ -4,8 +4,9 @@ import java.util.List;
 import org.ackmark.results.RunStatus;
 
 /**
- * The overall verdict of a performance comparison, which is the worst verdict of any primary metric. A change is not confirmed if the control (a second copy of the base build) also differs from the base. A run that was interrupted, or whose control failed,
- * cannot pass.
+ * The overall verdict of a performance comparison, which is the worst verdict of any primary
+ * metric. A change is not confirmed if the control (a second copy of the base build) also differs
+ * from the base. A run that was interrupted, or whose control failed, cannot pass.
  *
  * @param advice why it is weaker than the individual verdicts; null if it is not
  */
@@ -27,7 +28,10 @@ record Overall(Verdict verdict, String advice) {
             "the control arm, a copy of the base, also differs from the base (%s): the change is not confirmed"
                 .formatted(variant);
       } else if (good && control.failure() != null) {
-        advice = "the control arm, a copy of the base, lacks results for " + variant + ": the verdict is not confirmed";
+        advice =
+            "the control arm, a copy of the base, lacks results for "
+                + variant
+                + ": the verdict is not confirmed";
       }
     }
     return new Overall(advice == null ? verdict : Verdict.INCONCLUSIVE, advice);

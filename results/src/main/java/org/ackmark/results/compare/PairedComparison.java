@@ -21,9 +21,11 @@ import org.ackmark.results.stats.SignFlip;
 import org.ackmark.results.stats.SignedRank;
 
 /**
- * Compares two builds that were measured interleaved in one run, pairing their results by repetition (block). For each block and metric, d = ln(candidate ÷
- * base). The estimate is the Hodges–Lehmann median of d, the interval comes from the signed ranks,
- * and p from the sign-flip test. With n blocks no p is below 2/2ⁿ, so there is no verdict if there are too few blocks for any change to be significant after Holm's correction. Pure.
+ * Compares two builds that were measured interleaved in one run, pairing their results by
+ * repetition (block). For each block and metric, d = ln(candidate ÷ base). The estimate is the
+ * Hodges–Lehmann median of d, the interval comes from the signed ranks, and p from the sign-flip
+ * test. With n blocks no p is below 2/2ⁿ, so there is no verdict if there are too few blocks for
+ * any change to be significant after Holm's correction. Pure.
  */
 public final class PairedComparison {
   private final StoredRun stored;
@@ -192,7 +194,8 @@ public final class PairedComparison {
     if (size > 0 && Holm.largestFamily(smallest, Rules.STANDARD.alpha()) < size) {
       return String.format(
           Locale.ROOT,
-          "too few blocks (%s): the smallest possible p value is %.2g, but %s primary metrics require p below %.2g; at least %s blocks are needed",
+          "too few blocks (%s): the smallest possible p value is %.2g, but %s primary metrics"
+              + " require p below %.2g; at least %s blocks are needed",
           blocks.count(),
           smallest,
           size,
@@ -211,7 +214,8 @@ public final class PairedComparison {
       case COMPLETE -> {}
       case INTERRUPTED ->
           notes.add(
-              "the run was interrupted; only the blocks measured so far are used; continue with ackmark run --resume");
+              "the run was interrupted; only the blocks measured so far are used; continue with"
+                  + " ackmark run --resume");
       case FAILED -> notes.add("the run failed: " + run.reason());
     }
     return notes;

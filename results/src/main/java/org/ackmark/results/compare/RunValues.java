@@ -16,7 +16,9 @@ import org.ackmark.results.Status;
 import org.ackmark.results.files.StoredRun;
 
 /**
- * The metric values of the base runs or the candidate runs of a comparison, as natural logarithms. Only valid measurements are used. If a run itself compared several builds, only its base build is used.
+ * The metric values of the base runs or the candidate runs of a comparison, as natural logarithms.
+ * Only valid measurements are used. If a run itself compared several builds, only its base build is
+ * used.
  */
 final class RunValues {
   private final List<Map<Point, List<Observation>>> runs;

@@ -21,7 +21,10 @@ import org.ackmark.results.stats.RankSum;
 import org.ackmark.results.stats.SessionSpread;
 
 /**
- * Compares benchmark runs made at different times. Each run (session) contributes its median, and the variation between base runs estimates the noise (Student's t). If that variation is unknown, the individual measurements are compared with a rank-sum interval. No verdict is given then, because results vary far more between runs than within a run. Pure.
+ * Compares benchmark runs made at different times. Each run (session) contributes its median, and
+ * the variation between base runs estimates the noise (Student's t). If that variation is unknown,
+ * the individual measurements are compared with a rank-sum interval. No verdict is given then,
+ * because results vary far more between runs than within a run. Pure.
  */
 public final class SessionComparison {
   private final List<StoredRun> base;
@@ -60,7 +63,8 @@ public final class SessionComparison {
     List<String> obstacles = methodAndProfile(base, candidate);
     String why =
         obstacles.isEmpty()
-            ? "environments are compared: differences are attributed to the environment, not a regression"
+            ? "environments are compared: differences are attributed to the environment, not a"
+                + " regression"
             : String.join("; ", obstacles);
     return comparison.comparison(Design.ENVIRONMENTS, differences, why);
   }
@@ -71,7 +75,9 @@ public final class SessionComparison {
     if (contrast.points().stream().noneMatch(this::held)) {
       boolean disjoint = contrast.points().stream().noneMatch(this::observedByBoth);
       reasons.add(
-          disjoint ? "base and candidate have no benchmark in common" : "no benchmark has valid results for both base and candidate");
+          disjoint
+              ? "base and candidate have no benchmark in common"
+              : "no benchmark has valid results for both base and candidate");
     }
     return reasons.isEmpty()
         ? comparison(Design.SESSIONS, List.of(), null)

@@ -1,6 +1,8 @@
 package org.ackmark.results.compare;
 
-/** The verdict on a measured performance change, given a margin within which changes are irrelevant. */
+/**
+ * The verdict on a measured performance change, given a margin within which changes are irrelevant.
+ */
 public enum Verdict {
   /** The whole interval is worse by more than the margin, and chance is ruled out. */
   REGRESSED,

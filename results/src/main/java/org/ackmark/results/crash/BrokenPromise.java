@@ -10,7 +10,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Describes a durability guarantee that was violated in a crash test, for both the terminal and the HTML report. Immutable.
+ * Describes a durability guarantee that was violated in a crash test, for both the terminal and the
+ * HTML report. Immutable.
  *
  * @param title the subject, the crash and how much was lost
  * @param state the failing state that explains it best; empty if none was kept

@@ -3,7 +3,8 @@ package org.ackmark.results.crash;
 import org.ackmark.results.Checks;
 
 /**
- * A proved or suspected cause of a crash test failure: a file system call whose effect a crash can undo. Immutable.
+ * A proved or suspected cause of a crash test failure: a file system call whose effect a crash can
+ * undo. Immutable.
  *
  * @param file the file or directory, relative to the tested directory
  * @param call the system call, such as {@code write} or {@code rename}

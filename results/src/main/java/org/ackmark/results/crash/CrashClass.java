@@ -3,7 +3,9 @@ package org.ackmark.results.crash;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.Labelled;
 
-/** The kind of crash or disk fault under test, which determines the caches whose contents are lost. */
+/**
+ * The kind of crash or disk fault under test, which determines the caches whose contents are lost.
+ */
 public enum CrashClass implements Labelled {
   /** The process was killed; the kernel kept running. */
   KILL(Guarantee.PROCESS_CRASH, "process killed"),

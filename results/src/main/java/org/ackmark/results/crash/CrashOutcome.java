@@ -4,7 +4,9 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
 import org.ackmark.results.Checks;
 
 /**
- * The aggregated data loss of one log over all tested crashes of one kind. Distributions cover the distinct crash states (possible disk contents after a crash), and a state without loss counts as 0. Immutable.
+ * The aggregated data loss of one log over all tested crashes of one kind. Distributions cover the
+ * distinct crash states (possible disk contents after a crash), and a state without loss counts as
+ * 0. Immutable.
  *
  * @param independentRuns recorded runs that the states come from; states of one run are correlated
  * @param statesTried crash states that a log was recovered from

@@ -10,7 +10,8 @@ import org.ackmark.results.Run;
 import org.ackmark.results.files.RunDirectory;
 
 /**
- * The result of one crash test run, stored as an element of {@code crash.json}. It includes the run's name, version and command, because its rows are copied into benchmark runs. Immutable.
+ * The result of one crash test run, stored as an element of {@code crash.json}. It includes the
+ * run's name, version and command, because its rows are copied into benchmark runs. Immutable.
  *
  * @param id name of the crash run, which is also the name of its directory
  * @param toolVersion version of Ackmark

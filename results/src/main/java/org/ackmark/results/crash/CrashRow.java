@@ -8,7 +8,8 @@ import org.ackmark.results.Checks;
 import org.ackmark.results.Quantities;
 
 /**
- * The crash test result for one log, kind of crash and file system. The constructor rejects a verdict that contradicts the measured outcome. Immutable.
+ * The crash test result for one log, kind of crash and file system. The constructor rejects a
+ * verdict that contradicts the measured outcome. Immutable.
  *
  * @param log the log and its guarantee
  * @param crashClass the kind of crash

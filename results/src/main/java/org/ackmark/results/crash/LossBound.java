@@ -7,11 +7,12 @@ import org.ackmark.results.Guarantee;
 import org.ackmark.results.Quantities;
 
 /**
- * An upper bound on the acknowledged commits that a crash may lose, as required by a user or guaranteed by a log or system. All three limits apply, and {@link #UNLIMITED} switches one off.
+ * An upper bound on the acknowledged commits that a crash may lose, as required by a user or
+ * guaranteed by a log or system. All three limits apply, and {@link #UNLIMITED} switches one off.
  * Immutable.
  *
- * <p>This type is never serialised. Stored records keep their own fields and convert them to this type,
- * so that all of them are compared and formatted consistently.
+ * <p>This type is never serialised. Stored records keep their own fields and convert them to this
+ * type, so that all of them are compared and formatted consistently.
  *
  * @param commits the maximum number of lost commits
  * @param ns the maximum time from the oldest lost commit to the newest

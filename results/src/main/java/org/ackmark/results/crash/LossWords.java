@@ -2,13 +2,22 @@ package org.ackmark.results.crash;
 
 import org.ackmark.results.Quantities;
 
-/** Formats a log's measured and allowed data loss as short labels, such as {@code none} or {@code unbounded}. Pure. */
+/**
+ * Formats a log's measured and allowed data loss as short labels, such as {@code none} or {@code
+ * unbounded}. Pure.
+ */
 public final class LossWords {
   public static final String MEANING =
-      "The worst loss in the tested power cuts, from the oldest lost commit to the newest. unbounded: the log never syncs by itself, so an amount would only reflect the length of the test. all of run: the log lost nearly everything the test wrote. all: the log has no files and was not tested.";
+      "The worst loss in the tested power cuts, from the oldest lost commit to the newest."
+          + " unbounded: the log never syncs by itself, so an amount would only reflect the length"
+          + " of the test. all of run: the log lost nearly everything the test wrote. all: the log"
+          + " has no files and was not tested.";
 
   public static final String SIMULATED_MEANING =
-      "Power cuts on a simulated disk that may drop, tear and reorder unsynced writes. The logs are scaled down and time is not simulated, so the amounts do not apply to the real disk. bounded: the log lost commits, but stayed within its scaled-down byte limit; its time limit was not tested.";
+      "Power cuts on a simulated disk that may drop, tear and reorder unsynced writes. The logs are"
+          + " scaled down and time is not simulated, so the amounts do not apply to the real disk."
+          + " bounded: the log lost commits, but stayed within its scaled-down byte limit; its time"
+          + " limit was not tested.";
 
   /**
    * Shown if a simulated log lost commits within its limit. Its bytes would understate the loss.
@@ -34,7 +43,8 @@ public final class LossWords {
   public static final String ALL_OF_THE_RUN = "all of the run";
 
   public static final String ALL_OF_RUN_MEANING =
-      "At least 3/4 of a run's commits were lost. No limit was seen, so a longer run may lose more.";
+      "At least 3/4 of a run's commits were lost. No limit was seen, so a longer run may lose"
+          + " more.";
 
   /** Shown if nothing was lost, but in too few crashes to be conclusive. */
   public static final String TOO_FEW = "too few";

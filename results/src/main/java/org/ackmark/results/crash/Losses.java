@@ -6,7 +6,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Looks up the data loss that crash tests measured for each log of a benchmark run, by the log's label. Immutable.
+ * Looks up the data loss that crash tests measured for each log of a benchmark run, by the log's
+ * label. Immutable.
  *
  * @param results the crash results that they come from
  */
@@ -22,8 +23,8 @@ public record Losses(List<CrashResult> results) {
   }
 
   /**
-   * Returns the most relevant row for a log: a violated guarantee if there is one, otherwise the worst
-   * power loss. A simulated power loss is used only if there is no real one.
+   * Returns the most relevant row for a log: a violated guarantee if there is one, otherwise the
+   * worst power loss. A simulated power loss is used only if there is no real one.
    */
   public Optional<CrashRow> of(String variant) {
     return broken(variant)

@@ -5,7 +5,8 @@ import org.ackmark.results.Checks;
 import org.ackmark.results.Labelled;
 
 /**
- * The data loss of a replicated log when some replicas lose power simultaneously. It is measured with the real log implementation on simulated disks. Immutable.
+ * The data loss of a replicated log when some replicas lose power simultaneously. It is measured
+ * with the real log implementation on simulated disks. Immutable.
  *
  * @param log the log under test
  * @param failing the numbers of the replicas that lost power, ascending; 0 is the leader
@@ -15,8 +16,8 @@ import org.ackmark.results.Labelled;
  * @param lostRecords the acknowledged records that a cut lost
  * @param leaderStarts whether enough replicas were left for a leader. If not, the log stops, and a
  *     record counts as lost if none of the remaining replicas has it
- * @param promised whether the rules of the log guarantee that nothing is lost. If not, cuts that lost
- *     nothing were lucky
+ * @param promised whether the rules of the log guarantee that nothing is lost. If not, cuts that
+ *     lost nothing were lucky
  */
 public record ReplicaLoss(
     Log log,
@@ -50,7 +51,9 @@ public record ReplicaLoss(
     AWAY,
 
     /**
-     * The replicas restart without their unsynced data and take part in the next leader start. The new leader reaches only the minimum number of replicas, made up by the surviving replicas that lag most.
+     * The replicas restart without their unsynced data and take part in the next leader start. The
+     * new leader reaches only the minimum number of replicas, made up by the surviving replicas
+     * that lag most.
      */
     BACK
   }

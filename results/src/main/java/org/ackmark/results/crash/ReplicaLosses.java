@@ -14,7 +14,8 @@ import org.ackmark.results.crash.ReplicaLoss.Fate;
 import org.ackmark.results.files.RunDirectory;
 
 /**
- * The data loss of a run's replicated logs in simulated power cuts, stored in {@value #FILE}. The file is written only if the control test (a case with a known result) passed. Immutable.
+ * The data loss of a run's replicated logs in simulated power cuts, stored in {@value #FILE}. The
+ * file is written only if the control test (a case with a known result) passed. Immutable.
  *
  * @param rows one for each log, set of failing replicas and fate
  */

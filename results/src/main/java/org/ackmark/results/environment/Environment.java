@@ -6,7 +6,8 @@ import org.ackmark.results.Checks;
 import org.ackmark.results.Parameters;
 
 /**
- * The hardware and software of the machine during a benchmark run, stored in {@code environment.json}. Immutable.
+ * The hardware and software of the machine during a benchmark run, stored in {@code
+ * environment.json}. Immutable.
  *
  * @param fingerprint hash over the stable facts, see {@link Fingerprint}; null to compute it
  * @param takenAt when the facts were read

@@ -7,7 +7,8 @@ import org.ackmark.results.Observation;
 import org.ackmark.results.environment.MachineLines;
 
 /**
- * Exports runs in the Go benchmark format for benchstat: a machine description, unit declarations (whether higher is better) and one line per measurement
+ * Exports runs in the Go benchmark format for benchstat: a machine description, unit declarations
+ * (whether higher is better) and one line per measurement
  * (https://go.googlesource.com/proposal/+/master/design/14313-benchmark-format.md; units as in
  * golang.org/x/perf/benchfmt).
  *

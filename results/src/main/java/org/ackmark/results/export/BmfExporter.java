@@ -6,7 +6,8 @@ import java.util.Map;
 import org.ackmark.results.json.JsonText;
 
 /**
- * Exports a run in Bencher Metric Format, with the median and confidence interval of each benchmark metric (https://bencher.dev/docs/reference/bencher-measure-format/).
+ * Exports a run in Bencher Metric Format, with the median and confidence interval of each benchmark
+ * metric (https://bencher.dev/docs/reference/bencher-measure-format/).
  *
  * <p>Bencher's own measures are used where they mean the same: {@code throughput} is commits or
  * operations per second, {@code latency} the median service time in nanoseconds, or the time of

@@ -12,7 +12,8 @@ import org.ackmark.results.Latency;
 import org.ackmark.results.Observation;
 
 /**
- * A metric that can be exported to other benchmark tools, with its unit and whether higher is better. Maximum latency is not exported, because it grows with the length of a run.
+ * A metric that can be exported to other benchmark tools, with its unit and whether higher is
+ * better. Maximum latency is not exported, because it grows with the length of a run.
  *
  * @param field its name in the results
  * @param counted what is counted, in lowercase with dashes, such as {@code syncs}, {@code p99-ns}

@@ -9,7 +9,8 @@ import java.util.Map;
 import org.ackmark.results.json.JsonText;
 
 /**
- * Exports a run for github-action-benchmark, with throughput in a {@code customBiggerIsBetter} file and latency in a {@code customSmallerIsBetter} file.
+ * Exports a run for github-action-benchmark, with throughput in a {@code customBiggerIsBetter} file
+ * and latency in a {@code customSmallerIsBetter} file.
  *
  * <p>The action's JMH tool is not used: it treats every score as a time, so a log that became
  * slower would never raise an alert (see {@code biggerIsBetter} in its write.ts, version 1.22). The

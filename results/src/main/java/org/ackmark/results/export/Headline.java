@@ -5,7 +5,8 @@ import java.util.Optional;
 import org.ackmark.results.Observation;
 
 /**
- * The main exported metric of a measurement. This is commits per second if the workload has commits, otherwise its first duration metric, otherwise its first rate metric.
+ * The main exported metric of a measurement. This is commits per second if the workload has
+ * commits, otherwise its first duration metric, otherwise its first rate metric.
  */
 record Headline(ExportMetric metric, double value) {
   private static final double NS_PER_SECOND = 1e9;

@@ -13,7 +13,8 @@ import org.ackmark.results.jmh.JmhScore;
 import org.ackmark.results.json.JsonText;
 
 /**
- * Exports a run in JMH's JSON result format, with JMH's field order. Each measurement becomes a fork with one iteration. Repeated work is throughput in {@code ops/s}, and one-time work is a
+ * Exports a run in JMH's JSON result format, with JMH's field order. Each measurement becomes a
+ * fork with one iteration. Repeated work is throughput in {@code ops/s}, and one-time work is a
  * single shot in {@code us/op}: units that every reader knows. With fewer than three observations
  * the error is the text {@code "NaN"}, as in JMH.
  *

@@ -13,7 +13,10 @@ import org.ackmark.results.table.DiskColumn;
 import org.ackmark.results.table.DiskWords;
 import org.ackmark.results.text.Markdown;
 
-/** Exports the disk ranking as JSON or CSV with exact values, or as Markdown with rounded values. Pure. */
+/**
+ * Exports the disk ranking as JSON or CSV with exact values, or as Markdown with rounded values.
+ * Pure.
+ */
 public final class MachinesExport {
   private MachinesExport() {}
 

@@ -9,7 +9,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Writes CSV for Apache Otava, with one row per run, oldest first, and one column of medians per benchmark configuration (point) and metric. Quoting follows RFC 4180 and Otava's default options.
+ * Writes CSV for Apache Otava, with one row per run, oldest first, and one column of medians per
+ * benchmark configuration (point) and metric. Quoting follows RFC 4180 and Otava's default options.
  *
  * <p>{@code time} is its time column; {@code commit}, {@code run}, {@code profile}, {@code version}
  * and {@code fingerprint} are attributes. There is no {@code branch}: a run does not record it. A

@@ -10,7 +10,9 @@ import org.ackmark.results.Observation;
 import org.ackmark.results.Status;
 
 /**
- * The measurements selected for export: the valid measurements of one build that have an exportable metric. Unreliable measurements are excluded by default, because other tools cannot flag them. Immutable.
+ * The measurements selected for export: the valid measurements of one build that have an exportable
+ * metric. Unreliable measurements are excluded by default, because other tools cannot flag them.
+ * Immutable.
  *
  * @param leftOut the number of the arm's other observations, by reason
  */

@@ -9,8 +9,10 @@
  *   otava     CSV for Apache Otava: a row for each run
  * </pre>
  *
- * <p>All are built from the observations, so failed or disturbed measurements can be excluded, one compared build can be selected, and every benchmark has a unique name. A run's {@code jmh.json} is different: it is JMH's
- * own output for all forks of all builds, whatever their status, and is never changed.
+ * <p>All are built from the observations, so failed or disturbed measurements can be excluded, one
+ * compared build can be selected, and every benchmark has a unique name. A run's {@code jmh.json}
+ * is different: it is JMH's own output for all forks of all builds, whatever their status, and is
+ * never changed.
  *
  * <p>The table of ranked disks is exported here too, as CSV, JSON and Markdown.
  */

@@ -44,7 +44,10 @@ public enum ArchiveForm {
     return Optional.ofNullable(refusal);
   }
 
-  /** Returns whether a file has the name of an archive. Hidden files, such as macOS metadata, are excluded. */
+  /**
+   * Returns whether a file has the name of an archive. Hidden files, such as macOS metadata, are
+   * excluded.
+   */
   static boolean isNamedSo(String name) {
     return !name.startsWith(".") && ENDING.matcher(name).find();
   }

@@ -7,8 +7,8 @@ import java.util.List;
 import org.ackmark.results.ResultsException;
 
 /**
- * The benchmark runs, nested archives and other entries found in a directory or archive, sorted by name. The search does not descend into a run's directory.
- * Immutable.
+ * The benchmark runs, nested archives and other entries found in a directory or archive, sorted by
+ * name. The search does not descend into a run's directory. Immutable.
  *
  * @param runs the benchmark runs
  * @param archives the archives, which may hold more

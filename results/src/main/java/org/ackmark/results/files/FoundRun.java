@@ -7,7 +7,8 @@ import java.nio.file.Path;
  * A benchmark run found in a user-supplied directory or archive.
  *
  * @param name the original name of the run's directory, even if its files were unpacked elsewhere
- * @param within its path relative to the user-supplied path, with slashes; empty if they are the same
+ * @param within its path relative to the user-supplied path, with slashes; empty if they are the
+ *     same
  * @param folder the location of its files
  */
 public record FoundRun(String name, String within, Path folder) {

@@ -11,8 +11,10 @@ import org.ackmark.results.json.JsonText;
 import org.ackmark.results.json.Redactor;
 
 /**
- * Appends completed measurements to a run's {@code observations.jsonl}. Each line is synced before {@link #append} returns, so a crash loses at most the line being written. After a failure nothing more is appended, because lines after a
- * torn one would be unreadable. Thread-safe; an interrupt does not close it.
+ * Appends completed measurements to a run's {@code observations.jsonl}. Each line is synced before
+ * {@link #append} returns, so a crash loses at most the line being written. After a failure nothing
+ * more is appended, because lines after a torn one would be unreadable. Thread-safe; an interrupt
+ * does not close it.
  */
 public final class ObservationLog implements AutoCloseable {
   private final Path file;

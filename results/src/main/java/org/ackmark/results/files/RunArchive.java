@@ -20,7 +20,9 @@ import java.util.zip.ZipInputStream;
 import org.ackmark.results.ResultsException;
 
 /**
- * Reads benchmark runs from a tar or zip archive. The required result files and any nested archives are extracted to a temporary directory, which {@link #close} deletes. Extraction uses generated paths, never paths from the archive. Not thread-safe.
+ * Reads benchmark runs from a tar or zip archive. The required result files and any nested archives
+ * are extracted to a temporary directory, which {@link #close} deletes. Extraction uses generated
+ * paths, never paths from the archive. Not thread-safe.
  */
 public final class RunArchive implements AutoCloseable {
   private static final Set<String> WANTED =
@@ -181,7 +183,9 @@ public final class RunArchive implements AutoCloseable {
     }
   }
 
-  /** Returns the last element of a directory name that ends in a slash, or else the archive's name. */
+  /**
+   * Returns the last element of a directory name that ends in a slash, or else the archive's name.
+   */
   private String name(String folder) {
     String[] names = folder.split("/");
     String last = names.length == 0 ? "" : names[names.length - 1];

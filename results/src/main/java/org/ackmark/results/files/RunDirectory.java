@@ -31,8 +31,8 @@ import org.ackmark.results.latency.LatencyInterval;
 import org.ackmark.results.latency.Timing;
 
 /**
- * Reads and writes the result files of one run. Use {@link #create} or {@link #createAt} for a new run, and {@link #open}
- * for a stored one.
+ * Reads and writes the result files of one run. Use {@link #create} or {@link #createAt} for a new
+ * run, and {@link #open} for a stored one.
  *
  * <p>Every file is redacted, replaced atomically and synced before a call returns. Every problem is
  * a {@link ResultsException}. Thread-safe for different files.
@@ -267,7 +267,8 @@ public final class RunDirectory {
   }
 
   /**
-   * Returns the matching entries of a directory, sorted by name; none if the directory does not exist.
+   * Returns the matching entries of a directory, sorted by name; none if the directory does not
+   * exist.
    */
   public static List<Path> entries(Path folder, Predicate<Path> wanted) {
     if (!Files.isDirectory(folder)) {

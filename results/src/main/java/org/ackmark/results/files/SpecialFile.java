@@ -13,7 +13,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * An output target that is not a regular file: a device, a pipe, a socket, or a file that this process holds open ({@code /dev/stdout}). It is written to and never replaced.
+ * An output target that is not a regular file: a device, a pipe, a socket, or a file that this
+ * process holds open ({@code /dev/stdout}). It is written to and never replaced.
  */
 final class SpecialFile {
   private static final int MAX_LINKS = 40; // as many as Linux follows

@@ -13,7 +13,8 @@ import org.ackmark.results.SchemaVersion;
 import org.ackmark.results.json.JsonReader;
 
 /**
- * A user's dated note about the machine or the program, read from {@code annotations.json} and shown in the performance history. Immutable.
+ * A user's dated note about the machine or the program, read from {@code annotations.json} and
+ * shown in the performance history. Immutable.
  *
  * @param date a time, or a day, which stands for its start in UTC
  * @param text what happened

@@ -20,8 +20,8 @@ public record History(List<Series> series, List<LeftOut> leftOut) {
   }
 
   /**
-   * Reads a directory of runs. Unusable data is left out with a reason: a run that was interrupted or
-   * cannot be read, the arms of a comparison, a point without the metric.
+   * Reads a directory of runs. Unusable data is left out with a reason: a run that was interrupted
+   * or cannot be read, the arms of a comparison, a point without the metric.
    *
    * @param metric the metric; null for the one that the profile declares for each variant
    * @throws ResultsException if there is no such directory, or no run in it

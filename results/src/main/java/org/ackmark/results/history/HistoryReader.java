@@ -20,7 +20,9 @@ import org.ackmark.results.summary.Summary;
 import org.ackmark.results.watch.WatchResult;
 
 /**
- * Reads a directory of benchmark runs into time series. Each subdirectory is either used or excluded with a reason. Files, hidden directories and the results of {@code crash} and {@code watch} are ignored. Not thread-safe.
+ * Reads a directory of benchmark runs into time series. Each subdirectory is either used or
+ * excluded with a reason. Files, hidden directories and the results of {@code crash} and {@code
+ * watch} are ignored. Not thread-safe.
  */
 final class HistoryReader {
   private final Metric asked;
@@ -79,7 +81,8 @@ final class HistoryReader {
           folder, Files.exists(folder) ? "not a directory" : "no such directory");
     }
     if (Files.exists(folder.resolve(RunDirectory.RUN))) {
-      throw new ResultsException(folder, "is a single run; specify a directory that contains several runs");
+      throw new ResultsException(
+          folder, "is a single run; specify a directory that contains several runs");
     }
     List<Path> directories =
         RunDirectory.entries(
@@ -101,7 +104,8 @@ final class HistoryReader {
       leftOut.add(new LeftOut(stored.run().id(), null, "contains only a comparison of builds"));
     }
     if (!stored.run().claimsFigures()) {
-      leftOut.add(new LeftOut(stored.run().id(), null, "its profile is too short to measure performance"));
+      leftOut.add(
+          new LeftOut(stored.run().id(), null, "its profile is too short to measure performance"));
       return;
     }
     for (Summary summary : Summary.of(own)) {
@@ -126,7 +130,8 @@ final class HistoryReader {
             metric);
     List<Session> before = sessions.computeIfAbsent(key, _ -> new ArrayList<>());
     if (before.stream().anyMatch(session -> session.run().equals(run.id()))) {
-      leftOut.add(new LeftOut(run.id(), summary.point().title(), "the directory contains this run twice"));
+      leftOut.add(
+          new LeftOut(run.id(), summary.point().title(), "the directory contains this run twice"));
       return;
     }
     profileNames.put(key, run.profileName());

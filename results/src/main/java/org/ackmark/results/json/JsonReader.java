@@ -13,9 +13,9 @@ import org.ackmark.results.ResultsException;
 import org.ackmark.results.SchemaVersion;
 
 /**
- * Reads JSON result files of one schema version. Unknown fields are rejected, unless the version is a newer
- * minor one; then they are skipped. Every problem, including a file that is too large for any run,
- * is a {@link ResultsException} that names file and line. Thread-safe.
+ * Reads JSON result files of one schema version. Unknown fields are rejected, unless the version is
+ * a newer minor one; then they are skipped. Every problem, including a file that is too large for
+ * any run, is a {@link ResultsException} that names file and line. Thread-safe.
  */
 public final class JsonReader {
   /**

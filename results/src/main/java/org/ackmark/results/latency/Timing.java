@@ -4,7 +4,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.ackmark.results.Labelled;
 
-/** The kind of latency: service time (from the actual start of an operation) or response time (from its scheduled start). */
+/**
+ * The kind of latency: service time (from the actual start of an operation) or response time (from
+ * its scheduled start).
+ */
 public enum Timing implements Labelled {
   /** From submit to acknowledgement. */
   SERVICE,

@@ -4,7 +4,8 @@ import org.ackmark.results.answer.Contender;
 import org.ackmark.results.crash.CrashRow;
 
 /**
- * The fastest log that guarantees durability across power loss, for one disk and number of writers. Immutable.
+ * The fastest log that guarantees durability across power loss, for one disk and number of writers.
+ * Immutable.
  *
  * @param loss its loss in crash tests; null if the run has no record of any
  */

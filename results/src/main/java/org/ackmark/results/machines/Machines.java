@@ -9,7 +9,8 @@ import java.util.function.Function;
 import org.ackmark.results.summary.Groups;
 
 /**
- * A ranking of disks from many benchmark runs. Only disks measured with the same method are ranked against each other. Immutable.
+ * A ranking of disks from many benchmark runs. Only disks measured with the same method are ranked
+ * against each other. Immutable.
  *
  * @param groups one for each method, largest first; those without commits come last
  */

@@ -17,7 +17,9 @@ import org.ackmark.results.files.FoundRun;
 import org.ackmark.results.files.RunArchive;
 
 /**
- * Loads benchmark results for the disk ranking from a run directory, a directory of runs and archives, or an archive of either. Anything excluded from the ranking is reported with a reason. Not thread-safe.
+ * Loads benchmark results for the disk ranking from a run directory, a directory of runs and
+ * archives, or an archive of either. Anything excluded from the ranking is reported with a reason.
+ * Not thread-safe.
  */
 public final class MachinesReader {
   /** The names of recorded runs have a date before the machine's name. */
@@ -90,7 +92,8 @@ public final class MachinesReader {
       return readAll(Contents.of(path), place);
     }
     if (place.depth == MAX_ARCHIVES_DEEP) {
-      throw new ResultsException(path, "is nested in too many archives: unpack the outer archives first");
+      throw new ResultsException(
+          path, "is nested in too many archives: unpack the outer archives first");
     }
     try (RunArchive archive = new RunArchive(path)) {
       return readAll(archive.contents(), place.opened(archive));
@@ -183,8 +186,9 @@ public final class MachinesReader {
   }
 
   /**
-   * Returns the prices by the hosts of {@link #disks}. A host such as {@code jan/db1}, whose directory
-   * prefix only makes the name unique, has the price of {@code db1} unless it has its own.
+   * Returns the prices by the hosts of {@link #disks}. A host such as {@code jan/db1}, whose
+   * directory prefix only makes the name unique, has the price of {@code db1} unless it has its
+   * own.
    */
   public Map<String, Price> pricesOfHosts(Map<String, Price> given) {
     Map<String, Price> prices = new HashMap<>(given);
@@ -219,7 +223,8 @@ public final class MachinesReader {
   }
 
   private static String superseded(DiskSource older, DiskSource newest) {
-    return ("left out %s: %s is a newer run of host '%s' and its disk; to show both, prefix each path with its own HOST=")
+    return ("left out %s: %s is a newer run of host '%s' and its disk; to show both, prefix each"
+            + " path with its own HOST=")
         .formatted(older.place(), newest.place(), older.disk().host());
   }
 }

@@ -6,7 +6,8 @@ import org.ackmark.results.summary.Work;
 import org.ackmark.results.text.Phrases;
 
 /**
- * The measurement method of a benchmark run: method version, profile, workload and measurement duration. Results of different methods are not ranked against each other. Immutable.
+ * The measurement method of a benchmark run: method version, profile, workload and measurement
+ * duration. Results of different methods are not ranked against each other. Immutable.
  *
  * @param work the logs' workload; null if no log was measured
  * @param observationNs the maximum length of an observation; null if the profile has none

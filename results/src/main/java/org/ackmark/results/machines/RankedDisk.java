@@ -3,7 +3,8 @@ package org.ackmark.results.machines;
 import java.util.List;
 
 /**
- * One row of the disk ranking: a disk's results, its standing relative to the fastest disk, and its price. Immutable.
+ * One row of the disk ranking: a disk's results, its standing relative to the fastest disk, and its
+ * price. Immutable.
  *
  * @param verdict its standing among them, in a few words
  * @param price the price of its host; null if the user gave none

@@ -10,7 +10,9 @@ import org.ackmark.results.answer.Answers;
 import org.ackmark.results.table.WorkingVariants;
 import org.ackmark.results.text.TableStyle;
 
-/** Renders the opening of the HTML report: the benchmark run's recommendations or its main finding. */
+/**
+ * Renders the opening of the HTML report: the benchmark run's recommendations or its main finding.
+ */
 final class AnswerSection {
   private AnswerSection() {}
 

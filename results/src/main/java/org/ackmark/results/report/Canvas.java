@@ -7,7 +7,8 @@ import java.util.function.DoubleFunction;
 import java.util.function.ToDoubleFunction;
 
 /**
- * The drawing surface of one SVG chart, filled from top to bottom. Later elements are drawn over earlier elements, and all styling uses CSS classes. Not thread-safe.
+ * The drawing surface of one SVG chart, filled from top to bottom. Later elements are drawn over
+ * earlier elements, and all styling uses CSS classes. Not thread-safe.
  */
 public final class Canvas {
   private static final double BROAD = 700;

@@ -5,7 +5,10 @@ import java.util.List;
 import java.util.Optional;
 import org.ackmark.results.text.Columns;
 
-/** Renders one chart as an HTML report section with a headline, drawing and data table for each benchmark run. Not thread-safe. */
+/**
+ * Renders one chart as an HTML report section with a headline, drawing and data table for each
+ * benchmark run. Not thread-safe.
+ */
 final class ChartSection<P> {
   private static final double BROAD = 1040;
   private static final double HALF = 510;

@@ -62,7 +62,10 @@ final class CostChart extends Chart<CostChart.Row> {
     super(
         "costs",
         "Device work per commit",
-        "Shorter bars mean less I/O. Below 1 sync per commit, several commits share a sync. Above 1 byte written per record byte, the excess is headers and padding. Above 1 flush per sync, the file system adds flushes; below 1, concurrent syncs were merged or did not reach the device.");
+        "Shorter bars mean less I/O. Below 1 sync per commit, several commits share a sync. Above 1"
+            + " byte written per record byte, the excess is headers and padding. Above 1 flush per"
+            + " sync, the file system adds flushes; below 1, concurrent syncs were merged or did"
+            + " not reach the device.");
   }
 
   @Override
@@ -97,14 +100,16 @@ final class CostChart extends Chart<CostChart.Row> {
     }
     return "No commit that survives %s %s"
         .formatted(
-            Words.survived(strongest), fewest.isPresent() ? "shares a sync with other commits" : "waits for a sync");
+            Words.survived(strongest),
+            fewest.isPresent() ? "shares a sync with other commits" : "waits for a sync");
   }
 
   @Override
   public String remark(List<Row> rows, List<Row> all) {
     return rows.size() <= MAX_ROWS
         ? ""
-        : "The chart shows the first %s of %s rows. The table lists all rows.".formatted(MAX_ROWS, rows.size());
+        : "The chart shows the first %s of %s rows. The table lists all rows."
+            .formatted(MAX_ROWS, rows.size());
   }
 
   @Override

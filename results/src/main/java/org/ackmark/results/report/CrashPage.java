@@ -7,7 +7,10 @@ import org.ackmark.results.crash.CrashResult;
 import org.ackmark.results.crash.CrashRow;
 import org.ackmark.results.crash.LossWords;
 
-/** Renders the HTML report for a crash test without performance measurements. Lists the violated durability guarantees and all tested crash types. */
+/**
+ * Renders the HTML report for a crash test without performance measurements. Lists the violated
+ * durability guarantees and all tested crash types.
+ */
 record CrashPage(CrashResult result) {
   String render() {
     List<Element> sections = new ArrayList<>(FailureSection.all(result));

@@ -10,7 +10,10 @@ import org.ackmark.results.Quantities;
 import org.ackmark.results.Run;
 import org.ackmark.results.compare.EnvironmentDifference;
 
-/** Renders the report section that lists the differences between two benchmark runs in machine, measurement method and workload profile. */
+/**
+ * Renders the report section that lists the differences between two benchmark runs in machine,
+ * measurement method and workload profile.
+ */
 final class Differences {
   private static final String UNKNOWN = "not recorded";
 
@@ -28,10 +31,13 @@ final class Differences {
             .add(
                 Html.text(
                     "p",
-                    "Both runs are plotted on the same axes, without a statistical verdict. Configuration differences may explain differences in the results below."));
+                    "Both runs are plotted on the same axes, without a statistical verdict."
+                        + " Configuration differences may explain differences in the results"
+                        + " below."));
     if (!rows.isEmpty()) {
       List<String> heads = List.of("fact", left.run().id(), right.run().id());
-      section.add(Html.scrolling("Differences", Html.table(heads, rows, "Configuration differences")));
+      section.add(
+          Html.scrolling("Differences", Html.table(heads, rows, "Configuration differences")));
     }
     return section;
   }

@@ -8,7 +8,9 @@ import org.ackmark.results.latency.LatencyHistogram;
 import org.ackmark.results.latency.Quantile;
 
 /**
- * The latency distribution of one benchmark configuration, as a list of quantiles. The list starts at the median and ends at the highest quantile that at least {@link Quantile#MIN_EXCEEDANCES} samples exceed. Immutable.
+ * The latency distribution of one benchmark configuration, as a list of quantiles. The list starts
+ * at the median and ends at the highest quantile that at least {@link Quantile#MIN_EXCEEDANCES}
+ * samples exceed. Immutable.
  *
  * @param steps from the shortest to the longest
  */

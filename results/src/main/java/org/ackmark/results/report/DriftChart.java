@@ -15,7 +15,10 @@ import org.ackmark.results.Status;
 import org.ackmark.results.report.Plot.Spot;
 import org.ackmark.results.text.Columns;
 
-/** Plots raw disk latency before, between and after the measurement rounds, to show whether the disk's speed changed during a run. */
+/**
+ * Plots raw disk latency before, between and after the measurement rounds, to show whether the
+ * disk's speed changed during a run.
+ */
 final class DriftChart extends Chart<DriftChart.Data> {
   /** The largest ratio between probes that counts as stable; a quiet disk varies this much. */
   private static final double STABLE = 1.1;
@@ -65,7 +68,9 @@ final class DriftChart extends Chart<DriftChart.Data> {
     super(
         "drift",
         "Was the device stable?",
-        "Each marker shows raw disk latency before, between or after the measurement blocks (rounds). A flat line means that the blocks are comparable. Shaded blocks were flagged as disturbed.");
+        "Each marker shows raw disk latency before, between or after the measurement blocks"
+            + " (rounds). A flat line means that the blocks are comparable. Shaded blocks were"
+            + " flagged as disturbed.");
   }
 
   @Override

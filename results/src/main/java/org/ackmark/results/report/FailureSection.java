@@ -8,7 +8,10 @@ import org.ackmark.results.crash.Diagnosis;
 import org.ackmark.results.crash.FailingState;
 import org.ackmark.results.crash.Timeline;
 
-/** Renders the report section for a violated durability guarantee: the lost data, the cause, and the I/O events before the crash. */
+/**
+ * Renders the report section for a violated durability guarantee: the lost data, the cause, and the
+ * I/O events before the crash.
+ */
 final class FailureSection {
   private static final double BROAD = 1040;
   private static final double NARROW = 360;

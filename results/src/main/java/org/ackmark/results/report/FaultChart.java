@@ -79,7 +79,10 @@ final class FaultChart extends Chart<FaultChart.Panel> {
     super(
         "faults",
         "Does work continue when a replica fails?",
-        "Top: throughput per interval. Bottom: p99 latency, or maximum latency (thin line) where there are too few samples. Each line is one measurement block, dashed if unreliable. The fault starts at time zero and lasts for the shaded period. A thick line on the axis marks periods without acknowledgements.");
+        "Top: throughput per interval. Bottom: p99 latency, or maximum latency (thin line) where"
+            + " there are too few samples. Each line is one measurement block, dashed if"
+            + " unreliable. The fault starts at time zero and lasts for the shaded period. A thick"
+            + " line on the axis marks periods without acknowledgements.");
   }
 
   @Override
@@ -162,7 +165,8 @@ final class FaultChart extends Chart<FaultChart.Panel> {
             ? ""
             : "No time series was recorded for %s."
                 .formatted(Quantities.count(all.size() - recorded.size(), "point"));
-    return Phrases.joined(" ", shownOnly(shown, "most affected by the fault", recorded), unrecorded);
+    return Phrases.joined(
+        " ", shownOnly(shown, "most affected by the fault", recorded), unrecorded);
   }
 
   private record Line(int block, String seconds, double perSecond, String p99) {}

@@ -11,7 +11,8 @@ import org.ackmark.results.Status;
 import org.ackmark.results.report.Course.Interval;
 
 /**
- * The time series of one measurement with an injected replica fault. Times are in seconds since the fault began. Periods without acknowledgements appear as intervals with a count of 0. Immutable.
+ * The time series of one measurement with an injected replica fault. Times are in seconds since the
+ * fault began. Periods without acknowledgements appear as intervals with a count of 0. Immutable.
  *
  * @param unreliable whether it did not run as intended
  * @param slices in order, without gaps

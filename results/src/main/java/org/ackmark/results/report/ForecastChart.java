@@ -12,7 +12,10 @@ import org.ackmark.results.Status;
 import org.ackmark.results.report.Lanes.Lane;
 import org.ackmark.results.text.Columns;
 
-/** Plots measured quorum commit latency against the latency predicted from each node's round-trip and sync times. */
+/**
+ * Plots measured quorum commit latency against the latency predicted from each node's round-trip
+ * and sync times.
+ */
 final class ForecastChart extends Chart<ForecastChart.Group> {
   /** A time within this factor of its prediction counts as predicted. */
   private static final double AS_PREDICTED = 1.1;
@@ -103,7 +106,12 @@ final class ForecastChart extends Chart<ForecastChart.Group> {
     super(
         "forecast",
         "Measured and predicted commit latency",
-        "A commit waits for W of N replicas. Hollow markers show predicted latency: the round-trip plus sync time of the W-th fastest node, with all nodes probed independently and concurrently. Filled markers show measured latency. The bar between them is queueing delay, and the number is measured divided by predicted latency. A dashed line means faster than predicted. The small bar splits the predicted median into network time (left, pale) and sync time (right, solid).");
+        "A commit waits for W of N replicas. Hollow markers show predicted latency: the round-trip"
+            + " plus sync time of the W-th fastest node, with all nodes probed independently and"
+            + " concurrently. Filled markers show measured latency. The bar between them is"
+            + " queueing delay, and the number is measured divided by predicted latency. A dashed"
+            + " line means faster than predicted. The small bar splits the predicted median into"
+            + " network time (left, pale) and sync time (right, solid).");
   }
 
   @Override
@@ -147,7 +155,9 @@ final class ForecastChart extends Chart<ForecastChart.Group> {
 
   @Override
   public String remark(List<Group> groups, List<Group> all) {
-    return rows(groups).anyMatch(Row::unreliable) ? "Rows marked ~ include unreliable measurements." : "";
+    return rows(groups).anyMatch(Row::unreliable)
+        ? "Rows marked ~ include unreliable measurements."
+        : "";
   }
 
   @Override

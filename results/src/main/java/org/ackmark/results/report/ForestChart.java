@@ -15,7 +15,10 @@ import org.ackmark.results.report.Lanes.Band;
 import org.ackmark.results.report.Lanes.Lane;
 import org.ackmark.results.text.Columns;
 
-/** Draws a forest plot that compares a candidate build with a baseline. Shows each metric's change, confidence interval and tolerance margin. */
+/**
+ * Draws a forest plot that compares a candidate build with a baseline. Shows each metric's change,
+ * confidence interval and tolerance margin.
+ */
 final class ForestChart extends Chart<ForestChart.Panel> {
   private static final double MAX_AS_PERCENT = 200;
 
@@ -86,7 +89,10 @@ final class ForestChart extends Chart<ForestChart.Panel> {
     super(
         "effects",
         "Candidate compared with baseline",
-        "Right is better for every metric. A square is the estimated change, and its line is the 95 % confidence interval. The grey band is the tolerance margin, and the small ticks mark the smallest detectable change. Only the primary metric (bold) determines the verdict. Hollow squares have no verdict or compare the baseline with itself.");
+        "Right is better for every metric. A square is the estimated change, and its line is the 95"
+            + " % confidence interval. The grey band is the tolerance margin, and the small ticks"
+            + " mark the smallest detectable change. Only the primary metric (bold) determines the"
+            + " verdict. Hollow squares have no verdict or compare the baseline with itself.");
   }
 
   @Override

@@ -50,7 +50,9 @@ final class HeatChart extends Chart<HeatChart.Panel> {
     super(
         "stalls",
         "Commit latency over time",
-        "Each column is a time interval. A more intense colour means more commits at that latency. The line shows each interval's maximum latency. A stall appears as a spike, and a cache filling up appears as a step.");
+        "Each column is a time interval. A more intense colour means more commits at that latency."
+            + " The line shows each interval's maximum latency. A stall appears as a spike, and a"
+            + " cache filling up appears as a step.");
   }
 
   @Override

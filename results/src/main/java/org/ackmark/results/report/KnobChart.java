@@ -10,7 +10,10 @@ import org.ackmark.results.text.Columns;
 import org.ackmark.results.tune.KnobCurve;
 import org.ackmark.results.tune.KnobCurve.Point;
 
-/** Plots p50 and p99 response time against each parameter that {@code ackmark tune} varied, and highlights the chosen value. */
+/**
+ * Plots p50 and p99 response time against each parameter that {@code ackmark tune} varied, and
+ * highlights the chosen value.
+ */
 final class KnobChart extends Chart<KnobChart.Panel> {
   private static final double HEIGHT = 310;
   private static final double NAMES = 50;
@@ -56,7 +59,9 @@ final class KnobChart extends Chart<KnobChart.Panel> {
     super(
         "knobs",
         "Response time by tuning parameter",
-        "Each marker is a setting tested in short search trials; lower is faster. The ring marks the setting chosen after longer load tests. Hollow markers did not sustain the target rate.");
+        "Each marker is a setting tested in short search trials; lower is faster. The ring marks"
+            + " the setting chosen after longer load tests. Hollow markers did not sustain the"
+            + " target rate.");
   }
 
   @Override

@@ -29,8 +29,8 @@ public final class Labels {
   }
 
   /**
-   * Returns positions close to the requested positions and in the same order, at least {@code gap} apart and
-   * between {@code top} and {@code bottom}. The gap shrinks if there is not enough room.
+   * Returns positions close to the requested positions and in the same order, at least {@code gap}
+   * apart and between {@code top} and {@code bottom}. The gap shrinks if there is not enough room.
    */
   public static List<Double> apart(List<Double> wished, double gap, double top, double bottom) {
     int count = wished.size();

@@ -6,7 +6,8 @@ import java.util.function.Function;
 import org.ackmark.results.summary.Groups;
 
 /**
- * Lays out a chart as groups of horizontal rows, spaced so that labels do not overlap. On narrow screens, each label is placed above its row's markers. Immutable.
+ * Lays out a chart as groups of horizontal rows, spaced so that labels do not overlap. On narrow
+ * screens, each label is placed above its row's markers. Immutable.
  *
  * @param <R> the type of a row
  */

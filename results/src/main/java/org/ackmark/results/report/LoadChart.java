@@ -78,7 +78,9 @@ final class LoadChart extends Chart<LoadChart.Sweep> {
     super(
         "load",
         "Response time under an offered rate",
-        "Each marker is one offered rate. Response time is measured from the scheduled start, so it includes any delay in sending. The lines bend upwards where the log saturates. Hollow markers show rates that were not sustained.");
+        "Each marker is one offered rate. Response time is measured from the scheduled start, so it"
+            + " includes any delay in sending. The lines bend upwards where the log saturates."
+            + " Hollow markers show rates that were not sustained.");
   }
 
   private static Status status(Measured step) {

@@ -16,7 +16,10 @@ import org.ackmark.results.crash.CrashRow;
 import org.ackmark.results.crash.LossWords;
 import org.ackmark.results.text.Columns;
 
-/** Charts commit latency against the data loss measured in crash tests, with one row per log variant. */
+/**
+ * Charts commit latency against the data loss measured in crash tests, with one row per log
+ * variant.
+ */
 final class LossChart extends Chart<LossChart.Data> {
   enum Kind {
     NOTHING("loses nothing"),
@@ -104,7 +107,9 @@ final class LossChart extends Chart<LossChart.Data> {
     super(
         "loss",
         "Commit latency and data loss",
-        "Left: p99 commit latency. Right: the worst data loss in the power-loss tests. A vertical line marks the variant's guaranteed loss limit, and an arrow means unbounded loss. The fastest variant in each group is bold.");
+        "Left: p99 commit latency. Right: the worst data loss in the power-loss tests. A vertical"
+            + " line marks the variant's guaranteed loss limit, and an arrow means unbounded loss."
+            + " The fastest variant in each group is bold.");
   }
 
   @Override

@@ -9,7 +9,8 @@ import org.ackmark.results.crash.LossWords;
 import org.ackmark.results.report.Lanes.Lane;
 
 /**
- * Draws {@link LossChart}, with commit latency on the left and data loss on the right. Each log variant has a row, and rows are grouped by loss category. Not thread-safe.
+ * Draws {@link LossChart}, with commit latency on the left and data loss on the right. Each log
+ * variant has a row, and rows are grouped by loss category. Not thread-safe.
  */
 final class LossDrawing {
   private static final double NAMES = 166;

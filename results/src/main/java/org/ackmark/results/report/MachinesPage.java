@@ -9,7 +9,8 @@ import org.ackmark.results.table.DiskColumn;
 import org.ackmark.results.table.DiskWords;
 
 /**
- * Renders the HTML page that ranks disks from several machines in a sortable table. Disks are grouped by measurement method. The output is deterministic.
+ * Renders the HTML page that ranks disks from several machines in a sortable table. Disks are
+ * grouped by measurement method. The output is deterministic.
  */
 public final class MachinesPage {
   private MachinesPage() {}

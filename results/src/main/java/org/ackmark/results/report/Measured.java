@@ -16,7 +16,8 @@ import org.ackmark.results.summary.Groups;
 import org.ackmark.results.summary.Summary;
 
 /**
- * The results for one log variant, workload and build: summary statistics, individual measurements and latency distributions. Immutable.
+ * The results for one log variant, workload and build: summary statistics, individual measurements
+ * and latency distributions. Immutable.
  *
  * @param distributions the merged distributions of the used observations; a timing without samples
  *     is absent

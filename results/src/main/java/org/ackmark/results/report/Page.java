@@ -17,7 +17,10 @@ import org.ackmark.results.Status;
 import org.ackmark.results.crash.LossWords;
 import org.ackmark.results.table.MetricColumn;
 
-/** Renders the complete HTML report for one benchmark run, or for two runs side by side. The output is deterministic. */
+/**
+ * Renders the complete HTML report for one benchmark run, or for two runs side by side. The output
+ * is deterministic.
+ */
 public final class Page {
   private final List<RunView> runs;
   private final Path file;
@@ -130,7 +133,8 @@ public final class Page {
       Html.fact(
           terms,
           "guarantee",
-          "The type of failure that an acknowledged commit survives. Compare only results with the same guarantee.");
+          "The type of failure that an acknowledged commit survives. Compare only results with the"
+              + " same guarantee.");
       Html.fact(terms, "loss", LossWords.MEANING);
       Html.fact(terms, "simulated", LossWords.SIMULATED_MEANING);
       Html.fact(
@@ -141,15 +145,18 @@ public final class Page {
       Html.fact(
           terms,
           "response time",
-          "The time from a write's scheduled start to its acknowledgement, including any delay in sending. Service time is measured from the actual submission.");
+          "The time from a write's scheduled start to its acknowledgement, including any delay in"
+              + " sending. Service time is measured from the actual submission.");
       Html.fact(
           terms,
           "block",
-          "One round in which every configuration is measured once. Values are medians across blocks. The range below a throughput value shows the slowest and fastest block.");
+          "One round in which every configuration is measured once. Values are medians across"
+              + " blocks. The range below a throughput value shows the slowest and fastest block.");
       Html.fact(
           terms,
           "disturbed",
-          "The disk's speed changed significantly during the measurement block. Such results are flagged, and count towards medians only if there are no undisturbed results.");
+          "The disk's speed changed significantly during the measurement block. Such results are"
+              + " flagged, and count towards medians only if there are no undisturbed results.");
       return Html.section("guide", "How to read this", "Glossary").add(terms);
     }
   }

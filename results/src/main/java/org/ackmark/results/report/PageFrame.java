@@ -9,7 +9,10 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.List;
 
-/** The HTML template shared by all report pages, with the Content Security Policy, style sheet and script. */
+/**
+ * The HTML template shared by all report pages, with the Content Security Policy, style sheet and
+ * script.
+ */
 record PageFrame(String title, String toolVersion) {
   private static final String STYLE_SHEET = resource("report.css");
   private static final String SCRIPT = resource("report.js");

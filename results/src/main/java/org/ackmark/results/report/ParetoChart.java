@@ -10,7 +10,10 @@ import org.ackmark.results.report.Lanes.Band;
 import org.ackmark.results.report.Lanes.Lane;
 import org.ackmark.results.text.Columns;
 
-/** Draws a bubble chart of commit latency, grouped by durability guarantee. Bubble area represents throughput. */
+/**
+ * Draws a bubble chart of commit latency, grouped by durability guarantee. Bubble area represents
+ * throughput.
+ */
 final class ParetoChart extends Chart<ParetoChart.Panel> {
   private static final double INSET = 16;
   private static final double MAX_RADIUS = 13;
@@ -65,7 +68,9 @@ final class ParetoChart extends Chart<ParetoChart.Panel> {
     super(
         "pareto",
         "Latency by durability guarantee",
-        "Further left is faster, and higher is more durable. Marker area represents throughput. The line joins the fastest variant of each guarantee, unless a more durable variant is faster. Hollow markers are unreliable measurements.");
+        "Further left is faster, and higher is more durable. Marker area represents throughput. The"
+            + " line joins the fastest variant of each guarantee, unless a more durable variant is"
+            + " faster. Hollow markers are unreliable measurements.");
   }
 
   @Override

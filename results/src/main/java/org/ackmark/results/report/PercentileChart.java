@@ -14,7 +14,9 @@ import org.ackmark.results.report.Plot.Spot;
 import org.ackmark.results.summary.Groups;
 import org.ackmark.results.text.Columns;
 
-/** Plots latency by percentile on a logarithmic axis, so that p90, p99 and p99.9 are evenly spaced. */
+/**
+ * Plots latency by percentile on a logarithmic axis, so that p90, p99 and p99.9 are evenly spaced.
+ */
 final class PercentileChart extends Chart<PercentileChart.Panel> {
   /** The quantiles that the message can cite, as one commit in this many, rarest first. */
   private static final List<Double> SHARES = List.of(1000.0, 100.0, 10.0);
@@ -71,7 +73,9 @@ final class PercentileChart extends Chart<PercentileChart.Panel> {
     super(
         "percentiles",
         "Tail latency",
-        "Commit latency by percentile, for all measurement blocks combined. A flat line means consistent latency. Each line ends at the highest percentile that at least ten commits exceed.");
+        "Commit latency by percentile, for all measurement blocks combined. A flat line means"
+            + " consistent latency. Each line ends at the highest percentile that at least ten"
+            + " commits exceed.");
   }
 
   @Override
@@ -144,7 +148,8 @@ final class PercentileChart extends Chart<PercentileChart.Panel> {
   @Override
   public String remark(List<Panel> panels, List<Panel> all) {
     return anyFromIntendedStart(panels)
-        ? "Dashed lines show service time (from submission). Solid lines show response time (from the scheduled start)."
+        ? "Dashed lines show service time (from submission). Solid lines show response time (from"
+            + " the scheduled start)."
         : "";
   }
 

@@ -88,7 +88,9 @@ final class QuorumChart extends Chart<QuorumChart.Group> {
     super(
         "quorums",
         "Throughput by replica count and quorum size",
-        "Rows show the replica count (N), and columns the write quorum (W). A larger W tolerates fewer failed replicas. Cells show operations per second; a more intense colour means higher throughput. The read quorum (R) is N - W + 1 unless shown.");
+        "Rows show the replica count (N), and columns the write quorum (W). A larger W tolerates"
+            + " fewer failed replicas. Cells show operations per second; a more intense colour"
+            + " means higher throughput. The read quorum (R) is N - W + 1 unless shown.");
   }
 
   @Override

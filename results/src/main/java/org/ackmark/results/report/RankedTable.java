@@ -19,7 +19,8 @@ import org.ackmark.results.summary.WriteAmplification;
 import org.ackmark.results.table.MetricColumn;
 
 /**
- * Renders the HTML table that ranks log variants for one workload. Each durability guarantee has its own {@code tbody}, so sorting never mixes guarantees.
+ * Renders the HTML table that ranks log variants for one workload. Each durability guarantee has
+ * its own {@code tbody}, so sorting never mixes guarantees.
  */
 final class RankedTable {
   /** The columns that a small screen hides, with the classes of their cells. */
@@ -180,7 +181,8 @@ final class RankedTable {
     CrashRow loss = ranking.run().lossOf(measured).orElse(null);
     if (loss == null) {
       return measured.guarantee() == Guarantee.NOTHING
-          ? Html.text("td", "number", "all").with("title", "not crash-tested because this variant writes no files")
+          ? Html.text("td", "number", "all")
+              .with("title", "not crash-tested because this variant writes no files")
           : Html.text("td", "number quiet", "not measured");
     }
     Element cell =
@@ -269,7 +271,10 @@ final class RankedTable {
       }
       return canvas.drawing(
           id,
-          "Throughput per measurement block for " + measured.name() + ", " + Words.load(measured.point()),
+          "Throughput per measurement block for "
+              + measured.name()
+              + ", "
+              + Words.load(measured.point()),
           "In " + Pace.unit(measured.summary()) + ": " + String.join(", ", values));
     }
   }

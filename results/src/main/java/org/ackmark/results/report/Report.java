@@ -13,7 +13,8 @@ import org.ackmark.results.files.StoredRun;
 import org.ackmark.results.watch.WatchResult;
 
 /**
- * Writes the HTML report for a benchmark run. The output is byte-for-byte reproducible, given the same result files and the same relative path to them.
+ * Writes the HTML report for a benchmark run. The output is byte-for-byte reproducible, given the
+ * same result files and the same relative path to them.
  */
 public final class Report {
   public static final String FILE = "report.html";
@@ -49,7 +50,9 @@ public final class Report {
     }
     if (runs.size() > 1) {
       throw new ResultsException(
-          watch.get(), "contains ackmark watch results, which cannot be shown side by side; create a separate report");
+          watch.get(),
+          "contains ackmark watch results, which cannot be shown side by side; create a separate"
+              + " report");
     }
     return new WatchPage(WatchResult.read(watch.get())).render();
   }

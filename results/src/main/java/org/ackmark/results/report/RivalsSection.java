@@ -6,8 +6,8 @@ import org.ackmark.results.answer.Rivals;
 import org.ackmark.results.text.Columns;
 
 /**
- * Renders the report section that compares Ackmark's write-ahead logs with the fastest third-party log under each load, and describes how the
- * third-party logs were run.
+ * Renders the report section that compares Ackmark's write-ahead logs with the fastest third-party
+ * log under each load, and describes how the third-party logs were run.
  */
 final class RivalsSection {
   private RivalsSection() {}

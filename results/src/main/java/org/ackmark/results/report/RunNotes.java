@@ -99,7 +99,8 @@ final class RunNotes {
     long warnings = warnings().size();
     if (warnings > 0) {
       sentences.add(
-          "The environment checks (ackmark doctor) reported %s.".formatted(Quantities.count(warnings, "warning")));
+          "The environment checks (ackmark doctor) reported %s."
+              .formatted(Quantities.count(warnings, "warning")));
     }
     return sentences;
   }
@@ -141,11 +142,13 @@ final class RunNotes {
       return "Each rate was tested only once, so small differences may be noise.";
     }
     if (blocks == 1) {
-      return "A single measurement block gives no estimate of variance, so small differences may be noise.";
+      return "A single measurement block gives no estimate of variance, so small differences may be"
+          + " noise.";
     }
     return blocks < BLOCKS_FOR_INTERVALS
         ? blocks
-            + " measurement blocks are too few for a confidence interval. Differences within the ranges shown may be noise."
+            + " measurement blocks are too few for a confidence interval. Differences within the"
+            + " ranges shown may be noise."
         : "Values are medians over %s measurement blocks.".formatted(blocks);
   }
 

@@ -37,7 +37,9 @@ import org.ackmark.results.summary.Summary;
 import org.ackmark.results.tune.TuneResult;
 
 /**
- * Reads a benchmark run's result files for the HTML report. Requires {@code run.json} and at least one measurement. Other missing or corrupt files are skipped and listed in the report. Not thread-safe or reusable.
+ * Reads a benchmark run's result files for the HTML report. Requires {@code run.json} and at least
+ * one measurement. Other missing or corrupt files are skipped and listed in the report. Not
+ * thread-safe or reusable.
  */
 public final class RunReader {
   private final RunDirectory directory;
@@ -98,7 +100,8 @@ public final class RunReader {
     if (costs.isEmpty()) {
       throw new ResultsException(
           directory.path(),
-          "contains crash test results but no performance measurements; see the report of the next ackmark run, or test a driver with --cost");
+          "contains crash test results but no performance measurements; see the report of the next"
+              + " ackmark run, or test a driver with --cost");
     }
     return new RunDirectory.Observations(costs, false);
   }

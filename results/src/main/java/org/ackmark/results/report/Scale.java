@@ -2,7 +2,10 @@ package org.ackmark.results.report;
 
 import java.util.List;
 
-/** A chart axis scale. Maps data values to positions from 0 to 1, and chooses round values for ticks. Immutable. */
+/**
+ * A chart axis scale. Maps data values to positions from 0 to 1, and chooses round values for
+ * ticks. Immutable.
+ */
 public sealed interface Scale permits LinearScale, LogScale {
   double min();
 

@@ -1,6 +1,9 @@
 package org.ackmark.results.report;
 
-/** The colour and marker shape of one data series in a chart. Series differ by colour and by shape, never by colour alone. */
+/**
+ * The colour and marker shape of one data series in a chart. Series differ by colour and by shape,
+ * never by colour alone.
+ */
 public record SeriesStyle(int index) {
   private static final int COLOURS = 6;
   private static final double SIDE = 0.9;

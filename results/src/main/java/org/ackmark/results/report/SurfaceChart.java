@@ -11,7 +11,9 @@ import org.ackmark.results.report.Tiles.Tile;
 import org.ackmark.results.summary.Groups;
 import org.ackmark.results.text.Columns;
 
-/** Draws heat maps of p99 latency and commits per sync, by group commit delay and number of writers. */
+/**
+ * Draws heat maps of p99 latency and commits per sync, by group commit delay and number of writers.
+ */
 final class SurfaceChart extends Chart<SurfaceChart.Surface> {
   private static final String DELAY = "groupDelayNs";
 
@@ -65,7 +67,8 @@ final class SurfaceChart extends Chart<SurfaceChart.Surface> {
     super(
         "surface",
         "Does a group commit delay help?",
-        "Rows show how long a group commit waits for more commits. Columns show the number of concurrent writes. A more intense colour means a higher value.");
+        "Rows show how long a group commit waits for more commits. Columns show the number of"
+            + " concurrent writes. A more intense colour means a higher value.");
   }
 
   private static long delayNs(Measured point) {

@@ -10,7 +10,10 @@ import org.ackmark.results.crash.ReplicaLoss;
 import org.ackmark.results.report.Lanes.Lane;
 import org.ackmark.results.text.Columns;
 
-/** Plots the throughput of each quorum configuration, grouped by the failures it tolerates, along with its measured data loss. */
+/**
+ * Plots the throughput of each quorum configuration, grouped by the failures it tolerates, along
+ * with its measured data loss.
+ */
 final class SurvivalChart extends Chart<SurvivalChart.Panel> {
   private static final double INSET = 16;
   private static final double NAMES = 150;
@@ -54,7 +57,12 @@ final class SurvivalChart extends Chart<SurvivalChart.Panel> {
     super(
         "survival",
         "Throughput and fault tolerance",
-        "Higher rows tolerate more failures, and further right is faster. Each line spans the slowest to the fastest measurement; where lines overlap, the difference may be noise. Surviving a machine failure means that no acknowledged write is lost and writes continue. If the leader fails, writes wait until you start another leader. 'Lost' is the maximum number of records lost in a simulated power loss on one replica / all replicas. Hollow markers are unreliable measurements.");
+        "Higher rows tolerate more failures, and further right is faster. Each line spans the"
+            + " slowest to the fastest measurement; where lines overlap, the difference may be"
+            + " noise. Surviving a machine failure means that no acknowledged write is lost and"
+            + " writes continue. If the leader fails, writes wait until you start another leader."
+            + " 'Lost' is the maximum number of records lost in a simulated power loss on one"
+            + " replica / all replicas. Hollow markers are unreliable measurements.");
   }
 
   @Override

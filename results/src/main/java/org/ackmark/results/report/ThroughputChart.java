@@ -52,7 +52,9 @@ final class ThroughputChart extends Chart<ThroughputChart.Panel> {
     super(
         "throughput",
         "Throughput over time",
-        "Acknowledged commits per second in each interval. Each line is one measurement block, dashed if unreliable. A flat line means that the average is representative. If throughput shifted between two plateaus, both are drawn.");
+        "Acknowledged commits per second in each interval. Each line is one measurement block,"
+            + " dashed if unreliable. A flat line means that the average is representative. If"
+            + " throughput shifted between two plateaus, both are drawn.");
   }
 
   @Override

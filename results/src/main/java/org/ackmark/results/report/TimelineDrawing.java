@@ -12,11 +12,15 @@ import org.ackmark.results.crash.Timeline.Event;
 import org.ackmark.results.crash.Timeline.Kind;
 
 /**
- * Draws a timeline of the I/O events before a crash, with one row per file. Events are evenly spaced, because their order determines the data loss and some are only microseconds apart. Immutable.
+ * Draws a timeline of the I/O events before a crash, with one row per file. Events are evenly
+ * spaced, because their order determines the data loss and some are only microseconds apart.
+ * Immutable.
  */
 final class TimelineDrawing {
   static final String READING =
-      "Each row is one file. Bars are writes, diamonds are directory entry changes, green bars are syncs and dots are acknowledgements. Orange events were lost in the crash. Events are evenly spaced, not to scale.";
+      "Each row is one file. Bars are writes, diamonds are directory entry changes, green bars are"
+          + " syncs and dots are acknowledgements. Orange events were lost in the crash. Events are"
+          + " evenly spaced, not to scale.";
 
   private static final double LANE = 52;
   private static final double HEAD = 20;
@@ -64,7 +68,11 @@ final class TimelineDrawing {
       canvas.box("band", 0, all.top() + i * LANE, all.width(), LANE - 4).with("rx", 6);
     }
     canvas.axisBelow(
-        plot, scale, ticks(canvas), at -> time(moments.get((int) at)), "time relative to the crash");
+        plot,
+        scale,
+        ticks(canvas),
+        at -> time(moments.get((int) at)),
+        "time relative to the crash");
     double top = all.top();
     for (Map.Entry<String, List<Event>> lane : lanes.entrySet()) {
       canvas.text("bandname inband", 8, top + 14, Labels.fitted(lane.getKey(), all.width() - 16));

@@ -13,7 +13,8 @@ import org.ackmark.results.summary.DiskSpread;
 import org.ackmark.results.text.Phrases;
 
 /**
- * Renders the report section on test conditions: the scope and reliability of the measurements, the machine, and warnings from {@code ackmark doctor}.
+ * Renders the report section on test conditions: the scope and reliability of the measurements, the
+ * machine, and warnings from {@code ackmark doctor}.
  */
 final class TrustSection {
   /** The section's id in links. */
@@ -34,8 +35,11 @@ final class TrustSection {
             .map(TrustSection::machine)
             .orElseGet(() -> Html.text("p", "quiet", "No machine information is available.")),
         warnings.empty()
-            ? Html.text("p", "quiet", "The environment checks (ackmark doctor) reported no warnings.")
-            : Element.of("div", "doctor").add(Html.text("h3", "Warnings from ackmark doctor")).add(warnings));
+            ? Html.text(
+                "p", "quiet", "The environment checks (ackmark doctor) reported no warnings.")
+            : Element.of("div", "doctor")
+                .add(Html.text("h3", "Warnings from ackmark doctor"))
+                .add(warnings));
   }
 
   private static Element verdict(RunView view) {

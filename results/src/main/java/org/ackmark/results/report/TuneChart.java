@@ -12,7 +12,10 @@ import org.ackmark.results.tune.TuneWords;
 import org.ackmark.results.tune.TunedSetting;
 import org.ackmark.results.tune.TunedSetting.Place;
 
-/** Plots p99 response time against possible data loss for the settings that {@code ackmark tune} tested, and outlines the region that meets the user's requirement. */
+/**
+ * Plots p99 response time against possible data loss for the settings that {@code ackmark tune}
+ * tested, and outlines the region that meets the user's requirement.
+ */
 final class TuneChart extends Chart<TuneResult> {
   private static final double INSET = 16;
   private static final double RADIUS = 6;
@@ -24,7 +27,9 @@ final class TuneChart extends Chart<TuneResult> {
     super(
         "tune",
         "Response time and possible data loss",
-        "Further left is faster, and higher loses less data. Settings above and to the left of the line meet the requirement. Bars show the 90 % confidence interval of the p99. Hollow markers were measured only in short trials.");
+        "Further left is faster, and higher loses less data. Settings above and to the left of the"
+            + " line meet the requirement. Bars show the 90 % confidence interval of the p99."
+            + " Hollow markers were measured only in short trials.");
   }
 
   @Override

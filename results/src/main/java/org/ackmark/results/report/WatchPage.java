@@ -17,7 +17,10 @@ import org.ackmark.results.watch.WatchResult;
 import org.ackmark.results.watch.WatchWords;
 import org.ackmark.results.watch.WatchedDisk;
 
-/** Renders the HTML report for a program traced by {@code ackmark watch}: conclusions, a timeline and I/O statistics. */
+/**
+ * Renders the HTML report for a program traced by {@code ackmark watch}: conclusions, a timeline
+ * and I/O statistics.
+ */
 final class WatchPage {
   private final WatchResult result;
   private final WatchWords words;
@@ -53,7 +56,9 @@ final class WatchPage {
         PageFrame.header("How " + result.program() + " writes and syncs")
             .also("watch")
             .add(Html.text("p", "subtitle", words.head()));
-    words.lostEvents().ifPresent(lost -> header.add(warning("Trace events were lost", List.of(lost))));
+    words
+        .lostEvents()
+        .ifPresent(lost -> header.add(warning("Trace events were lost", List.of(lost))));
     Element conclusions = Element.of("div", "conclusions");
     Conclusions.of(result).forEach(text -> conclusions.add(Html.text("p", Words.unbroken(text))));
     header.add(conclusions);
@@ -96,7 +101,8 @@ final class WatchPage {
           case SYNCED_WRITE -> "a synchronous write";
           case OTHER -> "neither a write nor a sync";
         };
-    return Html.section("moments", "Slowest system calls", "The slowest call was " + what).add(list);
+    return Html.section("moments", "Slowest system calls", "The slowest call was " + what)
+        .add(list);
   }
 
   private Element families() {
@@ -113,7 +119,9 @@ final class WatchPage {
             .add(Element.of("thead").add(heads))
             .add(List.copyOf(byDisk.values()));
     String reading =
-        "A * replaces the varying part of a file name. Bytes per sync is the median. Data is unsynced from the end of its write to the end of the sync that covers it. The sign >\u00a0means at least.";
+        "A * replaces the varying part of a file name. Bytes per sync is the median. Data is"
+            + " unsynced from the end of its write to the end of the sync that covers it. The sign"
+            + " >\u00a0means at least.";
     return Html.section("files", "All files", "How each file is made durable")
         .add(Html.scrolling("Table of files", table))
         .add(

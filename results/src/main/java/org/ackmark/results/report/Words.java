@@ -7,7 +7,10 @@ import org.ackmark.results.Quantities;
 import org.ackmark.results.Status;
 import org.ackmark.results.ThreadKind;
 
-/** Formats workload, guarantee and status labels consistently for the report's charts, messages and tables. */
+/**
+ * Formats workload, guarantee and status labels consistently for the report's charts, messages and
+ * tables.
+ */
 public final class Words {
   private Words() {}
 

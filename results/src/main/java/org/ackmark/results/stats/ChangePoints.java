@@ -9,8 +9,8 @@ import org.ackmark.results.Checks;
 import org.apache.commons.statistics.distribution.TDistribution;
 
 /**
- * Detects shifts in the mean of a time series, such as one metric of a nightly run. The series is cut
- * into windows of 50 values, each starting half a window after the previous one or at the last
+ * Detects shifts in the mean of a time series, such as one metric of a nightly run. The series is
+ * cut into windows of 50 values, each starting half a window after the previous one or at the last
  * change point found. {@link SplitSearch} splits each window repeatedly, as long as Student's t
  * test separates the two sides at ten times the requested level. Of these weak points, the least
  * significant is removed until all reach the level, then the smallest until all have the minimum

@@ -5,9 +5,10 @@ import org.ackmark.results.Checks;
 import org.apache.commons.statistics.distribution.TDistribution;
 
 /**
- * Compares a few benchmark runs (sessions) by Student's t test on their means. Only the variation between sessions is used, because the variation within a session does not predict the next session. A single candidate session
- * has no spread of its own, so it is compared with the prediction interval of the base, sd·√(1/m +
- * 1). With more, the spread of both sides is pooled.
+ * Compares a few benchmark runs (sessions) by Student's t test on their means. Only the variation
+ * between sessions is used, because the variation within a session does not predict the next
+ * session. A single candidate session has no spread of its own, so it is compared with the
+ * prediction interval of the base, sd·√(1/m + 1). With more, the spread of both sides is pooled.
  *
  * <p>Source: Student, "The Probable Error of a Mean", Biometrika 6 (1908). Values should be
  * logarithms where effects are ratios. Pure and thread-safe.

@@ -12,7 +12,8 @@ import org.ackmark.results.Conditions;
 import org.ackmark.results.Observation;
 
 /**
- * The range of the raw disk's sync rate during a run, from the probes before and after each measurement.
+ * The range of the raw disk's sync rate during a run, from the probes before and after each
+ * measurement.
  *
  * @param minPerSecond sequential small synced writes per second in the slowest probe
  * @param maxPerSecond sequential small synced writes per second in the fastest probe

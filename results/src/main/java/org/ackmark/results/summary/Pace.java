@@ -4,7 +4,10 @@ import java.util.Map;
 import org.ackmark.results.Cost;
 import org.ackmark.results.Observation;
 
-/** Extracts the throughput of a benchmark: commits per second, or gets per second for a read-only workload. */
+/**
+ * Extracts the throughput of a benchmark: commits per second, or gets per second for a read-only
+ * workload.
+ */
 public final class Pace {
   public static final String COMMITS = "commits/s";
 

@@ -19,9 +19,10 @@ import org.ackmark.results.Replication;
 import org.ackmark.results.Status;
 
 /**
- * The aggregate of the repeated measurements (observations) of one benchmark configuration. Values are medians over the valid observations. If there
- * are none, they are medians over those that were disturbed or missed their rate, and {@code
- * unreliable} is set. Failed observations are never used. Immutable.
+ * The aggregate of the repeated measurements (observations) of one benchmark configuration. Values
+ * are medians over the valid observations. If there are none, they are medians over those that were
+ * disturbed or missed their rate, and {@code unreliable} is set. Failed observations are never
+ * used. Immutable.
  *
  * @param arm which build or configuration; absent if the run had one
  * @param unreliable whether the values come from observations that did not run as intended

@@ -8,7 +8,8 @@ import org.ackmark.results.Replication;
 import org.ackmark.results.text.Phrases;
 
 /**
- * The workload that two benchmark results must share to be comparable. Replica count and quorum sizes are excluded, because they are the variables under comparison.
+ * The workload that two benchmark results must share to be comparable. Replica count and quorum
+ * sizes are excluded, because they are the variables under comparison.
  *
  * @param recordBytes payload of one record; 0 where there is none
  * @param params its other parameters; of a replication only the placement and the faults

@@ -9,7 +9,8 @@ import org.ackmark.results.Quantities;
 import org.ackmark.results.Replication;
 
 /**
- * Detects excessive write amplification, where the device receives far more bytes per commit than the log wrote. Immutable.
+ * Detects excessive write amplification, where the device receives far more bytes per commit than
+ * the log wrote. Immutable.
  *
  * @param loggedBytes bytes that the log wrote; the payload if it does not count them
  * @param deviceBytes bytes that the kernel wrote to the device

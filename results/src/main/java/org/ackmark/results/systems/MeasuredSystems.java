@@ -21,8 +21,8 @@ import org.ackmark.results.json.JsonText;
 import org.ackmark.results.json.Redactor;
 
 /**
- * Reads and writes the saved results of {@code ackmark systems}. Each measurement has its own file, which is replaced
- * atomically. Immutable.
+ * Reads and writes the saved results of {@code ackmark systems}. Each measurement has its own file,
+ * which is replaced atomically. Immutable.
  *
  * @param losses the results of power-loss tests
  * @param faults the losses after faults of the disk
@@ -52,7 +52,8 @@ public record MeasuredSystems(
   }
 
   /**
-   * Reads the directories, which need not exist. If several hold the same measurement, the first wins.
+   * Reads the directories, which need not exist. If several hold the same measurement, the first
+   * wins.
    */
   public static MeasuredSystems in(List<Path> folders) {
     Map<String, SettingLoss> losses = new LinkedHashMap<>();

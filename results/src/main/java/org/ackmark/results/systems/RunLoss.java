@@ -7,7 +7,8 @@ import org.ackmark.results.crash.CrashOutcome;
 import org.ackmark.results.crash.CrashRow;
 
 /**
- * Summarises the data loss across all crash states (possible disk contents after a crash) of one crash test run. Immutable.
+ * Summarises the data loss across all crash states (possible disk contents after a crash) of one
+ * crash test run. Immutable.
  *
  * @param states distinct states, in which the kernel crashed or the power failed
  * @param losing states in which an acknowledged commit was missing

@@ -5,7 +5,8 @@ import org.ackmark.results.Checks;
 import org.ackmark.results.Latency;
 
 /**
- * The commit throughput and latency of a storage system with one durability setting, measured on a real disk. Immutable.
+ * The commit throughput and latency of a storage system with one durability setting, measured on a
+ * real disk. Immutable.
  *
  * @param fileSystem the file system of that disk
  * @param writers commits in flight at a time

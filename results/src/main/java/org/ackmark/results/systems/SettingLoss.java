@@ -14,7 +14,8 @@ import org.ackmark.results.crash.FailingState;
 import org.ackmark.results.crash.LossWords;
 
 /**
- * The accumulated crash test results for one storage system, durability setting and file system. Immutable.
+ * The accumulated crash test results for one storage system, durability setting and file system.
+ * Immutable.
  *
  * @param setting such as {@code journal_mode = WAL, synchronous = FULL}
  * @param documented the loss that the documentation allows

@@ -1,8 +1,8 @@
 package org.ackmark.results.systems;
 
 /**
- * The configuration and test harness used to measure a storage system, apart from the setting under test. Results of different setups are never
- * combined. Immutable.
+ * The configuration and test harness used to measure a storage system, apart from the setting under
+ * test. Results of different setups are never combined. Immutable.
  *
  * @param settings all other settings that differ from the system's defaults; absent if none is
  *     stated

@@ -22,7 +22,8 @@ import org.ackmark.results.text.Phrases;
 import org.ackmark.results.text.TableStyle;
 
 /**
- * Renders a performance comparison for a terminal, with each metric's change and confidence interval. Only the primary metric of each benchmark gets a verdict. Immutable.
+ * Renders a performance comparison for a terminal, with each metric's change and confidence
+ * interval. Only the primary metric of each benchmark gets a verdict. Immutable.
  */
 public final class ComparisonTable {
   private static final int MAX_NAMED = 5;
@@ -222,6 +223,7 @@ public final class ComparisonTable {
       return "";
     }
     String unit = comparison.design() == Design.PAIRED_BLOCKS ? "more block" : "more run";
-    return ", about %s needed for a verdict".formatted(Quantities.count(effect.moreSamples(), unit));
+    return ", about %s needed for a verdict"
+        .formatted(Quantities.count(effect.moreSamples(), unit));
   }
 }

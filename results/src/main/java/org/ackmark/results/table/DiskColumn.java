@@ -14,7 +14,10 @@ import org.ackmark.results.machines.RankedDisk;
 import org.ackmark.results.summary.Work;
 import org.ackmark.results.text.Columns;
 
-/** The columns of the disk ranking table, in display order. Some are only displayed, some only exported. */
+/**
+ * The columns of the disk ranking table, in display order. Some are only displayed, some only
+ * exported.
+ */
 public enum DiskColumn {
   HOST("host", "", "host", row -> row.disk().host()),
   VERDICT("verdict", "", "verdict", RankedDisk::verdict),

@@ -11,7 +11,10 @@ import org.ackmark.results.machines.MeasuredDisk;
 import org.ackmark.results.machines.Price;
 import org.ackmark.results.machines.RankedDisk;
 
-/** Builds the notes and legend below the disk ranking table, for both the terminal and the HTML report. */
+/**
+ * Builds the notes and legend below the disk ranking table, for both the terminal and the HTML
+ * report.
+ */
 public final class DiskWords {
   private DiskWords() {}
 

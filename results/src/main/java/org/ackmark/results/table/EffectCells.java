@@ -11,7 +11,9 @@ import org.ackmark.results.text.Columns;
 import org.ackmark.results.text.Grid;
 import org.ackmark.results.text.TableStyle;
 
-/** Formats the table cells of a performance comparison, for the terminal and for CI reports. Pure. */
+/**
+ * Formats the table cells of a performance comparison, for the terminal and for CI reports. Pure.
+ */
 public final class EffectCells {
   private static final int MARGIN = 0;
 

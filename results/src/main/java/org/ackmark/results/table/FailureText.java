@@ -9,7 +9,9 @@ import org.ackmark.results.crash.FailingState;
 import org.ackmark.results.text.TableStyle;
 import org.ackmark.results.text.Wrapping;
 
-/** Renders crash test failures for a terminal, with the data lost, the cause and the replay command. */
+/**
+ * Renders crash test failures for a terminal, with the data lost, the cause and the replay command.
+ */
 public final class FailureText {
   private static final int INDENT = 2;
   private static final int HEADING_WIDTH = 8;

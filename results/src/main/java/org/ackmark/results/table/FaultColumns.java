@@ -9,7 +9,10 @@ import org.ackmark.results.systems.SettingLoss;
 import org.ackmark.results.text.Columns;
 import org.ackmark.results.text.TableStyle;
 
-/** The columns of {@link SystemsTable} that show data loss after a full disk, an I/O error or a device stall. Pure. */
+/**
+ * The columns of {@link SystemsTable} that show data loss after a full disk, an I/O error or a
+ * device stall. Pure.
+ */
 final class FaultColumns {
   static final List<CrashClass> FAULTS = List.of(CrashClass.FULL, CrashClass.EIO, CrashClass.STALL);
   private static final String NOT_TRIED = "not tried";

@@ -23,7 +23,8 @@ import org.ackmark.results.text.TableStyle;
 import org.ackmark.results.text.Wrapping;
 
 /**
- * Renders the performance history for a terminal: a table for each time series, a dotted line at each change point, and annotations beside the runs. Immutable.
+ * Renders the performance history for a terminal: a table for each time series, a dotted line at
+ * each change point, and annotations beside the runs. Immutable.
  */
 public final class HistoryTable {
   private static final DateTimeFormatter TIME =

@@ -28,7 +28,8 @@ import org.ackmark.results.text.TableStyle;
 import org.ackmark.results.text.Wrapping;
 
 /**
- * Renders crash test results for a terminal: guarantee violations, each log's measured and allowed data loss, and the control tests that validate the results. Immutable.
+ * Renders crash test results for a terminal: guarantee violations, each log's measured and allowed
+ * data loss, and the control tests that validate the results. Immutable.
  */
 public final class LossTable {
   private static final int TERM_WIDTH = 10;
@@ -112,25 +113,32 @@ public final class LossTable {
       define(lines, LossWords.ALL_OF_RUN, LossWords.ALL_OF_RUN_MEANING);
     }
     if (result.rows().stream().anyMatch(LossWords::isUnbounded)) {
-      define(lines, LossWords.UNBOUNDED, "The loss has no limit: a longer run would have lost more.");
+      define(
+          lines, LossWords.UNBOUNDED, "The loss has no limit: a longer run would have lost more.");
     }
     if (result.rows().stream().anyMatch(LossWords::isScaledDown)) {
       define(
           lines,
           LossWords.BOUNDED,
-          "The log lost records, but stayed within its byte limit, which the simulation scales down. Time is not simulated.");
+          "The log lost records, but stayed within its byte limit, which the simulation scales"
+              + " down. Time is not simulated.");
     }
     if (has(CrashVerdict.BROKEN)) {
-      define(lines, LossWords.BROKEN, "The log lost more than allowed, or did not recover correctly.");
+      define(
+          lines, LossWords.BROKEN, "The log lost more than allowed, or did not recover correctly.");
     }
     if (outcomes().anyMatch(outcome -> outcome.lostNothing() && !outcome.isConclusive())) {
-      define(lines, LossWords.TOO_FEW, "Nothing was lost, but too few crashes were tested to be sure.");
+      define(
+          lines,
+          LossWords.TOO_FEW,
+          "Nothing was lost, but too few crashes were tested to be sure.");
     }
     if (!result.costs().isEmpty()) {
       define(
           lines,
           "p99",
-          "The 99th percentile of commit latency on the --dir disk, from the driver's 'begin' line to its 'ack' line. It includes the overhead of driver and pipe.");
+          "The 99th percentile of commit latency on the --dir disk, from the driver's 'begin' line"
+              + " to its 'ack' line. It includes the overhead of driver and pipe.");
     }
     define(lines, "runs", "The recorded runs that the states come from." + bound());
     return lines;
@@ -138,7 +146,8 @@ public final class LossTable {
 
   private String bound() {
     return outcomes().anyMatch(CrashOutcome::isBounding)
-        ? " After n runs without loss, the chance of loss per run is below 3/n, with 95 % confidence."
+        ? " After n runs without loss, the chance of loss per run is below 3/n, with 95 %"
+            + " confidence."
         : "";
   }
 

@@ -10,9 +10,9 @@ import org.ackmark.results.text.Grid;
 import org.ackmark.results.text.TableStyle;
 
 /**
- * Renders the disk ranking for a terminal: commit throughput first, then sync latency, then hardware details. Columns that
- * do not fit continue in a table below, which repeats the hosts. Disks that were measured
- * differently get separate tables. Immutable.
+ * Renders the disk ranking for a terminal: commit throughput first, then sync latency, then
+ * hardware details. Columns that do not fit continue in a table below, which repeats the hosts.
+ * Disks that were measured differently get separate tables. Immutable.
  */
 public final class MachinesTable {
   private static final int MARGIN = 2;

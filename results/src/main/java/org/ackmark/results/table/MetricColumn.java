@@ -78,7 +78,9 @@ public record MetricColumn(
               "effi-",
               "ciency",
               false,
-              "Commits/s relative to the raw disk, given one write and one sync for all writers' records. 1 is ideal. Above 1, several syncs were in flight at once, or the device was faster than when it was probed.",
+              "Commits/s relative to the raw disk, given one write and one sync for all writers'"
+                  + " records. 1 is ideal. Above 1, several syncs were in flight at once, or the"
+                  + " device was faster than when it was probed.",
               row -> row.cost().efficiency(),
               Quantities::ratio,
               row ->
@@ -92,7 +94,8 @@ public record MetricColumn(
           "device/",
           "commit",
           false,
-          "Bytes that the kernel wrote to the device, per commit. A lone small commit costs one or two pages of 4 KiB. The journal and the writes of other processes count too.",
+          "Bytes that the kernel wrote to the device, per commit. A lone small commit costs one or"
+              + " two pages of 4 KiB. The journal and the writes of other processes count too.",
           row -> row.cost().deviceBytesPerCommit(),
           bytes -> Quantities.size(Math.round(bytes.doubleValue())),
           _ -> "bytes written to the device were not recorded");

@@ -63,7 +63,9 @@ public final class OpenLoadTable {
             .toList();
     return "\n"
         + style.strong(
-            "Response times under an open-loop load of " + Quantities.number(perSecond) + " commits/s")
+            "Response times under an open-loop load of "
+                + Quantities.number(perSecond)
+                + " commits/s")
         + "\n"
         + Columns.of(rows)
             .text("log", row -> row.summary.point().variant())

@@ -24,7 +24,10 @@ import org.ackmark.results.text.Grid;
 import org.ackmark.results.text.Phrases;
 import org.ackmark.results.text.TableStyle;
 
-/** Renders the result table of one replicated workload, with a row per N/R/W quorum setting and columns for each durability level. */
+/**
+ * Renders the result table of one replicated workload, with a row per N/R/W quorum setting and
+ * columns for each durability level.
+ */
 final class QuorumSection {
   private static final int MARK_WIDTH = 2;
   private static final String GETS_PER_SECOND = "getsPerSecond";

@@ -24,7 +24,8 @@ record QuorumUsage(
   private static final QuorumUsage WIRE =
       new QuorumUsage(
           "wire/op",
-          "Bytes sent between all replicas for each acknowledged write, without TCP and IP headers.",
+          "Bytes sent between all replicas for each acknowledged write, without TCP and IP"
+              + " headers.",
           summary -> summary.metrics().get(Cost.WIRE_BYTES_PER_COMMIT),
           bytes -> Quantities.size(Math.round(bytes)));
 

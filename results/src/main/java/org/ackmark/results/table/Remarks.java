@@ -12,7 +12,10 @@ import org.ackmark.results.summary.Summary;
 import org.ackmark.results.summary.WriteAmplification;
 import org.ackmark.results.text.TableStyle;
 
-/** Builds the warnings and notes below a result table: invalid measurements, excessive write amplification and bottlenecks. */
+/**
+ * Builds the warnings and notes below a result table: invalid measurements, excessive write
+ * amplification and bottlenecks.
+ */
 final class Remarks {
   /** A note that applies to more variants than this is given once, with their number. */
   private static final int MAX_NAMED = 3;

@@ -30,10 +30,10 @@ import org.ackmark.results.text.Wrapping;
  *
  * <p>The strongest guarantee comes first, because the guarantee is what one pays for. Rows of
  * different guarantees are kept apart and never ranked against each other. Within a guarantee, rows
- * are ordered by the number of writers, then fastest first. Replicated benchmarks get a row for each N,
- * R and W, with their levels side by side. Benchmarks that were skipped, failed, were disturbed or
- * missed their rate are listed below with the reason. A log that loses more than its guarantee allows is
- * struck out, since its results are meaningless. Immutable.
+ * are ordered by the number of writers, then fastest first. Replicated benchmarks get a row for
+ * each N, R and W, with their levels side by side. Benchmarks that were skipped, failed, were
+ * disturbed or missed their rate are listed below with the reason. A log that loses more than its
+ * guarantee allows is struck out, since its results are meaningless. Immutable.
  */
 public final class ResultTable {
   private final List<Summary> summaries;

@@ -13,7 +13,10 @@ import org.ackmark.results.text.Footnotes;
 import org.ackmark.results.text.Grid;
 import org.ackmark.results.text.TableStyle;
 
-/** Renders the result table of one unreplicated workload. Only rows of the same workload are comparable. */
+/**
+ * Renders the result table of one unreplicated workload. Only rows of the same workload are
+ * comparable.
+ */
 final class Section {
   private final String title;
   private final List<Summary> summaries;

@@ -19,7 +19,10 @@ import org.ackmark.results.text.Markdown;
 import org.ackmark.results.text.TableStyle;
 import org.ackmark.results.text.Wrapping;
 
-/** Renders the commit performance and crash data loss of storage systems, for a terminal and as Markdown. Pure. */
+/**
+ * Renders the commit performance and crash data loss of storage systems, for a terminal and as
+ * Markdown. Pure.
+ */
 public final class SystemsTable {
   private static final List<String> FILE_SYSTEMS = List.of("ext4", "xfs", "btrfs");
   private static final int MARK_WIDTH = 2;
@@ -53,7 +56,8 @@ public final class SystemsTable {
     Columns<String> columns = Columns.of(List.copyOf(logs.keySet())).text("log", name -> name);
     FILE_SYSTEMS.forEach(type -> columns.number(type, name -> withRuns(logs.get(name), type)));
     return "\n"
-        + style.strong("Data loss of third-party logs in power cuts; for details run ackmark systems")
+        + style.strong(
+            "Data loss of third-party logs in power cuts; for details run ackmark systems")
         + "\n"
         + columns.render(style);
   }
@@ -254,23 +258,30 @@ public final class SystemsTable {
       define(
           legend,
           "a fault",
-          "The disk was full, one write or flush failed (eio), or the device stalled for seconds. A cell is the worst of all file systems that were tried.");
+          "The disk was full, one write or flush failed (eio), or the device stalled for seconds. A"
+              + " cell is the worst of all file systems that were tried.");
     }
     define(
         legend,
         SettingLoss.NONE,
         "No loss in at least %s crash states from %s runs. After n such runs, the chance of loss per run is below 3/n, with 95 %% confidence."
             .formatted(CrashOutcome.MIN_STATES, CrashOutcome.MIN_RUNS));
-    defineIfShown(legend, SettingLoss.TOO_FEW, "No loss so far, but too few crashes were tested to be sure.");
+    defineIfShown(
+        legend, SettingLoss.TOO_FEW, "No loss so far, but too few crashes were tested to be sure.");
     defineIfShown(legend, LossWords.ALL_OF_RUN, LossWords.ALL_OF_RUN_MEANING);
-    defineIfShown(legend, SettingLoss.UNBOUNDED, "The system lost commits, and no limit is documented.");
+    defineIfShown(
+        legend, SettingLoss.UNBOUNDED, "The system lost commits, and no limit is documented.");
     defineIfShown(
         legend,
         SettingLoss.TORN,
-        "All acknowledged commits survived, but so did part of an unacknowledged write: a partial commit, or commits after a gap.");
-    defineIfShown(legend, SettingLoss.TOO_SLOW, "The system did not recover within the time limit.");
-    defineIfShown(legend, SettingLoss.NO_START, "The system refused to open its files; no repair was tried.");
-    defineIfShown(legend, SettingLoss.DAMAGED, "Recovered data had gaps, or values that were never written.");
+        "All acknowledged commits survived, but so did part of an unacknowledged write: a partial"
+            + " commit, or commits after a gap.");
+    defineIfShown(
+        legend, SettingLoss.TOO_SLOW, "The system did not recover within the time limit.");
+    defineIfShown(
+        legend, SettingLoss.NO_START, "The system refused to open its files; no repair was tried.");
+    defineIfShown(
+        legend, SettingLoss.DAMAGED, "Recovered data had gaps, or values that were never written.");
     defineIfShown(
         legend,
         UNFINISHED,
@@ -279,7 +290,8 @@ public final class SystemsTable {
       define(
           legend,
           OLDER,
-          "Measured with older drivers and adapters, whose commits had other sizes: not comparable with other rows.");
+          "Measured with older drivers and adapters, whose commits had other sizes: not comparable"
+              + " with other rows.");
     }
     legend.forEach(line -> lines.add(style.faint(line)));
   }
@@ -341,7 +353,8 @@ public final class SystemsTable {
       text.append("\nLosses that exceed the documented limit:\n\n");
       beyond.forEach(each -> text.append("- " + Markdown.escaped(beyond(each)) + "\n"));
     }
-    text.append("\nEach documented loss limit, its source, and the command to repeat the test:\n\n");
+    text.append(
+        "\nEach documented loss limit, its source, and the command to repeat the test:\n\n");
     settings.stream()
         .flatMap(each -> Stream.concat(inOrder(each), each.faults().stream()).limit(1))
         .forEach(loss -> text.append(source(loss)));

@@ -6,8 +6,9 @@ import java.util.stream.IntStream;
 import org.ackmark.results.text.Columns.Column;
 
 /**
- * Lays out table cells in columns as wide as their widest cell. Columns are two spaces apart, but gaps shrink to one space, starting from the right, if the line is too long. If the line is too long even with narrow gaps, the names in the first
- * column are truncated.
+ * Lays out table cells in columns as wide as their widest cell. Columns are two spaces apart, but
+ * gaps shrink to one space, starting from the right, if the line is too long. If the line is too
+ * long even with narrow gaps, the names in the first column are truncated.
  */
 public final class Grid {
   private static final int MIN_NAME_WIDTH = 8;

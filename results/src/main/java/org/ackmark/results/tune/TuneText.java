@@ -10,7 +10,10 @@ import org.ackmark.results.text.TableStyle;
 import org.ackmark.results.text.Wrapping;
 import org.ackmark.results.tune.TunedSetting.Place;
 
-/** Renders a tuning result for a terminal: the recommendation, followed by the reasons for rejecting the other settings. */
+/**
+ * Renders a tuning result for a terminal: the recommendation, followed by the reasons for rejecting
+ * the other settings.
+ */
 public final class TuneText {
   private static final int INDENT = 4;
   private static final String GAP = "  ";

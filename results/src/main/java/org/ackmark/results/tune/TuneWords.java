@@ -50,7 +50,8 @@ public final class TuneWords {
     String with = times.isEmpty() ? "" : ", with " + times;
     return switch (result.outcome()) {
       case MET -> best.setting() + " meets the requirement" + with;
-      case NOT_MET -> "No setting meets the requirement; " + best.setting() + " comes nearest" + with;
+      case NOT_MET ->
+          "No setting meets the requirement; " + best.setting() + " comes nearest" + with;
       case INCONCLUSIVE -> "Inconclusive; " + best.setting() + " comes nearest" + with;
     };
   }

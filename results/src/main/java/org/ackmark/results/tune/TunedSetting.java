@@ -9,7 +9,8 @@ import org.ackmark.results.Labelled;
 import org.ackmark.results.crash.LossBound;
 
 /**
- * A log configuration that {@code ackmark tune} considered, with its measurements and ranking. Immutable.
+ * A log configuration that {@code ackmark tune} considered, with its measurements and ranking.
+ * Immutable.
  *
  * @param setting its display name, such as {@code async (maxLag 10ms)}
  * @param inUse whether it is the one in use today

@@ -1,2 +1,5 @@
-/** Data types, storage ({@code tune.json}) and text formatting for the results of {@code ackmark tune}. */
+/**
+ * Data types, storage ({@code tune.json}) and text formatting for the results of {@code ackmark
+ * tune}.
+ */
 package org.ackmark.results.tune;

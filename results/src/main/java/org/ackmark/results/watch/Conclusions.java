@@ -194,7 +194,8 @@ public final class Conclusions {
                   left.stream().anyMatch(FileFamily::direct)
                       ? "O_DIRECT does not help: data may stay in the device's cache."
                       : unsafeRenames().isEmpty()
-                          ? "This is acceptable for message logs, and for data protected by a synced write-ahead log."
+                          ? "This is acceptable for message logs, and for data protected by a"
+                              + " synced write-ahead log."
                           : "")
               .strip());
     }
@@ -245,7 +246,8 @@ public final class Conclusions {
       return "No sync was seen %s, and %s wrote to files whose names are not known."
           .formatted(during, program);
     } else if (result.families().stream().anyMatch(family -> family.writtenBytes() > 0)) {
-      return "No sync was seen %s; the data that %s wrote was later deleted.".formatted(during, program);
+      return "No sync was seen %s; the data that %s wrote was later deleted."
+          .formatted(during, program);
     } else if (result.mayHaveMissedSyncs()) {
       return "No write or sync by %s was seen %s, but some calls may have been missed."
           .formatted(program, during);

@@ -52,7 +52,10 @@ public record FileFamily(
     UNNAMED
   }
 
-  /** The state of the blocks that a write goes to. The state determines which metadata a sync must also write. */
+  /**
+   * The state of the blocks that a write goes to. The state determines which metadata a sync must
+   * also write.
+   */
   public enum Blocks implements Labelled {
     OVERWRITTEN,
     /** They lie within the file's size, but were never written. */
@@ -67,8 +70,8 @@ public record FileFamily(
    * @param count all calls, including the failed and the unfinished ones
    * @param failed the calls that returned an error
    * @param totalNs the sum of their times
-   * @param p50Bytes the median write size or, for syncs, the median number of bytes written since the last sync of
-   *     the same file; absent without calls
+   * @param p50Bytes the median write size or, for syncs, the median number of bytes written since
+   *     the last sync of the same file; absent without calls
    * @param p99Bytes its 99th percentile; absent without calls
    */
   public record Calls(
@@ -86,7 +89,8 @@ public record FileFamily(
   }
 
   /**
-   * Statistics on unsynced data, which was at risk on power loss. The kernel may have written the data back earlier, but that is not guaranteed. Immutable.
+   * Statistics on unsynced data, which was at risk on power loss. The kernel may have written the
+   * data back earlier, but that is not guaranteed. Immutable.
    *
    * @param longestNs the longest time from the end of a write to the end of the sync that covered
    *     it, to the deletion of its file, or to the end of the watch

@@ -1,8 +1,6 @@
 package org.ackmark.results.watch;
 
-/**
- * Sanitises and shortens untrusted file and program names for display. Has no side effects.
- */
+/** Sanitises and shortens untrusted file and program names for display. Has no side effects. */
 final class Names {
   /** More than this would bury the sentence that holds it. */
   private static final int IN_SENTENCE = 60;

@@ -10,7 +10,8 @@ import org.ackmark.results.Labelled;
  * @param tookNs duration, which includes any wait for a CPU
  * @param family the {@link FileFamily#name} of its file, or the file's name if it is in no family
  * @param call the name of the system call, such as {@code fdatasync}
- * @param bytes the write size or, for a sync, the bytes written since the previous sync; 0 for other calls
+ * @param bytes the write size or, for a sync, the bytes written since the previous sync; 0 for
+ *     other calls
  * @param duringSync whether it is a write that overlapped another thread's sync of the same file
  * @param unfinished whether it had not returned when the watch ended
  */

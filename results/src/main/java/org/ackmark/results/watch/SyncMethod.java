@@ -2,9 +2,7 @@ package org.ackmark.results.watch;
 
 import org.ackmark.results.Labelled;
 
-/**
- * The system calls and flags with which a traced program can make written data durable.
- */
+/** The system calls and flags with which a traced program can make written data durable. */
 public enum SyncMethod implements Labelled {
   FSYNC,
   FDATASYNC,

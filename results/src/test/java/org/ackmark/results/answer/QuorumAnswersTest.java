@@ -154,7 +154,8 @@ class QuorumAnswersTest {
     assertSays("take 3/2/2 SYNCED: 10,000 commits/s (9,000 to 12,000), p50 ");
     assertSays("If the leader's machine fails, writes wait until you start another leader.");
     assertSays("It lost nothing in 20 cuts when one replica lost power, and nothing in 20 cuts");
-    assertSays("3/2/2 WRITTEN is 2.5 times as fast, but lost up to 41 records when one replica lost");
+    assertSays(
+        "3/2/2 WRITTEN is 2.5 times as fast, but lost up to 41 records when one replica lost");
     String table =
         ResultTable.of(observations).with(new ReplicaLosses(losses)).render(TableStyle.plain());
     assertTrue(

@@ -65,7 +65,8 @@ class JUnitReportTest {
         failure
             .getTextContent()
             .contains(
-                "commitsPerSecond -18.2 %, interval -21.2 to -15.2 %, margin -4.8 to +5.0 %, 12 samples"),
+                "commitsPerSecond -18.2 %, interval -21.2 to -15.2 %, margin -4.8 to +5.0 %, 12"
+                    + " samples"),
         failure.getTextContent());
     Element open = child(cases.get(PointName.of(OPEN.point())), "skipped");
     assertTrue(open.getAttribute("message").endsWith("about 9 more samples needed for a verdict"));

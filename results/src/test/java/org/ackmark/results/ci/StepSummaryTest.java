@@ -66,7 +66,8 @@ class StepSummaryTest {
     String summary = render(huge);
     int bytes = summary.getBytes(StandardCharsets.UTF_8).length;
     assertTrue(bytes <= StepSummary.MAX_BYTES && bytes > 900_000, bytes + " bytes");
-    assertTrue(summary.contains("</details>\n\nTruncated to fit the size limit"), "closed, and said");
+    assertTrue(
+        summary.contains("</details>\n\nTruncated to fit the size limit"), "closed, and said");
     assertEquals(tags(summary, "<details>"), tags(summary, "</details>"));
   }
 
@@ -110,7 +111,8 @@ class StepSummaryTest {
   @Test
   void shouldSayWhyNothingCanBeConcluded() {
     String summary = render(ComparisonSamples.undecided("only 4 blocks count"));
-    assertTrue(summary.startsWith("## Ackmark: INCONCLUSIVE\n\nno benchmark was evaluated; only 4"));
+    assertTrue(
+        summary.startsWith("## Ackmark: INCONCLUSIVE\n\nno benchmark was evaluated; only 4"));
     assertFalse(summary.contains("| Verdict |"));
     assertEquals(
         "## Ackmark: INCONCLUSIVE\n\nthere is no baseline\n\n",

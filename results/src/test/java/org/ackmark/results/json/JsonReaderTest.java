@@ -87,7 +87,8 @@ class JsonReaderTest {
         Arguments.of(
             "POWER_LOSS",
             "POWERLOSS",
-            "guarantee: expected one of NOTHING, PROCESS_CRASH, OS_CRASH, POWER_LOSS, found POWERLOSS"),
+            "guarantee: expected one of NOTHING, PROCESS_CRASH, OS_CRASH, POWER_LOSS, found"
+                + " POWERLOSS"),
         Arguments.of(
             "\"callbacks\"",
             "\"calls\"",
@@ -100,7 +101,9 @@ class JsonReaderTest {
             "yesterday",
             "startedAt: expected a time such as 2026-01-31T12:00:00Z, found yesterday"),
         Arguments.of(
-            "\"p999Ns\":3600000,", "", "percentilesSkipped is required when a percentile is absent"),
+            "\"p999Ns\":3600000,",
+            "",
+            "percentilesSkipped is required when a percentile is absent"),
         Arguments.of(
             "\"histogram\":\"group-64-1\"}",
             "\"histogram\":\"gr",

@@ -92,9 +92,7 @@ class MachinesReaderTest {
             "left out "
                 + given
                 + "/db5.tar.zst: is packed with zstd: unpack it first, with tar -xf",
-            "left out entries of "
-                + given
-                + " that contain no benchmark run: db3, db4.zip",
+            "left out entries of " + given + " that contain no benchmark run: db3, db4.zip",
             "left out " + unpacked + ": it is the same run as " + given + "/db1.zip/db1"),
         reader.notes());
   }

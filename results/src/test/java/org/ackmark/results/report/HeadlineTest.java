@@ -179,8 +179,7 @@ class HeadlineTest {
   }
 
   private static final Pattern SHARED =
-      Pattern.compile(
-          "One sync of (\\S+) covers (\\S+) commits with (.+)|No commit that survives");
+      Pattern.compile("One sync of (\\S+) covers (\\S+) commits with (.+)|No commit that survives");
 
   private void shared(Matcher claim, RunView run, String where) {
     if (claim.group(1) != null) {
@@ -197,7 +196,8 @@ class HeadlineTest {
 
   private static final Pattern WAITING =
       Pattern.compile(
-          "A longer delay does not help: with (.+?), no delay|With (.+?), a delay of (.+?) reduces");
+          "A longer delay does not help: with (.+?), no delay|With (.+?), a delay of (.+?)"
+              + " reduces");
 
   private void waiting(Matcher claim, RunView run, String where) {
     String load = claim.group(1) == null ? claim.group(2) : claim.group(1);

@@ -40,13 +40,17 @@ class LossReportTest {
             power(CrashSamples.async(), CrashSamples.lost(900, 18)));
     Element section = page.byId("loss").orElseThrow();
     assertEquals(
-        "With 64 callbacks, p99 commit latency is 900 µs if nothing may be lost (group), 15.0 µs if 20 ms may be lost (async)",
+        "With 64 callbacks, p99 commit latency is 900 µs if nothing may be lost (group), 15.0 µs if"
+            + " 20 ms may be lost (async)",
         heading(section));
     List<String> tooltips = ParsedPage.tooltips(section);
     assertTrue(tooltips.contains("sync: lost nothing, may lose nothing"), tooltips.toString());
     assertTrue(
         tooltips.contains("async: lost 18.0 ms, may lose 20 ms, 4 MiB"), tooltips.toString());
-    assertTrue(section.getTextContent().contains("Not shown because data loss was not measured: buffered."));
+    assertTrue(
+        section
+            .getTextContent()
+            .contains("Not shown because data loss was not measured: buffered."));
     assertTrue(section.getTextContent().contains("at least 24 recorded runs and 11,870 crash"));
     assertTrue(ParsedPage.cells(section).contains("18.0 ms"));
     assertEquals(List.of(), struck(page));
@@ -93,7 +97,10 @@ class LossReportTest {
     assertEquals(
         "With 1 writer, p99 commit latency is 12.0 µs if anything may be lost (buffered)",
         heading(section));
-    assertTrue(section.getTextContent().contains("Not shown because there are too few commits for a p99: sync."));
+    assertTrue(
+        section
+            .getTextContent()
+            .contains("Not shown because there are too few commits for a p99: sync."));
   }
 
   /** A run that crashed a driver has no other observations than what its commits cost. */

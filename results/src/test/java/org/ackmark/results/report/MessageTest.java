@@ -24,14 +24,19 @@ class MessageTest {
             .add(ok("group", 1, 41_000))
             .add(ok("sync", 0, 1_000))
             .add(ok("sync", 1, 1_000)),
-        "With 64 callbacks, group commits 41 times as fast as sync, at the same guaranteecommit"); // the next words: no caveat follows
+        "With 64 callbacks, group commits 41 times as fast"
+            + " as sync,"
+            + " at the"
+            + " same"
+            + " guaranteecommit"); // the next words: no caveat follows
   }
 
   @Test
   void shouldSayASmallLeadInPercentAndThatOneBlockProvesLittle() {
     says(
         run().add(ok("group", 0, 1_300)).add(ok("sync", 0, 1_000)),
-        "With 64 callbacks, group commits 30 % faster than sync, at the same guarantee, based on a single measurement");
+        "With 64 callbacks, group commits 30 % faster than sync, at the same guarantee, based on a"
+            + " single measurement");
   }
 
   @Test
@@ -60,7 +65,8 @@ class MessageTest {
         run()
             .add(ok("group", 0, 900))
             .add(Samples.ok(SampleRun.point("async", Guarantee.PROCESS_CRASH, 64), 0, 90, 5_000)),
-        "With 64 callbacks, surviving a power loss costs 800 µs at the 99th percentile (group), and surviving a process crash costs 10.0 µs (async)");
+        "With 64 callbacks, surviving a power loss costs 800 µs at the 99th percentile (group), and"
+            + " surviving a process crash costs 10.0 µs (async)");
   }
 
   @Test
@@ -70,7 +76,8 @@ class MessageTest {
             .add(Samples.ok(quorum(1, 1), 0, 40_000, 300))
             .add(Samples.ok(quorum(3, 2), 0, 23_400, 500))
             .add(Samples.ok(quorum(5, 5), 0, 9_000, 900)),
-        "At level SYNCED, 2 of 3 replicas acknowledge 23,400 writes a second, 59 % of a single log's throughput");
+        "At level SYNCED, 2 of 3 replicas acknowledge 23,400 writes a second, 59 % of a single"
+            + " log's throughput");
   }
 
   private static Point quorum(int n, int w) {
@@ -113,7 +120,8 @@ class MessageTest {
             .compared(
                 SampleRun.effect("sync", 20.0, 10.0, 30.0, Verdict.IMPROVED),
                 SampleRun.effect("group", -20.0, -30.0, -10.0, Verdict.REGRESSED)),
-        "1 of 2 comparisons regressed: group, 64 callbacks, commitsPerSecond -20.0 % (-30.0 % to -10.0 %)");
+        "1 of 2 comparisons regressed: group, 64 callbacks, commitsPerSecond -20.0 % (-30.0 % to"
+            + " -10.0 %)");
   }
 
   @Test

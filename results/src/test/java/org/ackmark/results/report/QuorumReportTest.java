@@ -45,7 +45,8 @@ class QuorumReportTest {
     Element section = section(run.add(two).add(three).written(), "forecast");
     says(
         section,
-        "Median commit latency was 1.3 to 2.4 times the predicted network and sync time (highest: 3 of 3 SYNCED): the rest is queueing");
+        "Median commit latency was 1.3 to 2.4 times the predicted network and sync time (highest: 3"
+            + " of 3 SYNCED): the rest is queueing");
     assertTrue(ParsedPage.cells(section).containsAll(List.of("2 of 3", "1.3×", "2.4×", "100 µs")));
   }
 
@@ -131,7 +132,8 @@ class QuorumReportTest {
     Element section = section(run, "faults");
     says(
         section,
-        "With one replica down, then back, 3/1/3 SYNCED acknowledged nothing for 3 s, and its throughput fell to 0 %");
+        "With one replica down, then back, 3/1/3 SYNCED acknowledged nothing for 3 s, and its"
+            + " throughput fell to 0 %");
     assertTrue(classes(section).contains("silent"), "times without commits are not drawn");
     List<String> cells = ParsedPage.cells(section);
     assertTrue(cells.contains("0.0 to 3.0"), "left out: " + cells);

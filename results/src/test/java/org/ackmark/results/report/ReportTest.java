@@ -244,7 +244,8 @@ class ReportTest {
             "1 variant at 2 offered rates",
             "Each rate was tested only once",
             "group at 30,000/s, block 1",
-            "group sustains 10,000 commits/s with a 99th percentile of 3.20 ms, and cannot sustain 30,000/s")) {
+            "group sustains 10,000 commits/s with a 99th percentile of 3.20 ms, and cannot sustain"
+                + " 30,000/s")) {
       assertTrue(page.words().contains(said), said);
     }
   }
@@ -253,7 +254,10 @@ class ReportTest {
   void shouldDrawBothLevelsThatWereFound() {
     ParsedPage page = everything;
     Element section = page.byId("throughput").orElseThrow();
-    assertTrue(section.getTextContent().contains("has two throughput plateaus: 1,900 commits/s, then 1,700"));
+    assertTrue(
+        section
+            .getTextContent()
+            .contains("has two throughput plateaus: 1,900 commits/s, then 1,700"));
     assertTrue(
         ParsedPage.within(section, "path")
             .anyMatch(path -> path.getAttribute("class").equals("level")));

@@ -80,7 +80,8 @@ class SystemsTableTest {
   @Test
   void shouldSayHowARowWasRun() {
     List<MeasuredSetting> rows = withCost(SystemsSamples.SETUP);
-    String how = "A commit: 1 KiB over a socket. Other settings: pages = 20. Added by Ackmark: groups.";
+    String how =
+        "A commit: 1 KiB over a socket. Other settings: pages = 20. Added by Ackmark: groups.";
     String text = SystemsTable.render(rows, NARROW);
     assertTrue(text.replaceAll("\\s+", " ").contains("Ledger. " + how), text);
     assertTrue(SystemsTable.markdown(rows).contains("| " + how + " |"));

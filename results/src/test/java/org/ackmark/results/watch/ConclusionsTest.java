@@ -55,7 +55,8 @@ class ConclusionsTest {
     watch.add("wal", 3000, 3000, MS);
     watch.add("table", 900, 30, 25_000 * MS).peak = 30;
     assertEquals(
-        "table was synced 30 times in the 30 s trace: 25.0 s of writes can be lost on power loss, unless they are also in a synced log.",
+        "table was synced 30 times in the 30 s trace: 25.0 s of writes can be lost on power loss,"
+            + " unless they are also in a synced log.",
         Conclusions.of(watch.result()).getLast());
   }
 
@@ -120,7 +121,8 @@ class ConclusionsTest {
     SampleWatch postgres = SampleWatch.postgres();
     postgres.add("(unnamed)", 0, 12, 0).kind = Kind.UNNAMED;
     assertFalse(said(postgres).contains("were not synced"), said(postgres));
-    assertTrue(said(postgres).endsWith("the target file of 12 syncs is not known."), said(postgres));
+    assertTrue(
+        said(postgres).endsWith("the target file of 12 syncs is not known."), said(postgres));
   }
 
   @Test
@@ -158,7 +160,9 @@ class ConclusionsTest {
   @Test
   void shouldNotWarnOfDeletedFiles() {
     watch.add("sort.tmp", 600, 0, 0).unsynced = new Unsynced(5 * MS, false, 0, 600 << 13);
-    assertEquals("No sync was seen in the 30 s trace; the data that db wrote was later deleted.", said(watch));
+    assertEquals(
+        "No sync was seen in the 30 s trace; the data that db wrote was later deleted.",
+        said(watch));
   }
 
   @Test

@@ -83,7 +83,8 @@ class WatchTextTest {
     SampleWatch watch = SampleWatch.named("wal");
     watch.ending = WatchResult.Ending.INTERRUPTED;
     String text = text(watch);
-    assertTrue(text.contains("until Ctrl-C.\nWARNING: The kernel dropped 1,234 trace events"), text);
+    assertTrue(
+        text.contains("until Ctrl-C.\nWARNING: The kernel dropped 1,234 trace events"), text);
     assertTrue(text.contains("- wal: 2 of 30,000 syncs failed."), text);
     assertFalse(text.contains("never"), text);
   }

@@ -17,7 +17,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Copies and moves files on the simulated file system, using the same system call sequence as the JDK on Linux. Without {@code ATOMIC_MOVE}, an existing target is deleted first. The caller must hold the file system lock.
+ * Copies and moves files on the simulated file system, using the same system call sequence as the
+ * JDK on Linux. Without {@code ATOMIC_MOVE}, an existing target is deleted first. The caller must
+ * hold the file system lock.
  */
 final class Copies {
   private final Directories directories;
@@ -100,7 +102,8 @@ final class Copies {
     Set<CopyOption> chosen = Set.copyOf(List.of(options));
     for (CopyOption option : chosen) {
       if (!known.contains(option) && option != LinkOption.NOFOLLOW_LINKS) {
-        throw new UnsupportedOperationException("option=" + option + " is not supported for this copy or move");
+        throw new UnsupportedOperationException(
+            "option=" + option + " is not supported for this copy or move");
       }
     }
     return chosen;

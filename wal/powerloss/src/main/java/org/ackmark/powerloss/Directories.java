@@ -13,7 +13,8 @@ import org.ackmark.wal.sim.CrashedException;
 import org.ackmark.wal.sim.SimDisk;
 
 /**
- * Simulates the system calls that create, link, rename and delete directory entries. Error conditions are checked in the same order as on Linux. The caller must hold the file system lock.
+ * Simulates the system calls that create, link, rename and delete directory entries. Error
+ * conditions are checked in the same order as on Linux. The caller must hold the file system lock.
  */
 final class Directories {
   private final SimDisk disk;
@@ -120,7 +121,9 @@ final class Directories {
     }
   }
 
-  /** Returns the error for a rename, if any. {@link SimDisk} rejects a non-empty target directory. */
+  /**
+   * Returns the error for a rename, if any. {@link SimDisk} rejects a non-empty target directory.
+   */
   private static Optional<Errno> obstacle(Location from, Location to) {
     if (!from.endsInName() || !to.endsInName()) {
       return Optional.of(Errno.EBUSY);

@@ -13,14 +13,18 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 
 /**
- * The asynchronous file channel of the simulated file system. Reads and writes run on an executor, as in the JDK on Linux, so {@link #force} covers only completed writes.
+ * The asynchronous file channel of the simulated file system. Reads and writes run on an executor,
+ * as in the JDK on Linux, so {@link #force} covers only completed writes.
  */
 final class DiskAsynchronousChannel extends AsynchronousFileChannel {
   private final OpenFile file;
   private final Executor executor;
   private volatile boolean open = true;
 
-  /** Without an executor, each task gets its own thread, so that a check's I/O never queues behind the code under test. */
+  /**
+   * Without an executor, each task gets its own thread, so that a check's I/O never queues behind
+   * the code under test.
+   */
   DiskAsynchronousChannel(OpenFile file, Executor executor) {
     this.file = file;
     this.executor = executor == null ? Thread::startVirtualThread : executor;

@@ -17,7 +17,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 
-/** The file channel of the simulated file system, for a file or a directory. Behaves like the JDK's channels on Linux, including on interrupt. */
+/**
+ * The file channel of the simulated file system, for a file or a directory. Behaves like the JDK's
+ * channels on Linux, including on interrupt.
+ */
 final class DiskChannel extends FileChannel {
   private static final int CHUNK_BYTES = 1 << 16;
   private static final int FILE_TO_FILE_BYTES = 1 << 30;
@@ -254,7 +257,8 @@ final class DiskChannel extends FileChannel {
 
   private static UnsupportedOperationException noMapping() {
     return new UnsupportedOperationException(
-        "PowerLossFileSystem does not support memory-mapped files, because it can't track writes to memory; make the code under test read and write through the channel");
+        "PowerLossFileSystem does not support memory-mapped files, because it can't track writes to"
+            + " memory; make the code under test read and write through the channel");
   }
 
   @Override

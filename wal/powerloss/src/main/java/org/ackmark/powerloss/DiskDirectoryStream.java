@@ -7,7 +7,9 @@ import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.List;
 
-/** Iterates over a snapshot of a simulated directory's entries, taken when the stream was opened. */
+/**
+ * Iterates over a snapshot of a simulated directory's entries, taken when the stream was opened.
+ */
 final class DiskDirectoryStream implements DirectoryStream<Path> {
   private Iterator<Path> paths; // null once taken
   private volatile boolean closed;
@@ -28,7 +30,8 @@ final class DiskDirectoryStream implements DirectoryStream<Path> {
   @Override
   public Iterator<Path> iterator() {
     if (paths == null || closed) {
-      throw new IllegalStateException("the directory stream is closed or has already returned its iterator");
+      throw new IllegalStateException(
+          "the directory stream is closed or has already returned its iterator");
     }
     Iterator<Path> taken = paths;
     paths = null;

@@ -10,7 +10,10 @@ import java.nio.channels.OverlappingFileLockException;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Tracks byte-range file locks on the simulated file system. All lock holders are in one process, so an overlapping request throws an exception instead of blocking. */
+/**
+ * Tracks byte-range file locks on the simulated file system. All lock holders are in one process,
+ * so an overlapping request throws an exception instead of blocking.
+ */
 final class DiskLocks {
   private final Map<Lock, Long> held = new HashMap<>(); // to the file's id; guarded by this
 

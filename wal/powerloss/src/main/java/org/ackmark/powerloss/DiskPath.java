@@ -21,9 +21,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A path on the simulated file system, with Linux syntax. The empty path has one empty name element.
+ * A path on the simulated file system, with Linux syntax. The empty path has one empty name
+ * element.
  *
- * <p>On the file system copy created by a simulated power loss, real paths and paths derived from them have a unique, redundant prefix (the detour), as in {@code /power-loss-7/../index}. The prefix appears only in the string form. It is needed because libraries keep the real paths of open files in a static set, which an actual power loss would have cleared.
+ * <p>On the file system copy created by a simulated power loss, real paths and paths derived from
+ * them have a unique, redundant prefix (the detour), as in {@code /power-loss-7/../index}. The
+ * prefix appears only in the string form. It is needed because libraries keep the real paths of
+ * open files in a static set, which an actual power loss would have cleared.
  */
 final class DiskPath implements Path {
   private static final Pattern DETOUR = Pattern.compile("/power-loss-\\d+/\\.\\.(?=/|$)");
@@ -187,7 +191,9 @@ final class DiskPath implements Path {
     }
     up = up.subList(common, up.size());
     if (up.contains("..")) {
-      throw new IllegalArgumentException("path=%s other=%s: can't compute a relative path from a path that contains '..'".formatted(this, other));
+      throw new IllegalArgumentException(
+          "path=%s other=%s: can't compute a relative path from a path that contains '..'"
+              .formatted(this, other));
     }
     List<String> way = new ArrayList<>(Collections.nCopies(up.size(), ".."));
     way.addAll(down.subList(common, down.size()));
@@ -242,7 +248,8 @@ final class DiskPath implements Path {
   @Override
   public WatchKey register(
       WatchService watcher, WatchEvent.Kind<?>[] events, WatchEvent.Modifier... modifiers) {
-    throw new UnsupportedOperationException("path=" + this + ": PowerLossFileSystem does not support WatchService");
+    throw new UnsupportedOperationException(
+        "path=" + this + ": PowerLossFileSystem does not support WatchService");
   }
 
   @Override

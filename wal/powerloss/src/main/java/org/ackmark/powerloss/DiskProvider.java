@@ -38,7 +38,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
 
-/** Implements the {@link java.nio.file.Files} operations for the simulated file system. Behaves like the JDK's default provider on Linux. */
+/**
+ * Implements the {@link java.nio.file.Files} operations for the simulated file system. Behaves like
+ * the JDK's default provider on Linux.
+ */
 final class DiskProvider extends FileSystemProvider {
   private final PowerLossFileSystem fileSystem;
   private final Directories directories;
@@ -117,7 +120,8 @@ final class DiskProvider extends FileSystemProvider {
       FileAttribute<?>... attrs)
       throws IOException {
     if (options.contains(APPEND)) {
-      throw new UnsupportedOperationException("option=APPEND is not supported for asynchronous channels");
+      throw new UnsupportedOperationException(
+          "option=APPEND is not supported for asynchronous channels");
     }
     return new DiskAsynchronousChannel(open(path, options, attrs), executor);
   }
@@ -126,7 +130,8 @@ final class DiskProvider extends FileSystemProvider {
   public InputStream newInputStream(Path path, OpenOption... options) throws IOException {
     Set<OpenOption> chosen = Set.copyOf(List.of(options));
     if (chosen.contains(WRITE) || chosen.contains(APPEND)) {
-      throw new UnsupportedOperationException("options=" + chosen + ": WRITE and APPEND are not allowed for an input stream");
+      throw new UnsupportedOperationException(
+          "options=" + chosen + ": WRITE and APPEND are not allowed for an input stream");
     }
     return Channels.newInputStream(DiskChannel.uninterruptible(open(path, chosen)));
   }
@@ -136,7 +141,8 @@ final class DiskProvider extends FileSystemProvider {
     Set<OpenOption> chosen =
         new HashSet<>(options.length == 0 ? List.of(CREATE, TRUNCATE_EXISTING) : List.of(options));
     if (chosen.contains(READ)) {
-      throw new IllegalArgumentException("options=" + chosen + ": READ is not allowed for an output stream");
+      throw new IllegalArgumentException(
+          "options=" + chosen + ": READ is not allowed for an output stream");
     }
     chosen.add(WRITE);
     return Channels.newOutputStream(DiskChannel.uninterruptible(open(path, chosen)));
@@ -170,7 +176,8 @@ final class DiskProvider extends FileSystemProvider {
   public void createSymbolicLink(Path link, Path target, FileAttribute<?>... attrs)
       throws IOException {
     if (attrs.length > 0) {
-      throw new UnsupportedOperationException("attributes can't be set when creating a symbolic link");
+      throw new UnsupportedOperationException(
+          "attributes can't be set when creating a symbolic link");
     }
     fileSystem.run(disk -> directories.createSymbolicLink(own(link), own(target).plainText()));
   }

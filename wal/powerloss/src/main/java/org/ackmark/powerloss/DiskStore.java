@@ -5,7 +5,10 @@ import java.nio.file.attribute.FileAttributeView;
 import java.nio.file.attribute.FileStoreAttributeView;
 import org.ackmark.wal.sim.SimDisk;
 
-/** Reports the total and free space of the simulated disk. Free space is the capacity minus the allocated blocks. */
+/**
+ * Reports the total and free space of the simulated disk. Free space is the capacity minus the
+ * allocated blocks.
+ */
 final class DiskStore extends FileStore {
   /** The size reported if no capacity is set; small enough to avoid overflow in callers. */
   private static final long UNLIMITED_BYTES = 1L << 40;

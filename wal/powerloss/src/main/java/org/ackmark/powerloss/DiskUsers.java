@@ -7,7 +7,8 @@ import java.nio.file.attribute.UserPrincipalLookupService;
 import java.nio.file.attribute.UserPrincipalNotFoundException;
 
 /**
- * The single user and group that own all files on the simulated file system. Both are named after the user running the JVM, and never have root privileges.
+ * The single user and group that own all files on the simulated file system. Both are named after
+ * the user running the JVM, and never have root privileges.
  */
 final class DiskUsers extends UserPrincipalLookupService {
   static final UserPrincipal USER = new User(System.getProperty("user.name"));

@@ -9,7 +9,8 @@ import java.util.Set;
 import org.ackmark.wal.sim.SimDisk;
 
 /**
- * The result of resolving a path on the simulated file system. The file need not exist. Valid only while the file system lock is held.
+ * The result of resolving a path on the simulated file system. The file need not exist. Valid only
+ * while the file system lock is held.
  *
  * @param path the path as it was given, for messages
  * @param names the path elements from the root, with symbolic links, "." and ".." resolved

@@ -42,7 +42,9 @@ record Metadata(
     return new Metadata(EnumSet.allOf(PosixFilePermission.class), now, now, now, target);
   }
 
-  /** Returns default metadata, for the root and for files created directly on the underlying disk. */
+  /**
+   * Returns default metadata, for the root and for files created directly on the underlying disk.
+   */
   static Metadata ofUnknown(boolean isDirectory) {
     FileTime never = FileTime.fromMillis(0);
     return new Metadata(isDirectory ? OF_DIRECTORY : OF_FILE, never, never, never, null);

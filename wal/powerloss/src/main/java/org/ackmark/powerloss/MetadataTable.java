@@ -5,7 +5,8 @@ import java.util.Map;
 import org.ackmark.wal.sim.SimDisk;
 
 /**
- * Maps simulated file IDs to their permissions, timestamps and link targets. This metadata always survives a simulated power loss. Guarded by the file system lock.
+ * Maps simulated file IDs to their permissions, timestamps and link targets. This metadata always
+ * survives a simulated power loss. Guarded by the file system lock.
  */
 final class MetadataTable {
   private final Map<Long, Metadata> byId = new HashMap<>();

@@ -13,7 +13,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** Reads and sets file attributes by name, such as {@code "size"} or {@code "posix:permissions,owner"}. */
+/**
+ * Reads and sets file attributes by name, such as {@code "size"} or {@code
+ * "posix:permissions,owner"}.
+ */
 final class NamedAttributes {
   private static final Map<String, Function<DiskAttributes, Object>> BASIC =
       Map.of(
@@ -72,7 +75,8 @@ final class NamedAttributes {
       wanted.addAll(known.keySet());
     }
     if (!known.keySet().containsAll(wanted)) {
-      throw new IllegalArgumentException("attributes=" + names + ": unknown attribute; supported: " + known.keySet());
+      throw new IllegalArgumentException(
+          "attributes=" + names + ": unknown attribute; supported: " + known.keySet());
     }
     DiskAttributes all = view.readAttributes();
     Map<String, Object> values = new TreeMap<>();

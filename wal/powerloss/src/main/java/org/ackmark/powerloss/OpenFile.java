@@ -31,7 +31,9 @@ import org.ackmark.wal.io.LogFile;
 import org.ackmark.wal.sim.SimDisk;
 
 /**
- * An open file or directory on the simulated file system, like a POSIX open file description. Remains valid after a rename or delete. Callers must hold the file system lock to read or modify it.
+ * An open file or directory on the simulated file system, like a POSIX open file description.
+ * Remains valid after a rename or delete. Callers must hold the file system lock to read or modify
+ * it.
  */
 final class OpenFile {
   /** The disk numbers blocks of 4 KiB with an int. */
@@ -93,7 +95,8 @@ final class OpenFile {
     Set<OpenOption> options = new HashSet<>(List.copyOf(given));
     for (OpenOption option : options) {
       if (!(option instanceof StandardOpenOption) && option != LinkOption.NOFOLLOW_LINKS) {
-        throw new UnsupportedOperationException("option=" + option + " is not supported by PowerLossFileSystem");
+        throw new UnsupportedOperationException(
+            "option=" + option + " is not supported by PowerLossFileSystem");
       }
     }
     if (options.contains(APPEND)) {

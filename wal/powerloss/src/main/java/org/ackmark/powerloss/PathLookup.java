@@ -15,7 +15,8 @@ import java.util.List;
 import org.ackmark.wal.sim.SimDisk;
 
 /**
- * Resolves a path on the simulated file system one element at a time, as described in path_resolution(7). The caller must hold the file system lock.
+ * Resolves a path on the simulated file system one element at a time, as described in
+ * path_resolution(7). The caller must hold the file system lock.
  */
 final class PathLookup {
   private static final int PATH_MAX_BYTES = 4095;

@@ -9,7 +9,10 @@ import org.ackmark.wal.sim.Operation;
 import org.ackmark.wal.sim.OperationHook;
 import org.ackmark.wal.sim.SimDisk;
 
-/** Simulates a power loss before each operation that changes the disk, and runs the user's check on the resulting files. Stops checking after the first failure. */
+/**
+ * Simulates a power loss before each operation that changes the disk, and runs the user's check on
+ * the resulting files. Stops checking after the first failure.
+ */
 final class PowerCuts implements OperationHook {
   private final PowerLossFileSystem fileSystem;
   private final int seeds;

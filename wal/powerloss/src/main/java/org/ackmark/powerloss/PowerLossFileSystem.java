@@ -23,7 +23,9 @@ import org.ackmark.wal.sim.SimDisk;
 import org.ackmark.wal.sim.Strictness;
 
 /**
- * An in-memory file system that simulates power loss, for testing code that persists data. Unsynced data is lost, preserved or torn, depending on a random seed. Pass paths of this file system to the code under test:
+ * An in-memory file system that simulates power loss, for testing code that persists data. Unsynced
+ * data is lost, preserved or torn, depending on a random seed. Pass paths of this file system to
+ * the code under test:
  *
  * {@snippet file="org/ackmark/powerloss/SettingsExampleTest.java" region="test"}
  *
@@ -39,15 +41,17 @@ import org.ackmark.wal.sim.Strictness;
  *
  * {@snippet file="org/ackmark/powerloss/SettingsExampleTest.java" region="safe"}
  *
- * <p>A file's contents, size and name are lost independently. {@link FileChannel#force} makes a file's
- * contents and size durable; a write with {@code DSYNC} or {@code SYNC} makes only the written bytes durable. Creating, linking, moving or deleting a file becomes durable when the parent directory is synced with {@code FileChannel.open(directory).force(true)}, as on Linux. Permissions and times are
- * never lost.
+ * <p>A file's contents, size and name are lost independently. {@link FileChannel#force} makes a
+ * file's contents and size durable; a write with {@code DSYNC} or {@code SYNC} makes only the
+ * written bytes durable. Creating, linking, moving or deleting a file becomes durable when the
+ * parent directory is synced with {@code FileChannel.open(directory).force(true)}, as on Linux.
+ * Permissions and times are never lost.
  *
  * <p>Everything else behaves like the JDK on Linux, including the order of its system calls: {@code
  * Files.move} without {@code ATOMIC_MOVE} deletes the file that it replaces first. One user, who is
  * not root, owns all files; the umask is 022, and the working directory is {@code "/"}. Mapped
- * files, {@link java.io.File}, watch services, and the attribute views other than basic, owner and posix
- * are not supported.
+ * files, {@link java.io.File}, watch services, and the attribute views other than basic, owner and
+ * posix are not supported.
  *
  * <p>Thread-safe. Operations are serialised.
  */
@@ -74,7 +78,8 @@ public final class PowerLossFileSystem extends FileSystem {
   /**
    * Creates an empty file system.
    *
-   * @param strictness the ordering guarantees for unsynced changes; {@link Strictness#ORDERED} models ext4 and xfs
+   * @param strictness the ordering guarantees for unsynced changes; {@link Strictness#ORDERED}
+   *     models ext4 and xfs
    */
   public PowerLossFileSystem(Strictness strictness) {
     this(new SimDisk("disk", strictness, SimDisk.SECTOR_BYTES), new MetadataTable(), false);
@@ -101,17 +106,24 @@ public final class PowerLossFileSystem extends FileSystem {
   @FunctionalInterface
   public interface Check {
     /**
-     * Verifies {@code found}; any exception or error fails the check. The check may modify {@code found}, as recovery does, and may simulate further power losses on it.
+     * Verifies {@code found}; any exception or error fails the check. The check may modify {@code
+     * found}, as recovery does, and may simulate further power losses on it.
      */
     void accept(PowerLossFileSystem found) throws Exception;
   }
 
   /**
-   * Runs {@code body} once, simulating a power loss before each of its operations and after the last. At each point, {@code check} is called with copies of the file system in possible crash states, for 50 seeds. The body is not affected.
+   * Runs {@code body} once, simulating a power loss before each of its operations and after the
+   * last. At each point, {@code check} is called with copies of the file system in possible crash
+   * states, for 50 seeds. The body is not affected.
    *
-   * <p>The check runs on the operation's thread while all other operations are blocked, so it can compare the files with the writes that the body has recorded as acknowledged. The check must use only paths of the file system passed to it.
+   * <p>The check runs on the operation's thread while all other operations are blocked, so it can
+   * compare the files with the writes that the body has recorded as acknowledged. The check must
+   * use only paths of the file system passed to it.
    *
-   * @throws AssertionError if a check fails; the message shows the last operation, the seed and the unsynced changes. Also thrown if the body does not modify this file system, which suggests that it uses other paths, unless this file system is itself the result of a power loss
+   * @throws AssertionError if a check fails; the message shows the last operation, the seed and the
+   *     unsynced changes. Also thrown if the body does not modify this file system, which suggests
+   *     that it uses other paths, unless this file system is itself the result of a power loss
    * @throws Exception any exception thrown by {@code body}
    */
   public void cutPowerDuring(Body body, Check check) throws Exception {
@@ -119,7 +131,8 @@ public final class PowerLossFileSystem extends FileSystem {
   }
 
   /**
-   * Like {@link #cutPowerDuring(Body, Check)}, but checks {@code seeds} crash states at each point. Use fewer seeds if the check is slow.
+   * Like {@link #cutPowerDuring(Body, Check)}, but checks {@code seeds} crash states at each point.
+   * Use fewer seeds if the check is slow.
    */
   public void cutPowerDuring(int seeds, Body body, Check check) throws Exception {
     if (seeds < 1) {
@@ -140,15 +153,18 @@ public final class PowerLossFileSystem extends FileSystem {
     cuts.throwFailure(null);
     if (disk.operations() == operations && !found) {
       throw new AssertionError(
-          "The code under test changed nothing on this file system. Check whether it creates paths on the default file system, for example with Path.of(path.toString()).");
+          "The code under test changed nothing on this file system. Check whether it creates paths"
+              + " on the default file system, for example with Path.of(path.toString()).");
     }
   }
 
   /**
-   * Returns a copy of this file system as a power loss at this moment could leave it. This file system does not change. The
-   * same operations and the same seed give the same files.
+   * Returns a copy of this file system as a power loss at this moment could leave it. This file
+   * system does not change. The same operations and the same seed give the same files.
    *
-   * <p>Files in the copy have different file keys, and their real paths have a different string form, such as {@code /power-loss-7/../index} (equal to {@code /index} as a path). Code that tracks open files per JVM can therefore open the copies while the originals are still open.
+   * <p>Files in the copy have different file keys, and their real paths have a different string
+   * form, such as {@code /power-loss-7/../index} (equal to {@code /index} as a path). Code that
+   * tracks open files per JVM can therefore open the copies while the originals are still open.
    */
   public PowerLossFileSystem afterPowerLoss(long seed) {
     synchronized (disk) {
@@ -174,7 +190,10 @@ public final class PowerLossFileSystem extends FileSystem {
   }
 
   /**
-   * Returns the underlying simulated disk. Use it to crash at a given operation, which throws an exception in the code under test ({@link SimDisk#crashAt}); to inject I/O errors, ignored flushes or a full disk ({@link SimDisk#faults}); or to list unsynced changes ({@link SimDisk#unsynced}).
+   * Returns the underlying simulated disk. Use it to crash at a given operation, which throws an
+   * exception in the code under test ({@link SimDisk#crashAt}); to inject I/O errors, ignored
+   * flushes or a full disk ({@link SimDisk#faults}); or to list unsynced changes ({@link
+   * SimDisk#unsynced}).
    */
   public SimDisk disk() {
     return disk;
@@ -198,7 +217,8 @@ public final class PowerLossFileSystem extends FileSystem {
       }
       if (checking) {
         throw new IllegalStateException(
-            "the check used a path from before the power loss; use paths of the file system that is passed to the check");
+            "the check used a path from before the power loss; use paths of the file system that is"
+                + " passed to the check");
       }
       return call.run(disk);
     }

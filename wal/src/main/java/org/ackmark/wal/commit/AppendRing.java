@@ -14,10 +14,10 @@ import org.ackmark.wal.format.EntryHeader;
 import org.ackmark.wal.format.EntryType;
 
 /**
- * The log's ring buffer, which passes records from appending threads to the writing thread. An appending thread claims
- * an LSN and space under a spin lock that it holds for a few instructions. It then copies and
- * checksums its record in parallel with others, and publishes it. The writing thread takes the
- * published records in LSN order and releases their space.
+ * The log's ring buffer, which passes records from appending threads to the writing thread. An
+ * appending thread claims an LSN and space under a spin lock that it holds for a few instructions.
+ * It then copies and checksums its record in parallel with others, and publishes it. The writing
+ * thread takes the published records in LSN order and releases their space.
  *
  * <p>Any number of threads may append; one at a time may drain (the holder of the log's I/O lock).
  * Records too large for the ring get a separate buffer.

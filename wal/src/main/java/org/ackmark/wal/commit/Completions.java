@@ -13,7 +13,12 @@ import org.ackmark.wal.WalClosedException;
 import org.ackmark.wal.io.Joining;
 
 /**
- * Invokes a log's acknowledgement listeners on the completion thread, which starts when the first listener is added. {@linkplain AckListener.Brief Non-blocking} listeners run directly on the thread that advanced the written or durable LSN. The completion thread spins only while waiting for a page cache write, and sleeps during device I/O. In a virtual machine, the host emulates the device on the same CPUs, so spinning costs more than a wake-up (measured: {@code fdatasync} takes 10 to 80 % longer).
+ * Invokes a log's acknowledgement listeners on the completion thread, which starts when the first
+ * listener is added. {@linkplain AckListener.Brief Non-blocking} listeners run directly on the
+ * thread that advanced the written or durable LSN. The completion thread spins only while waiting
+ * for a page cache write, and sleeps during device I/O. In a virtual machine, the host emulates the
+ * device on the same CPUs, so spinning costs more than a wake-up (measured: {@code fdatasync} takes
+ * 10 to 80 % longer).
  */
 final class Completions {
   /** Longer than a write to the page cache takes. */
@@ -104,7 +109,8 @@ final class Completions {
   /** Throws if called from a brief listener, whose thread may hold a lock that the call needs. */
   void requireMayWait(String call) {
     if (briefCaller == Thread.currentThread()) {
-      throw new IllegalStateException("call=" + call + ": blocking calls are not allowed in an AckListener.Brief");
+      throw new IllegalStateException(
+          "call=" + call + ": blocking calls are not allowed in an AckListener.Brief");
     }
   }
 
@@ -174,7 +180,8 @@ final class Completions {
     notifyListeners(
         ended != null
             ? ended
-            : new WalClosedException("the log was closed before the record reached the requested durability level"));
+            : new WalClosedException(
+                "the log was closed before the record reached the requested durability level"));
   }
 
   private void notifyListeners(IOException ended) {

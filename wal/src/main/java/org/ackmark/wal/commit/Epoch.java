@@ -3,14 +3,17 @@ package org.ackmark.wal.commit;
 import java.io.IOException;
 
 /**
- * The period between two truncations of a log's tail. LSNs are reused after a truncation, so an LSN alone does not identify a record. A waiting thread saves the epoch in which its wait began, and uses it to verify that the record still exists before reporting success.
+ * The period between two truncations of a log's tail. LSNs are reused after a truncation, so an LSN
+ * alone does not identify a record. A waiting thread saves the epoch in which its wait began, and
+ * uses it to verify that the record still exists before reporting success.
  *
  * <p>The epoch must be read before the LSN is compared with the appended one. The truncating thread
  * calls {@link #cutAfter} before any watermark moves, and publishes {@link #next} when new records
- * can be appended. So a thread that reads an epoch either sees the log as it is after the truncation, or
- * learns of the truncation from the epoch.
+ * can be appended. So a thread that reads an epoch either sees the log as it is after the
+ * truncation, or learns of the truncation from the epoch.
  *
- * <p>Any number of threads may check; only one at a time may truncate. A check reads two fields that only a truncation writes.
+ * <p>Any number of threads may check; only one at a time may truncate. A check reads two fields
+ * that only a truncation writes.
  */
 public final class Epoch {
   private volatile long keptLsn = Long.MAX_VALUE;

@@ -5,9 +5,16 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.ackmark.wal.Level;
 
 /**
- * The group commit policy: one sync covers all waiting commits. {@link LogCore#write(long, long)} selects the records.
+ * The group commit policy: one sync covers all waiting commits. {@link LogCore#write(long, long)}
+ * selects the records.
  *
- * <p>The thread that writes and syncs a group is its leader. A single waiting caller leads its own group and wakes no other thread. If {@link Linger} measures a benefit, the log waits until the previous group's threads have submitted their next records. The last of these threads leads the next group; it is already running, so only the acknowledged threads need waking between two syncs. If listeners append the next records, the completion thread leads after calling all listeners, so no wake-up is needed. In all other cases, or when these threads are late, the committer thread leads.
+ * <p>The thread that writes and syncs a group is its leader. A single waiting caller leads its own
+ * group and wakes no other thread. If {@link Linger} measures a benefit, the log waits until the
+ * previous group's threads have submitted their next records. The last of these threads leads the
+ * next group; it is already running, so only the acknowledged threads need waking between two
+ * syncs. If listeners append the next records, the completion thread leads after calling all
+ * listeners, so no wake-up is needed. In all other cases, or when these threads are late, the
+ * committer thread leads.
  *
  * <p>In LevelDB and PostgreSQL callers lead too; there the first caller of a group does, and it
  * must be woken before its sync can start. Threads that take turns at leading, so that no event is

@@ -5,7 +5,8 @@ import org.ackmark.wal.Level;
 import org.ackmark.wal.WalOptions;
 
 /**
- * Delays a group commit to collect more commits, if enough commits are already waiting. Equivalent to {@code commit_delay} and {@code commit_siblings} in PostgreSQL.
+ * Delays a group commit to collect more commits, if enough commits are already waiting. Equivalent
+ * to {@code commit_delay} and {@code commit_siblings} in PostgreSQL.
  */
 final class GroupDelay {
   private final Progress progress;

@@ -5,7 +5,10 @@ import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.io.Joining;
 
 /**
- * The commit policy that acknowledges records once written, like {@link NeverSync}, and syncs periodically in the background. Acknowledged but unsynced data is bounded by age and by size: while either limit is exceeded, no further record is acknowledged. (Cassandra's periodic commit log also blocks writers, but only by age.)
+ * The commit policy that acknowledges records once written, like {@link NeverSync}, and syncs
+ * periodically in the background. Acknowledged but unsynced data is bounded by age and by size:
+ * while either limit is exceeded, no further record is acknowledged. (Cassandra's periodic commit
+ * log also blocks writers, but only by age.)
  *
  * <p>The limits are checked after a write, immediately before the acknowledgement, so a thread that
  * the kernel delayed in the write can't exceed them. The syncer starts at half of either limit, so

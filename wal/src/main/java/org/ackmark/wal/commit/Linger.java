@@ -1,10 +1,16 @@
 package org.ackmark.wal.commit;
 
 /**
- * Decides adaptively whether a group commit should wait for the previous group's writers to submit their next records. For a {@link PipelinedGroup}, decides whether to wait for the previous group's write to complete.
+ * Decides adaptively whether a group commit should wait for the previous group's writers to submit
+ * their next records. For a {@link PipelinedGroup}, decides whether to wait for the previous
+ * group's write to complete.
  *
  * <p>Without waiting, a closed loop of w writers splits into two halves that alternate: the log
- * syncs w / 2 records at a time, and each writer waits almost two syncs. Waiting helps when writers resubmit quickly, as with listeners, virtual threads or few threads. It does not help when writers arrive at random, or when a wake-up takes as long as a sync, because one half then wakes up while the other half is synced. This class periodically tries the opposite strategy for some groups, and keeps it if latency was lower. Not thread-safe.
+ * syncs w / 2 records at a time, and each writer waits almost two syncs. Waiting helps when writers
+ * resubmit quickly, as with listeners, virtual threads or few threads. It does not help when
+ * writers arrive at random, or when a wake-up takes as long as a sync, because one half then wakes
+ * up while the other half is synced. This class periodically tries the opposite strategy for some
+ * groups, and keeps it if latency was lower. Not thread-safe.
  */
 final class Linger {
   /** Rounds after a change of method before measuring starts. */

@@ -12,11 +12,12 @@ import java.util.function.Predicate;
 import org.ackmark.wal.AckListener;
 
 /**
- * The pending acknowledgement listeners for one durability level, ordered by LSN. Listeners are stored in pages of 64 LSNs, so consecutive LSNs are cheap and large gaps use no memory. Thread-safe,
- * except that only one thread at a time may call {@link #tell(IOException)}.
+ * The pending acknowledgement listeners for one durability level, ordered by LSN. Listeners are
+ * stored in pages of 64 LSNs, so consecutive LSNs are cheap and large gaps use no memory.
+ * Thread-safe, except that only one thread at a time may call {@link #tell(IOException)}.
  *
- * <p>The queue reads the watermark itself, under its lock. After a truncation, LSNs are reused,
- * and a watermark read before the truncation would report success to the listener of a new record.
+ * <p>The queue reads the watermark itself, under its lock. After a truncation, LSNs are reused, and
+ * a watermark read before the truncation would report success to the listener of a new record.
  */
 public final class ListenerQueue {
   private static final int PAGE_SLOTS = Long.SIZE;
@@ -78,7 +79,10 @@ public final class ListenerQueue {
     return add(lsn, listener);
   }
 
-  /** Adds a listener for a record that can't be truncated concurrently. Returns false if the queue is closed. */
+  /**
+   * Adds a listener for a record that can't be truncated concurrently. Returns false if the queue
+   * is closed.
+   */
   public synchronized boolean add(long lsn, AckListener listener) {
     if (closed) {
       return false;

@@ -7,7 +7,8 @@ import org.ackmark.wal.AckListener;
 import org.ackmark.wal.Level;
 
 /**
- * A log's pending acknowledgement listeners, with one queue per durability level. Thread-safe, except that calls to {@link #notifyListeners} must be serialised.
+ * A log's pending acknowledgement listeners, with one queue per durability level. Thread-safe,
+ * except that calls to {@link #notifyListeners} must be serialised.
  */
 final class Listeners {
   private final Progress progress;
@@ -34,7 +35,9 @@ final class Listeners {
     return List.of(received, written, synced);
   }
 
-  /** Returns false when the queues are closed; throws when the record of that epoch was truncated. */
+  /**
+   * Returns false when the queues are closed; throws when the record of that epoch was truncated.
+   */
   boolean add(long lsn, Epoch epoch, Level level, AckListener listener) throws IOException {
     return queue(level).add(lsn, epoch, listener);
   }

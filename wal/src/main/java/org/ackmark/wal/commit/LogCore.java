@@ -13,14 +13,15 @@ import org.ackmark.wal.segment.Segment;
 import org.ackmark.wal.segment.SegmentWriter;
 
 /**
- * The log operations shared by all commit policies: writing records, syncing, advancing the written and durable LSNs, and failing the log permanently.
+ * The log operations shared by all commit policies: writing records, syncing, advancing the written
+ * and durable LSNs, and failing the log permanently.
  *
  * <p>There are two locks, taken in this order: the sync lock, held during a whole sync, and the I/O
  * lock, held while entries are written. So other threads can write during a sync. A sync covers
  * what was written before it began, and publishes that LSN after it has returned. Thread-safe.
  *
- * <p>Any exception thrown under a lock is reported as a {@link Fault} before another thread gets the
- * lock. The methods that run for each group do this themselves, because calling {@link #locked}
+ * <p>Any exception thrown under a lock is reported as a {@link Fault} before another thread gets
+ * the lock. The methods that run for each group do this themselves, because calling {@link #locked}
  * allocates. The locks are monitors, which are released even after a stack overflow.
  */
 final class LogCore {
@@ -67,7 +68,9 @@ final class LogCore {
     return entries.writtenBytes();
   }
 
-  /** The segments of the log, oldest first. The caller must prevent truncations while it uses them. */
+  /**
+   * The segments of the log, oldest first. The caller must prevent truncations while it uses them.
+   */
   List<Segment> segments() {
     return entries.segment().segments();
   }

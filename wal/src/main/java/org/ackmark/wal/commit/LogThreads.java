@@ -1,6 +1,9 @@
 package org.ackmark.wal.commit;
 
-/** Starts a log's background threads, without inheriting the caller's priority or thread-local values. */
+/**
+ * Starts a log's background threads, without inheriting the caller's priority or thread-local
+ * values.
+ */
 final class LogThreads {
   private LogThreads() {}
 

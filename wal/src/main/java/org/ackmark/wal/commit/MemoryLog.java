@@ -13,8 +13,9 @@ import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.format.EntryHeader;
 
 /**
- * A log without a file. It accepts records like the other logs and discards them, so it measures the overhead of the benchmark itself. Its records reach {@link Level#RECEIVED} and no higher level, and
- * can't be replayed.
+ * A log without a file. It accepts records like the other logs and discards them, so it measures
+ * the overhead of the benchmark itself. Its records reach {@link Level#RECEIVED} and no higher
+ * level, and can't be replayed.
  */
 public final class MemoryLog implements Wal, Watermarks {
   private final AppendRing ring;

@@ -4,7 +4,9 @@ import java.io.IOException;
 import org.ackmark.wal.Level;
 
 /**
- * The commit policy that acknowledges records as soon as they are written to the operating system. A blocking caller writes its own record and all earlier records; a background thread writes for callers that use listeners. Syncs only when a caller requests {@link Level#SYNCED}.
+ * The commit policy that acknowledges records as soon as they are written to the operating system.
+ * A blocking caller writes its own record and all earlier records; a background thread writes for
+ * callers that use listeners. Syncs only when a caller requests {@link Level#SYNCED}.
  */
 class NeverSync implements CommitPolicy {
   private static final long SPIN_NS = 50_000;

@@ -4,7 +4,8 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 
 /**
- * A long padded to its own cache line, to prevent false sharing between the producers and the consumer of the log's ring buffer.
+ * A long padded to its own cache line, to prevent false sharing between the producers and the
+ * consumer of the log's ring buffer.
  */
 final class PaddedLong {
   private static final VarHandle ELEMENT = MethodHandles.arrayElementVarHandle(long[].class);

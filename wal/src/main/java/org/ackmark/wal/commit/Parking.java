@@ -5,7 +5,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * A spin-then-park wait for one of the log's background threads. The thread spins briefly first, because being woken takes longer. If spinning repeatedly finds no work, the thread spins only occasionally, leaving the CPU to the producers.
+ * A spin-then-park wait for one of the log's background threads. The thread spins briefly first,
+ * because being woken takes longer. If spinning repeatedly finds no work, the thread spins only
+ * occasionally, leaving the CPU to the producers.
  */
 final class Parking {
   /** On a single CPU, spinning keeps the awaited thread from running. */

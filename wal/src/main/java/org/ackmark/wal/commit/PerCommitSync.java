@@ -7,7 +7,9 @@ import org.ackmark.wal.Level;
 import org.ackmark.wal.io.Uninterrupted;
 
 /**
- * The commit policy with one write and one sync per commit, on the caller's thread. Commits run one at a time in arrival order, and each covers records only up to its own LSN. Syncs are not shared, which makes this policy the baseline for group commit.
+ * The commit policy with one write and one sync per commit, on the caller's thread. Commits run one
+ * at a time in arrival order, and each covers records only up to its own LSN. Syncs are not shared,
+ * which makes this policy the baseline for group commit.
  */
 final class PerCommitSync implements CommitPolicy {
   private static final long SPIN_NS = 50_000;

@@ -8,12 +8,19 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.ackmark.wal.Level;
 
 /**
- * A group commit policy like {@link GroupCommit}, but with several group writes in flight. Each group is one write to a separate file range, and is durable when the write returns. Writes may complete in any order, but records are acknowledged in LSN order. (TigerBeetle's journal does the same with io_uring.) Requires direct I/O, because in the page cache one sync waits for the pages of another sync.
+ * A group commit policy like {@link GroupCommit}, but with several group writes in flight. Each
+ * group is one write to a separate file range, and is durable when the write returns. Writes may
+ * complete in any order, but records are acknowledged in LSN order. (TigerBeetle's journal does the
+ * same with io_uring.) Requires direct I/O, because in the page cache one sync waits for the pages
+ * of another sync.
  *
- * <p>On some devices concurrent writes delay each other, for example when each must flush a cache. Writing one large group at a time then gives lower latency. {@link Linger} measures which is better.
+ * <p>On some devices concurrent writes delay each other, for example when each must flush a cache.
+ * Writing one large group at a time then gives lower latency. {@link Linger} measures which is
+ * better.
  *
- * <p>The committer threads use the Leader/Followers pattern: one thread collects a group, hands the collecting role to another thread, and writes the group. A blocking caller that finds no write in flight writes
- * its group itself.
+ * <p>The committer threads use the Leader/Followers pattern: one thread collects a group, hands the
+ * collecting role to another thread, and writes the group. A blocking caller that finds no write in
+ * flight writes its group itself.
  */
 final class PipelinedGroup implements CommitPolicy {
   private static final long SPIN_NS = 50_000;

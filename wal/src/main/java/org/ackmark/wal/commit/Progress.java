@@ -6,7 +6,9 @@ import org.ackmark.wal.WalClosedException;
 import org.ackmark.wal.WalFailedException;
 
 /**
- * Tracks a log's watermarks (the appended, written and durable LSNs), the threads and listeners waiting on them, and whether the log has failed or closed. To advance a watermark, a thread must hold the lock named at the field and then call {@link #announce}. Thread-safe.
+ * Tracks a log's watermarks (the appended, written and durable LSNs), the threads and listeners
+ * waiting on them, and whether the log has failed or closed. To advance a watermark, a thread must
+ * hold the lock named at the field and then call {@link #announce}. Thread-safe.
  */
 final class Progress implements Watermarks {
   private final AppendRing ring;
@@ -220,8 +222,8 @@ final class Progress implements Watermarks {
   }
 
   /**
-   * Sleeps until the log has reached {@code lsn}, is truncated below it, or ends. The record need not
-   * exist yet, and nothing is written or synced for this caller.
+   * Sleeps until the log has reached {@code lsn}, is truncated below it, or ends. The record need
+   * not exist yet, and nothing is written or synced for this caller.
    */
   void awaitPassively(long lsn, Epoch since, Level level) throws InterruptedException {
     if (level == Level.SYNCED) {

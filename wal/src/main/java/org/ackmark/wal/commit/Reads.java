@@ -71,7 +71,10 @@ final class Reads {
     return current(spare.getAndSet(null));
   }
 
-  /** Returns {@code old} unless it is null or the log was truncated since; no truncation may be running. */
+  /**
+   * Returns {@code old} unless it is null or the log was truncated since; no truncation may be
+   * running.
+   */
   private Reader current(Reader old) {
     Epoch epoch = progress.epoch();
     return old != null && old.epoch == epoch

@@ -6,7 +6,9 @@ import java.util.List;
 import org.ackmark.wal.io.Uninterrupted;
 
 /**
- * Tracks the log replays in progress. Segments being replayed must not be recycled, and tail truncation and close must wait for replays to finish. No lock is held while a record visitor runs, so visitors can call the log. Thread-safe.
+ * Tracks the log replays in progress. Segments being replayed must not be recycled, and tail
+ * truncation and close must wait for replays to finish. No lock is held while a record visitor
+ * runs, so visitors can call the log. Thread-safe.
  */
 final class Replays {
   /** A thread that has run out of stack can't notify, so those that wait also poll. */
@@ -31,7 +33,9 @@ final class Replays {
   private final List<Replay> running = new ArrayList<>(); // guarded by this, like the next field
   private int excluding; // threads that wait for the replays, or keep new ones out
 
-  /** Keeps the records from {@code fromLsn} on while they are read. First waits for a truncation. */
+  /**
+   * Keeps the records from {@code fromLsn} on while they are read. First waits for a truncation.
+   */
   long run(long fromLsn, Reading reading) throws IOException {
     Replay replay = new Replay(fromLsn);
     try {
@@ -74,7 +78,10 @@ final class Replays {
   void requireOutside(String call) {
     if (isInside()) {
       throw new IllegalStateException(
-          "call=" + call + ": not allowed in a RecordVisitor, because the call waits for all replays to finish");
+          "call="
+              + call
+              + ": not allowed in a RecordVisitor, because the call waits for all replays to"
+              + " finish");
     }
   }
 

@@ -1,7 +1,11 @@
 package org.ackmark.wal.commit;
 
 /**
- * The time window after a sync in which group commit waits for the acknowledged writers to submit their next records. With blocking callers, the last to submit leads the next group. With listeners, the window ends when the completion thread has called them all. If writers are still missing at the deadline, the committer thread leads. The committer polls the deadline, because signalling it would cost a wake-up per group.
+ * The time window after a sync in which group commit waits for the acknowledged writers to submit
+ * their next records. With blocking callers, the last to submit leads the next group. With
+ * listeners, the window ends when the completion thread has called them all. If writers are still
+ * missing at the deadline, the committer thread leads. The committer polls the deadline, because
+ * signalling it would cost a wake-up per group.
  *
  * <p>The group leader opens the window; any thread may close it or read its state.
  */
@@ -12,8 +16,8 @@ final class Reunion {
   private static final long POLL_INTERVAL_NS = 100_000;
 
   /**
-   * Frequent checks keep a second CPU awake. A virtual machine with a CPU quota is then
-   * stopped by its host: for 10 ms of each 100 ms, where this was measured.
+   * Frequent checks keep a second CPU awake. A virtual machine with a CPU quota is then stopped by
+   * its host: for 10 ms of each 100 ms, where this was measured.
    */
   private static final long RELAXED_POLL_INTERVAL_NS = 2_000_000;
 

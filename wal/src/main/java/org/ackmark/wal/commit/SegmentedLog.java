@@ -21,7 +21,8 @@ import org.ackmark.wal.segment.Recovery;
 /**
  * The log implementation for all file-backed variants: segment files combined with a commit policy.
  *
- * <p>Callers write and sync on their own threads. An unchecked exception there, such as a {@link StackOverflowError}, fails the log, because other threads may depend on the unfinished operation.
+ * <p>Callers write and sync on their own threads. An unchecked exception there, such as a {@link
+ * StackOverflowError}, fails the log, because other threads may depend on the unfinished operation.
  */
 public final class SegmentedLog implements Wal {
   private static final int MAX_CLOSING_ATTEMPTS = 100;
@@ -277,7 +278,10 @@ public final class SegmentedLog implements Wal {
     }
   }
 
-  /** Retries after an OutOfMemoryError. After a failed open the caller can't retry, and the directory would stay locked. */
+  /**
+   * Retries after an OutOfMemoryError. After a failed open the caller can't retry, and the
+   * directory would stay locked.
+   */
   private void closeThoughHeapIsFull() throws IOException {
     try {
       sealAndRelease();

@@ -6,7 +6,8 @@ import java.lang.foreign.MemorySegment;
 import org.ackmark.wal.io.LogFile;
 
 /**
- * A block-aligned, padded buffer that holds one commit group for direct I/O. One group can be written while the next is being collected. Not thread-safe, except for {@link #free}.
+ * A block-aligned, padded buffer that holds one commit group for direct I/O. One group can be
+ * written while the next is being collected. Not thread-safe, except for {@link #free}.
  */
 final class StagedGroup {
   private final int blockBytes;

@@ -5,7 +5,9 @@ import java.util.concurrent.locks.LockSupport;
 import org.ackmark.wal.io.Futex;
 
 /**
- * The list of threads that are blocked until a log record reaches a durability level. Waking many platform threads individually takes longer than a sync. If the commit policy calls {@link #nextGroup}, a large group is therefore woken with a single system call.
+ * The list of threads that are blocked until a log record reaches a durability level. Waking many
+ * platform threads individually takes longer than a sync. If the commit policy calls {@link
+ * #nextGroup}, a large group is therefore woken with a single system call.
  *
  * <p>A thread stays in the list until it has been woken, and no thread relies on another waiter to
  * wake it. So the list always shows who waits, and a call of {@link #wake} that ended with an error
@@ -117,7 +119,8 @@ public final class Waiters {
   }
 
   /**
-   * Sleeps until {@code condition} holds for {@code lsn}, or its record of {@code epoch} is truncated. Runs {@code enlisted} once this thread can be woken.
+   * Sleeps until {@code condition} holds for {@code lsn}, or its record of {@code epoch} is
+   * truncated. Runs {@code enlisted} once this thread can be woken.
    */
   void await(long lsn, Epoch epoch, Settled condition, Runnable enlisted)
       throws InterruptedException {

@@ -8,8 +8,8 @@
  * </pre>
  *
  * <p>{@link org.ackmark.wal.commit.LogCore} writes and syncs; {@link
- * org.ackmark.wal.commit.Progress} tracks the written and durable LSNs and the failure state; a {@link
- * org.ackmark.wal.commit.CommitPolicy} decides which thread writes and syncs, and when: per commit, for a
- * group, at an interval, never.
+ * org.ackmark.wal.commit.Progress} tracks the written and durable LSNs and the failure state; a
+ * {@link org.ackmark.wal.commit.CommitPolicy} decides which thread writes and syncs, and when: per
+ * commit, for a group, at an interval, never.
  */
 package org.ackmark.wal.commit;

@@ -1,6 +1,8 @@
 package org.ackmark.wal.format;
 
-/** The type of a log entry. Zero is not a type, so preallocated zeros are never read as an entry. */
+/**
+ * The type of a log entry. Zero is not a type, so preallocated zeros are never read as an entry.
+ */
 public enum EntryType {
   /** A record that a caller appended. */
   RECORD(1),

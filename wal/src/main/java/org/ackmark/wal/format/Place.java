@@ -9,7 +9,8 @@ import java.util.UUID;
 import java.util.zip.CRC32C;
 
 /**
- * Computes and verifies entry checksums for one log segment. The header checksum includes the log ID, segment number and file offset, so an entry is valid only at its original location.
+ * Computes and verifies entry checksums for one log segment. The header checksum includes the log
+ * ID, segment number and file offset, so an entry is valid only at its original location.
  *
  * <p>Not thread-safe, because it holds the scratch memory of its checksums.
  */
@@ -38,8 +39,8 @@ public final class Place {
   }
 
   /**
-   * Completes the header that {@link EntryHeader#begin} started, for an entry that will be written at
-   * {@code fileOffset} of the segment.
+   * Completes the header that {@link EntryHeader#begin} started, for an entry that will be written
+   * at {@code fileOffset} of the segment.
    *
    * @param durableLsn how far the log is known to be durable
    */

@@ -6,7 +6,8 @@ import java.util.UUID;
 import java.util.zip.CRC32C;
 
 /**
- * The header in the first block of a log segment file. It is written and synced before the file is renamed to its final name.
+ * The header in the first block of a log segment file. It is written and synced before the file is
+ * renamed to its final name.
  *
  * <pre>
  *   0        8         12          16               32        40
@@ -31,7 +32,8 @@ import java.util.zip.CRC32C;
  * @param previousNumber number of the segment that was being written when this one was made; 0 for
  *     none
  * @param epoch how many times the log had been opened or truncated when this segment was created
- * @param keptLsn the last LSN that this epoch retains from older epochs; the same in all its segments
+ * @param keptLsn the last LSN that this epoch retains from older epochs; the same in all its
+ *     segments
  * @param lowWaterLsn the low-water mark when this segment was made
  * @param runAlignmentBytes each write starts at a multiple of this: 8, or the block size of a
  *     direct file
@@ -131,7 +133,8 @@ public record SegmentHeader(
     }
     int version = block.get(EntryHeader.INT, VERSION_AT);
     if (version != VERSION) {
-      throw new BadHeaderException("unsupported format version=" + version + ", expected " + VERSION);
+      throw new BadHeaderException(
+          "unsupported format version=" + version + ", expected " + VERSION);
     }
     if (block.get(EntryHeader.INT, CRC_AT) != crc(block, CRC_AT)) {
       throw new BadHeaderException("the header's checksum does not match");

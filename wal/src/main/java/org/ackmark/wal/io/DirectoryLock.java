@@ -41,7 +41,10 @@ final class DirectoryLock {
     Attempt tryLock() throws IOException;
   }
 
-  /** Creates the file if it is missing. Returns a handle that releases the lock; empty if the lock is already held. */
+  /**
+   * Creates the file if it is missing. Returns a handle that releases the lock; empty if the lock
+   * is already held.
+   */
   static synchronized Optional<Closeable> tryLock(Path path) throws IOException {
     LockFile kept = KEPT_OPEN.isEmpty() ? null : KEPT_OPEN.remove(identity(path));
     if (kept != null) {

@@ -5,8 +5,9 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * The file operations on one log's directory, implemented by both the real and the simulated disk. Names are plain file names. Created, renamed and deleted names are durable only after
- * {@link #sync}.
+ * The file operations on one log's directory, implemented by both the real and the simulated disk.
+ * Names are plain file names. Created, renamed and deleted names are durable only after {@link
+ * #sync}.
  */
 public interface Disk {
 

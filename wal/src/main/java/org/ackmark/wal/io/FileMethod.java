@@ -35,7 +35,9 @@ public enum FileMethod {
     return this == FDATASYNC || this == FSYNC;
   }
 
-  /** Returns the reason why this method is unavailable in this process; empty if it is available. */
+  /**
+   * Returns the reason why this method is unavailable in this process; empty if it is available.
+   */
   public Optional<String> missing() {
     return portable()
         ? Optional.empty()

@@ -2,16 +2,19 @@ package org.ackmark.wal.io;
 
 import java.util.Optional;
 
-/** Checks whether this process can make Linux system calls directly, through Java's foreign function API. */
+/**
+ * Checks whether this process can make Linux system calls directly, through Java's foreign function
+ * API.
+ */
 public final class ForeignFunctions {
   private static final Optional<String> MISSING = find(System.getProperty("os.name"));
 
   private ForeignFunctions() {}
 
   /**
-   * Returns the reason why direct system calls are unavailable, as a sentence fragment; empty if they are available. Without
-   * them, files are accessed through the JDK's channels, and only {@link FileMethod#portable}
-   * methods work.
+   * Returns the reason why direct system calls are unavailable, as a sentence fragment; empty if
+   * they are available. Without them, files are accessed through the JDK's channels, and only
+   * {@link FileMethod#portable} methods work.
    */
   public static Optional<String> missing() {
     return MISSING;
@@ -27,7 +30,9 @@ public final class ForeignFunctions {
       return Optional.of("this system is " + system + ", not Linux");
     }
     try {
-      return LibC.PAGE_BYTES > 0 ? Optional.empty() : Optional.of("the kernel reports no page size");
+      return LibC.PAGE_BYTES > 0
+          ? Optional.empty()
+          : Optional.of("the kernel reports no page size");
     } catch (LinkageError e) { // the class binds all functions when it is initialized
       return Optional.of(
           e.getCause() instanceof IllegalCallerException

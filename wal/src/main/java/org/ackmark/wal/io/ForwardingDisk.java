@@ -5,7 +5,8 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * A {@link Disk} that delegates every call to another disk. Subclasses observe operations or inject failures. Thread-safe if the delegate is.
+ * A {@link Disk} that delegates every call to another disk. Subclasses observe operations or inject
+ * failures. Thread-safe if the delegate is.
  */
 public class ForwardingDisk implements Disk {
   private final Disk below;

@@ -3,7 +3,8 @@ package org.ackmark.wal.io;
 import java.io.IOException;
 
 /**
- * Thrown when a system call fails with {@code EINVAL}. When opening a file, this means that the file system does not support one of the flags.
+ * Thrown when a system call fails with {@code EINVAL}. When opening a file, this means that the
+ * file system does not support one of the flags.
  */
 public class InvalidArgumentException extends IOException {
   private static final long serialVersionUID = 1L;

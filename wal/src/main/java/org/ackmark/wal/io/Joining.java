@@ -1,7 +1,8 @@
 package org.ackmark.wal.io;
 
 /**
- * Joins threads uninterruptibly, so that a file is never closed while a thread still uses it. Preserves the caller's interrupt status.
+ * Joins threads uninterruptibly, so that a file is never closed while a thread still uses it.
+ * Preserves the caller's interrupt status.
  */
 public final class Joining {
   private Joining() {}

@@ -18,10 +18,12 @@ import java.lang.invoke.VarHandle;
 import java.util.OptionalInt;
 
 /**
- * Bindings for the Linux system calls that the log uses. No other class in this module calls native code.
+ * Bindings for the Linux system calls that the log uses. No other class in this module calls native
+ * code.
  *
  * <p>{@link java.nio.channels.FileChannel} closes itself when the calling thread is interrupted.
- * These calls do not, so a log may do its I/O on its callers' threads. Each call blocks on disk I/O and may be made from any thread. When the kernel reports an error, it throws an {@link
+ * These calls do not, so a log may do its I/O on its callers' threads. Each call blocks on disk I/O
+ * and may be made from any thread. When the kernel reports an error, it throws an {@link
  * IOException} with the name of the call, the file and the error; every return code is checked. For
  * semantics see section 2 of the man pages.
  */
@@ -186,7 +188,8 @@ public final class LibC {
     while (done < length) {
       long n = pwriteSome(fd, address + done, length - done, offset + done);
       if (n == 0) {
-        throw new IOException("pwrite " + path + ": wrote 0 bytes, remaining bytes=" + (length - done));
+        throw new IOException(
+            "pwrite " + path + ": wrote 0 bytes, remaining bytes=" + (length - done));
       }
       if (n < 0 && errno(CALL_STATE.get()) != EINTR) {
         throw failure("pwrite", path, errno(CALL_STATE.get()));

@@ -34,7 +34,8 @@ public interface LogFile extends Closeable {
       throws IOException;
 
   /**
-   * Makes the file size and all writes completed through this handle durable. Does nothing if the method {@link FileMethod#syncsOnWrite}.
+   * Makes the file size and all writes completed through this handle durable. Does nothing if the
+   * method {@link FileMethod#syncsOnWrite}.
    *
    * @throws IOException when the sync failed: what was written since the last sync may be lost, and
    *     a later sync that succeeds proves nothing
@@ -45,8 +46,8 @@ public interface LogFile extends Closeable {
   long sizeBytes() throws IOException;
 
   /**
-   * Truncates the file to {@code sizeBytes}, or extends it without allocating blocks. Durable only after
-   * a sync, so never through a file whose method {@link FileMethod#syncsOnWrite}.
+   * Truncates the file to {@code sizeBytes}, or extends it without allocating blocks. Durable only
+   * after a sync, so never through a file whose method {@link FileMethod#syncsOnWrite}.
    *
    * @throws IOException when it failed, or the file is mapped and so can't change its size
    */

@@ -2,7 +2,9 @@ package org.ackmark.wal.io;
 
 import java.io.IOException;
 
-/** Thrown when the log directory is locked by another process, or by another log in this process. */
+/**
+ * Thrown when the log directory is locked by another process, or by another log in this process.
+ */
 public class LogLockedException extends IOException {
   private static final long serialVersionUID = 1L;
 

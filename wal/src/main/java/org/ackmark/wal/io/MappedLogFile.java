@@ -135,7 +135,11 @@ final class MappedLogFile implements LogFile {
     }
     NoSpaceException full = // space was freed between the store and the repeated write
         new NoSpaceException(
-            "store " + file + ": offset=" + offset + ": No space left on device for the mapped page (a retry succeeded)");
+            "store "
+                + file
+                + ": offset="
+                + offset
+                + ": No space left on device for the mapped page (a retry succeeded)");
     full.initCause(fault);
     return full;
   }

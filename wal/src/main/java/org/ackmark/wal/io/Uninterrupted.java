@@ -15,9 +15,7 @@ public final class Uninterrupted {
     void run() throws E, InterruptedException;
   }
 
-  /**
-   * Runs the call to completion, retrying after each interrupt. Preserves the interrupt status.
-   */
+  /** Runs the call to completion, retrying after each interrupt. Preserves the interrupt status. */
   public static <E extends Exception> void run(Wait<E> wait) throws E {
     boolean interrupted = false;
     try {

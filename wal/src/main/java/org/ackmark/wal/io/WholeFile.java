@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 
 /**
- * Writes a file atomically: writes and syncs a temporary file, renames it, and syncs the directory. The file is durable when {@link #write} or {@link #finish} returns. A damaged file under the final name therefore indicates corruption, never a crash. Blocks on disk I/O.
+ * Writes a file atomically: writes and syncs a temporary file, renames it, and syncs the directory.
+ * The file is durable when {@link #write} or {@link #finish} returns. A damaged file under the
+ * final name therefore indicates corruption, never a crash. Blocks on disk I/O.
  */
 public final class WholeFile {
   private WholeFile() {}

@@ -12,9 +12,9 @@ import org.ackmark.wal.io.FileMethod;
 import org.ackmark.wal.io.LogFile;
 
 /**
- * A buffered cursor over the entries of one log segment. {@link #next} moves from entry to
- * entry; {@link #search} checks every aligned offset. After either has returned true, the other
- * methods describe the entry that was found. Not thread-safe.
+ * A buffered cursor over the entries of one log segment. {@link #next} moves from entry to entry;
+ * {@link #search} checks every aligned offset. After either has returned true, the other methods
+ * describe the entry that was found. Not thread-safe.
  */
 public final class EntryCursor implements Closeable {
   private final FileWindow window;

@@ -7,7 +7,8 @@ import java.nio.ByteBuffer;
 import org.ackmark.wal.io.LogFile;
 
 /**
- * A sliding read buffer over a file. After several sequential reads, a background thread starts reading ahead. Not thread-safe.
+ * A sliding read buffer over a file. After several sequential reads, a background thread starts
+ * reading ahead. Not thread-safe.
  */
 final class FileWindow implements Closeable {
   /** Fits into a CPU's own cache, so that the bytes are still there when they are checked. */

@@ -9,7 +9,8 @@ import org.ackmark.wal.format.EntryType;
 import org.ackmark.wal.io.Disk;
 
 /**
- * Reads a range of log records by LSN. The segments must not be recycled during the read. A read that continues where the previous read ended needs no search. Not thread-safe.
+ * Reads a range of log records by LSN. The segments must not be recycled during the read. A read
+ * that continues where the previous read ended needs no search. Not thread-safe.
  */
 public final class LogReader {
   private final Disk disk;

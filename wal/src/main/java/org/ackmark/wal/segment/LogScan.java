@@ -14,9 +14,12 @@ import org.ackmark.wal.format.SegmentName;
 import org.ackmark.wal.io.Disk;
 
 /**
- * Scans a log's segments during recovery to find the valid records. Reads consecutive records from the low-water mark up to the first gap. Then searches all remaining bytes for the highest recorded durable LSN, and for a low-water mark above the gap.
+ * Scans a log's segments during recovery to find the valid records. Reads consecutive records from
+ * the low-water mark up to the first gap. Then searches all remaining bytes for the highest
+ * recorded durable LSN, and for a low-water mark above the gap.
  *
- * <p>An unreadable record at or below the durable LSN is corruption; above that LSN it is a torn tail. Not thread-safe; single use.
+ * <p>An unreadable record at or below the durable LSN is corruption; above that LSN it is a torn
+ * tail. Not thread-safe; single use.
  */
 final class LogScan {
   private final Disk disk;
@@ -279,7 +282,9 @@ final class LogScan {
             SegmentName.segment(previous),
             0,
             beginsAboveLowWater() ? lowWaterLsn : expectedLsn,
-            "the segment is missing, though " + segment.name() + " refers to it as the previous segment");
+            "the segment is missing, though "
+                + segment.name()
+                + " refers to it as the previous segment");
       }
     }
   }

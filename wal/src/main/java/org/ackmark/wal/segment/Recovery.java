@@ -20,7 +20,9 @@ import org.ackmark.wal.io.FileMethod;
 import org.ackmark.wal.io.LogFile;
 
 /**
- * Recovers a log when it is opened: rejects a corrupt log, keeps the valid prefix of records, and starts a new epoch. Also truncates the tail of an open log. The order of the steps is essential; the package documentation explains why a crash at any step loses no valid record.
+ * Recovers a log when it is opened: rejects a corrupt log, keeps the valid prefix of records, and
+ * starts a new epoch. Also truncates the tail of an open log. The order of the steps is essential;
+ * the package documentation explains why a crash at any step loses no valid record.
  */
 public final class Recovery {
   private static final int COPY_BYTES = 1 << 20;
@@ -74,8 +76,7 @@ public final class Recovery {
   /**
    * Opens the log of a directory that the caller has locked, or creates one. Blocks on disk I/O.
    *
-   * @throws CorruptLogException when durable data is corrupt or missing; then nothing was
-   *     changed
+   * @throws CorruptLogException when durable data is corrupt or missing; then nothing was changed
    */
   public static Opened open(Disk disk, WalOptions options) throws IOException {
     SegmentFiles files = new SegmentFiles(disk, options, runAlignmentBytes(disk, options));
@@ -148,7 +149,10 @@ public final class Recovery {
       SegmentHeader header = readHeader(disk, name);
       if (header.number() != number) {
         throw new CorruptLogException(
-            name, 0, 0, "the segment header contains number=" + header.number() + ": the file was renamed");
+            name,
+            0,
+            0,
+            "the segment header contains number=" + header.number() + ": the file was renamed");
       }
       return header;
     } catch (BadHeaderException e) {
@@ -305,8 +309,8 @@ public final class Recovery {
   }
 
   /**
-   * Truncates the records above {@code lsn} from a log whose writer is idle and whose records up to {@code
-   * lsn} are synced. Closes the writer and returns a new one.
+   * Truncates the records above {@code lsn} from a log whose writer is idle and whose records up to
+   * {@code lsn} are synced. Closes the writer and returns a new one.
    */
   public static Opened cutAfter(
       Disk disk, WalOptions options, SegmentWriter writer, long lsn, long lowWaterLsn)
@@ -317,9 +321,9 @@ public final class Recovery {
   }
 
   /**
-   * Drops every record of a log whose writer is idle, to continue at {@code lsn}. This is a truncation
-   * that keeps LSNs without their records, since they are below the low-water mark in the same
-   * header. Closes the writer and returns a new one.
+   * Drops every record of a log whose writer is idle, to continue at {@code lsn}. This is a
+   * truncation that keeps LSNs without their records, since they are below the low-water mark in
+   * the same header. Closes the writer and returns a new one.
    */
   public static Opened skipTo(Disk disk, WalOptions options, SegmentWriter writer, long lsn)
       throws IOException {

@@ -7,7 +7,9 @@ import org.ackmark.wal.format.SegmentHeader;
 import org.ackmark.wal.format.SegmentName;
 
 /**
- * A log segment with a sparse index of record offsets. The index holds the first record and one record per {@link #NOTED_EVERY_BYTES}, so seeking to any LSN takes about the same time. Only the log's writer modifies a segment; any thread may read it.
+ * A log segment with a sparse index of record offsets. The index holds the first record and one
+ * record per {@link #NOTED_EVERY_BYTES}, so seeking to any LSN takes about the same time. Only the
+ * log's writer modifies a segment; any thread may read it.
  */
 public final class Segment {
   /** The maximum that a reader must skip; it reads as much at a time anyway. */

@@ -79,9 +79,9 @@ final class SegmentFiles {
   }
 
   /**
-   * Creates the last segment of a log that is being closed. The next recovery reuses its file, so it
-   * has the usual size. On a full disk it has only the space for a seal about the segments before
-   * it.
+   * Creates the last segment of a log that is being closed. The next recovery reuses its file, so
+   * it has the usual size. On a full disk it has only the space for a seal about the segments
+   * before it.
    */
   Segment makeLast(SegmentHeader header) throws IOException {
     try {

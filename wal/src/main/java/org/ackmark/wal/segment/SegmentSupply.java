@@ -15,9 +15,14 @@ import org.ackmark.wal.io.NoSpaceException;
 import org.ackmark.wal.io.Uninterrupted;
 
 /**
- * Preallocates the next log segment, and recycles or deletes old segments, on one background thread.
+ * Preallocates the next log segment, and recycles or deletes old segments, on one background
+ * thread.
  *
- * <p>A commit's sync also waits for earlier writes to the device, including the zero-filling of the next segment. Zeros are therefore written in small synced steps, at about 50 MB/s, or faster if needed to stay ahead of the log. If the log writes more than about 100 MB/s, zero-filling would take bandwidth from commits, so zeroing is offloaded to the device or the blocks are only reserved. The same applies to the rest of a segment that is needed earlier than expected.
+ * <p>A commit's sync also waits for earlier writes to the device, including the zero-filling of the
+ * next segment. Zeros are therefore written in small synced steps, at about 50 MB/s, or faster if
+ * needed to stay ahead of the log. If the log writes more than about 100 MB/s, zero-filling would
+ * take bandwidth from commits, so zeroing is offloaded to the device or the blocks are only
+ * reserved. The same applies to the rest of a segment that is needed earlier than expected.
  *
  * <p>Missing spares are made in the same steps, but only while the log writes nothing.
  *
@@ -224,7 +229,9 @@ final class SegmentSupply implements Closeable {
     Uninterrupted.run(() -> reached.await());
   }
 
-  /** Gives up the prepared segment, because a truncation ends its epoch; null when there is none. */
+  /**
+   * Gives up the prepared segment, because a truncation ends its epoch; null when there is none.
+   */
   synchronized Segment cancel() {
     wanted = null;
     Segment prepared = ready;
@@ -244,7 +251,8 @@ final class SegmentSupply implements Closeable {
     if (failure != null) {
       throw failure instanceof IOException e
           ? e
-          : new IOException("could not create, recycle or delete a log segment: " + failure, failure);
+          : new IOException(
+              "could not create, recycle or delete a log segment: " + failure, failure);
     }
   }
 

@@ -16,7 +16,8 @@ import org.ackmark.wal.io.LogFile;
 import org.ackmark.wal.io.NoSpaceException;
 
 /**
- * Tracks the active log segment and its write position, and switches to the next segment. Keeps files with unsynced entries open so that they can be synced in order.
+ * Tracks the active log segment and its write position, and switches to the next segment. Keeps
+ * files with unsynced entries open so that they can be synced in order.
  *
  * <p>Not thread-safe, except for {@link #segments}: the owner guards it with the log's I/O lock.
  */
@@ -115,7 +116,10 @@ public final class SegmentWriter implements Closeable {
     supply.lastFilledIn(filledInNs);
   }
 
-  /** Returns the files to sync, in order, to make all writes durable. Afterwards call {@link #synced}. */
+  /**
+   * Returns the files to sync, in order, to make all writes durable. Afterwards call {@link
+   * #synced}.
+   */
   public List<LogFile> filesToSync() {
     if (unsynced.isEmpty()) {
       return onlyFile;

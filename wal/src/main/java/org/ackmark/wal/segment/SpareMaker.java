@@ -10,7 +10,8 @@ import org.ackmark.wal.io.NoSpaceException;
 import org.ackmark.wal.io.WholeFile;
 
 /**
- * Creates spare segment files in advance for {@link Preallocation#PREPARED}. A file is renamed to a spare name only after its blocks are durable. Blocks on disk I/O. Not thread-safe.
+ * Creates spare segment files in advance for {@link Preallocation#PREPARED}. A file is renamed to a
+ * spare name only after its blocks are durable. Blocks on disk I/O. Not thread-safe.
  */
 final class SpareMaker {
   /** No segment has this number. */

@@ -13,7 +13,9 @@ import org.ackmark.wal.format.SegmentHeader;
 import org.ackmark.wal.io.Disk;
 
 /**
- * Copies the records of nearly empty trailing segments into the new segment that is created when a log is opened or truncated. The old segments can then be removed. Without this, every restart would leave behind a segment with only one or two records.
+ * Copies the records of nearly empty trailing segments into the new segment that is created when a
+ * log is opened or truncated. The old segments can then be removed. Without this, every restart
+ * would leave behind a segment with only one or two records.
  */
 final class Takeover {
   private final Disk disk;
@@ -97,8 +99,8 @@ final class Takeover {
   /**
    * Returns the first bytes of {@code segment}: its header and the copied records. Syncs the
    * directory first, because the file may have been a spare. If it became a spare again after a
-   * crash, the next recovery would use it for the same number and epoch. That recovery may find fewer
-   * records, and the old records that it does not overwrite would count.
+   * crash, the next recovery would use it for the same number and epoch. That recovery may find
+   * fewer records, and the old records that it does not overwrite would count.
    */
   MemorySegment headOf(Segment segment, Arena arena) throws IOException {
     MemorySegment head = arena.allocate(SegmentHeader.BYTES + bytes, SegmentHeader.BYTES);

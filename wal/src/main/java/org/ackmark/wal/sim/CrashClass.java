@@ -1,6 +1,9 @@
 package org.ackmark.wal.sim;
 
-/** The kind of simulated crash (process, kernel or power), which determines the caches that are lost. */
+/**
+ * The kind of simulated crash (process, kernel or power), which determines the caches that are
+ * lost.
+ */
 public enum CrashClass {
   /** The process: everything that it handed to the kernel stays, durable or not. */
   PROCESS,

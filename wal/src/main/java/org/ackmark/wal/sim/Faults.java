@@ -5,7 +5,9 @@ import java.util.List;
 import java.util.OptionalDouble;
 
 /**
- * Fault injection for a {@link SimDisk}. A scheduled failure counts operations from the moment it is scheduled, and is cleared by a crash. Device properties (capacity, ignored flushes, unreadable bytes) persist across crashes. Thread-safe.
+ * Fault injection for a {@link SimDisk}. A scheduled failure counts operations from the moment it
+ * is scheduled, and is cleared by a crash. Device properties (capacity, ignored flushes, unreadable
+ * bytes) persist across crashes. Thread-safe.
  */
 public final class Faults {
   static final long UNLIMITED = Long.MAX_VALUE;

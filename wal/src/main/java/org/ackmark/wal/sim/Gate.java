@@ -8,7 +8,10 @@ import java.util.random.RandomGenerator;
 import org.ackmark.wal.io.FileMethod;
 import org.ackmark.wal.io.Uninterrupted;
 
-/** Intercepts every simulated disk operation to number and count it, call the {@link OperationHook}, and trigger a scheduled crash. */
+/**
+ * Intercepts every simulated disk operation to number and count it, call the {@link OperationHook},
+ * and trigger a scheduled crash.
+ */
 final class Gate {
   private static final long NEVER = Long.MAX_VALUE;
 

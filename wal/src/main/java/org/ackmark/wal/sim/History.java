@@ -8,7 +8,9 @@ import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 
 /**
- * The version history of one sector or file size on the simulated disk: the durable value, the unsynced versions (oldest first), and the value visible to readers. Guarded by the {@link Volume} lock.
+ * The version history of one sector or file size on the simulated disk: the durable value, the
+ * unsynced versions (oldest first), and the value visible to readers. Guarded by the {@link Volume}
+ * lock.
  */
 final class History<T> {
   private T durable;
@@ -54,7 +56,9 @@ final class History<T> {
     }
   }
 
-  /** Syncs up to the last version that a truncation up to {@code issue} has made, if there is one. */
+  /**
+   * Syncs up to the last version that a truncation up to {@code issue} has made, if there is one.
+   */
   void syncCuts(long issue) {
     upTo(issue).stream().filter(Version::cut).mapToLong(Version::issue).max().ifPresent(this::sync);
   }

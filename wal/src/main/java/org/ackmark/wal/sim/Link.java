@@ -1,7 +1,8 @@
 package org.ackmark.wal.sim;
 
 /**
- * A directory entry on the simulated disk. A rename moves the entry, and each hard link adds another entry for the same inode.
+ * A directory entry on the simulated disk. A rename moves the entry, and each hard link adds
+ * another entry for the same inode.
  */
 final class Link {
   private final Inode inode;

@@ -17,7 +17,10 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 
-/** The directory tree of the simulated disk: the durable entries, the currently visible entries, and the unsynced directory operations. */
+/**
+ * The directory tree of the simulated disk: the durable entries, the currently visible entries, and
+ * the unsynced directory operations.
+ */
 final class Names {
   private final Link top;
   private final TreeMap<Place, Link> durable = new TreeMap<>();

@@ -3,11 +3,13 @@ package org.ackmark.wal.sim;
 import org.ackmark.wal.io.FileMethod;
 
 /**
- * One system call on the simulated disk. A sync that is a no-op for the file's I/O method is not an operation.
+ * One system call on the simulated disk. A sync that is a no-op for the file's I/O method is not an
+ * operation.
  *
  * @param number 1 for the disk's first operation that {@link Kind#changes}, 2 for the second, and
  *     so on; other operations have the number of the latest one that did
- * @param name the file's current path relative to the disk's root ({@code "."} for the root); the old path for a rename
+ * @param name the file's current path relative to the disk's root ({@code "."} for the root); the
+ *     old path for a rename
  * @param method how the file was opened; null for directories, links, renames and deletions
  * @param offset offset in the file; 0 when that has no meaning
  * @param lengthBytes bytes to write or read, the new size, or the range of a sync of part of a

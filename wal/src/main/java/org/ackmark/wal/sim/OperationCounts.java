@@ -7,7 +7,8 @@ import java.util.function.Predicate;
 import org.ackmark.wal.io.FileMethod;
 
 /**
- * Counts the system calls on a simulated disk, including failed calls, since its creation or last crash. Thread-safe.
+ * Counts the system calls on a simulated disk, including failed calls, since its creation or last
+ * crash. Thread-safe.
  */
 public final class OperationCounts {
 

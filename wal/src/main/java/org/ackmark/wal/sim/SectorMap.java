@@ -5,7 +5,8 @@ import java.util.List;
 import java.util.TreeMap;
 
 /**
- * A sparse map from sector number to sector contents; all-zero sectors use no memory. Stored arrays are never modified. Copies of the map share their chunks (copy-on-write).
+ * A sparse map from sector number to sector contents; all-zero sectors use no memory. Stored arrays
+ * are never modified. Copies of the map share their chunks (copy-on-write).
  */
 final class SectorMap {
   private static final int SECTORS_PER_CHUNK = 128; // cheap to copy, and few chunks per segment

@@ -15,7 +15,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 
 /**
- * The contents of a simulated file, by sector: the durable bytes, plus the version history of each sector with unsynced changes. Guarded by the {@link Volume} lock.
+ * The contents of a simulated file, by sector: the durable bytes, plus the version history of each
+ * sector with unsynced changes. Guarded by the {@link Volume} lock.
  */
 final class Sectors {
   private final int sectorBytes;

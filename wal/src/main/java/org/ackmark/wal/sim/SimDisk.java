@@ -9,9 +9,12 @@ import org.ackmark.wal.io.FileMethod;
 import org.ackmark.wal.io.LogFile;
 
 /**
- * A simulated in-memory disk that can lose unsynced data in a crash. The package documentation describes the crash model.
+ * A simulated in-memory disk that can lose unsynced data in a crash. The package documentation
+ * describes the crash model.
  *
- * <p>Subdirectories are supported. Every method that takes a name also accepts a path from the root, such as {@code "a/b"} or {@code "/a/b"}; {@code "."} is the root. A move to another directory becomes durable when the target directory is synced.
+ * <p>Subdirectories are supported. Every method that takes a name also accepts a path from the
+ * root, such as {@code "a/b"} or {@code "/a/b"}; {@code "."} is the root. A move to another
+ * directory becomes durable when the target directory is synced.
  *
  * <p>Thread-safe. Operations take effect one after another, and only syncs take time ({@link
  * #syncDelay}). The same calls in the same order with the same seeds give the same bytes. A disk
@@ -96,7 +99,9 @@ public final class SimDisk implements Disk {
     return volume.entry(path);
   }
 
-  /** Creates a directory. Its name is durable after a {@link #sync(String)} of the parent directory. */
+  /**
+   * Creates a directory. Its name is durable after a {@link #sync(String)} of the parent directory.
+   */
   public void createDirectory(String path) throws IOException {
     volume.create(enter(Operation.Kind.CREATE, path, null), true);
   }
@@ -116,7 +121,8 @@ public final class SimDisk implements Disk {
   }
 
   /**
-   * Opens a file or directory. For a directory, {@link LogFile#sync} is equivalent to {@link #sync(String)}, even after the directory is renamed or deleted.
+   * Opens a file or directory. For a directory, {@link LogFile#sync} is equivalent to {@link
+   * #sync(String)}, even after the directory is renamed or deleted.
    */
   @Override
   public LogFile open(String name, FileMethod method) throws IOException {
@@ -139,7 +145,8 @@ public final class SimDisk implements Disk {
   }
 
   /**
-   * Makes earlier creations, renames and deletions in one directory durable, but not in its subdirectories.
+   * Makes earlier creations, renames and deletions in one directory durable, but not in its
+   * subdirectories.
    */
   public void sync(String directory) throws IOException {
     volume.syncDirectory(enter(Operation.Kind.SYNC_DIRECTORY, directory, null), null);
@@ -159,7 +166,8 @@ public final class SimDisk implements Disk {
     }
     if (offset < 0 || lengthBytes < 1 || lengthBytes > own.sizeBytes() - offset) {
       throw new IllegalArgumentException(
-          "offset=%s lengthBytes=%s: the range is empty or extends outside file=%s".formatted(offset, lengthBytes, file));
+          "offset=%s lengthBytes=%s: the range is empty or extends outside file=%s"
+              .formatted(offset, lengthBytes, file));
     }
     own.sync(offset, lengthBytes);
   }

@@ -10,7 +10,8 @@ import org.ackmark.wal.io.InvalidArgumentException;
 import org.ackmark.wal.io.LogFile;
 
 /**
- * An open handle to a simulated file or directory. A directory handle supports only sync. Validates arguments as the kernel does. Thread-safe.
+ * An open handle to a simulated file or directory. A directory handle supports only sync. Validates
+ * arguments as the kernel does. Thread-safe.
  */
 final class SimFile implements LogFile {
   private final Volume volume;

@@ -22,7 +22,8 @@ import org.ackmark.wal.io.LogLockedException;
 import org.ackmark.wal.io.NoSpaceException;
 
 /**
- * Holds the state of a simulated disk (its directory tree and files), and executes the operations that {@link Gate} has numbered.
+ * Holds the state of a simulated disk (its directory tree and files), and executes the operations
+ * that {@link Gate} has numbered.
  */
 final class Volume {
   final String label;

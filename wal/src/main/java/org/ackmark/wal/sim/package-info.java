@@ -35,7 +35,8 @@
  *   <tr><td>synced by a sync that lied</td><td>newest</td><td>kept</td><td>any</td></tr>
  * </table>
  *
- * <p>Syncing a directory gives no guarantee for its parent or subdirectories. If a crash loses a directory's own entry, all its contents are lost too.
+ * <p>Syncing a directory gives no guarantee for its parent or subdirectories. If a crash loses a
+ * directory's own entry, all its contents are lost too.
  *
  * <p>When a file is shrunk, its size and its removed bytes survive together or not at all. {@link
  * org.ackmark.wal.sim.Strictness} says how far these outcomes depend on each other. What an OS

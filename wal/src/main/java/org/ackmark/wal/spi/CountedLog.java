@@ -8,7 +8,9 @@ import org.ackmark.wal.AckListener;
 import org.ackmark.wal.RecordVisitor;
 
 /**
- * Wraps a third-party log that does not implement {@link CountingLog}, to count appends and track the highest appended and acknowledged record tokens. Tokens may have gaps. Thread-safe; uses striped counters to avoid contention.
+ * Wraps a third-party log that does not implement {@link CountingLog}, to count appends and track
+ * the highest appended and acknowledged record tokens. Tokens may have gaps. Thread-safe; uses
+ * striped counters to avoid contention.
  */
 final class CountedLog implements CountingLog {
   private final ForeignLog log;

@@ -6,7 +6,8 @@ import org.ackmark.wal.AckListener;
 import org.ackmark.wal.RecordVisitor;
 
 /**
- * The minimal interface that a third-party log implements so that Ackmark can benchmark and crash-test it. Implementations must be thread-safe.
+ * The minimal interface that a third-party log implements so that Ackmark can benchmark and
+ * crash-test it. Implementations must be thread-safe.
  */
 public interface ForeignLog extends AutoCloseable {
 
@@ -18,7 +19,8 @@ public interface ForeignLog extends AutoCloseable {
   long append(ByteBuffer record) throws IOException;
 
   /**
-   * Blocks until the record of {@code token} is acknowledged with the durability stated by {@link LogProvider#guarantee}.
+   * Blocks until the record of {@code token} is acknowledged with the durability stated by {@link
+   * LogProvider#guarantee}.
    */
   void await(long token) throws IOException, InterruptedException;
 

@@ -12,7 +12,10 @@ import org.ackmark.wal.Wal;
 import org.ackmark.wal.WalCounters;
 
 /**
- * Adapts a third-party log ({@link ForeignLog}) to the {@link Wal} interface for benchmarks. The tokens returned by {@code append} serve as LSNs. If the log has no callbacks, each listener is served by a waiting virtual thread. Supports only the log's own durability level, and no truncation.
+ * Adapts a third-party log ({@link ForeignLog}) to the {@link Wal} interface for benchmarks. The
+ * tokens returned by {@code append} serve as LSNs. If the log has no callbacks, each listener is
+ * served by a waiting virtual thread. Supports only the log's own durability level, and no
+ * truncation.
  */
 public final class ForeignWal implements Wal {
   private final LogProvider provider;

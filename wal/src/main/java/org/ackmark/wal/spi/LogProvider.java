@@ -7,7 +7,9 @@ import java.util.Optional;
 import org.ackmark.wal.Guarantee;
 
 /**
- * The service provider interface for plugging in a third-party log. An implementation must be listed in {@code META-INF/services/org.ackmark.wal.spi.LogProvider} and have a public no-argument constructor.
+ * The service provider interface for plugging in a third-party log. An implementation must be
+ * listed in {@code META-INF/services/org.ackmark.wal.spi.LogProvider} and have a public no-argument
+ * constructor.
  */
 public interface LogProvider {
   /**
@@ -17,12 +19,16 @@ public interface LogProvider {
   String name();
 
   /**
-   * Returns the durability guarantee for a record once {@link ForeignLog#await} has returned. Crash tests verify this claim.
+   * Returns the durability guarantee for a record once {@link ForeignLog#await} has returned. Crash
+   * tests verify this claim.
    */
   Guarantee guarantee();
 
   /**
-   * Opens the log in a directory that is empty or was used by this log before. For logs that preallocate files, benchmarks set two system properties: {@code ackmark.expectedBytes} is the maximum number of record bytes that will be appended, and {@code ackmark.likelyBytes} is the amount worth preallocating. Open-loop load tests set only the second.
+   * Opens the log in a directory that is empty or was used by this log before. For logs that
+   * preallocate files, benchmarks set two system properties: {@code ackmark.expectedBytes} is the
+   * maximum number of record bytes that will be appended, and {@code ackmark.likelyBytes} is the
+   * amount worth preallocating. Open-loop load tests set only the second.
    */
   ForeignLog open(Path directory) throws IOException;
 
@@ -34,17 +40,17 @@ public interface LogProvider {
   }
 
   /**
-   * Returns alternative configurations of this log, each with a name and a guarantee of its own. They are
-   * measured only when {@code --log} names them.
+   * Returns alternative configurations of this log, each with a name and a guarantee of its own.
+   * They are measured only when {@code --log} names them.
    */
   default List<LogProvider> otherSettings() {
     return List.of();
   }
 
   /**
-   * Returns configurations with the same guarantee that may be faster for some number of
-   * writers. Each has a name of its own, for {@code --log}. A profile with {@code finalists} tries
-   * them all, and measures the fastest again.
+   * Returns configurations with the same guarantee that may be faster for some number of writers.
+   * Each has a name of its own, for {@code --log}. A profile with {@code finalists} tries them all,
+   * and measures the fastest again.
    */
   default List<LogProvider> tunings() {
     return List.of();
@@ -61,7 +67,9 @@ public interface LogProvider {
   }
 
   /**
-   * Returns whether this log is an experimental control that only validates the measurement. A control is measured only when {@code --log} names it, and is not treated as a competing third-party log.
+   * Returns whether this log is an experimental control that only validates the measurement. A
+   * control is measured only when {@code --log} names it, and is not treated as a competing
+   * third-party log.
    */
   default boolean isControl() {
     return false;

@@ -1,4 +1,7 @@
 /**
- * Interfaces for benchmarking third-party logs alongside the built-in variants. {@link java.util.ServiceLoader} discovers each {@link org.ackmark.wal.spi.LogProvider} on the class path. The {@code ackmark} command extends the class path with {@code --log-path} and the contents of the {@code plugins} directories.
+ * Interfaces for benchmarking third-party logs alongside the built-in variants. {@link
+ * java.util.ServiceLoader} discovers each {@link org.ackmark.wal.spi.LogProvider} on the class
+ * path. The {@code ackmark} command extends the class path with {@code --log-path} and the contents
+ * of the {@code plugins} directories.
  */
 package org.ackmark.wal.spi;

@@ -7,7 +7,9 @@ import org.ackmark.wal.Level;
 import org.ackmark.wal.Wal;
 
 /**
- * Waits until a log record reaches the durability level configured for the key-value store. If that level is below the log's own level, a commit is still requested asynchronously, because commit policies sync only on request.
+ * Waits until a log record reaches the durability level configured for the key-value store. If that
+ * level is below the log's own level, a commit is still requested asynchronously, because commit
+ * policies sync only on request.
  */
 record Acknowledgement(Wal log, Level level) {
   /** Ignores the result: if the commit fails, the log has failed, and the next write reports it. */
@@ -15,7 +17,8 @@ record Acknowledgement(Wal log, Level level) {
 
   Acknowledgement {
     if (log.level() == Level.RECEIVED && level != Level.RECEIVED) {
-      throw new IllegalArgumentException("level=" + level + ": this log supports only level RECEIVED");
+      throw new IllegalArgumentException(
+          "level=" + level + ": this log supports only level RECEIVED");
     }
   }
 

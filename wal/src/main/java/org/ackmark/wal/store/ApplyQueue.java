@@ -6,7 +6,8 @@ import java.util.concurrent.locks.LockSupport;
 import org.ackmark.wal.Wal;
 
 /**
- * Queues key-value writes that have been appended to the log, and applies them to the visible state once they are acknowledged.
+ * Queues key-value writes that have been appended to the log, and applies them to the visible state
+ * once they are acknowledged.
  *
  * <p>No lock is held while the log appends: the log may wait there for a thread that wants to write
  * too. So a write enters the queue first and gets its LSN afterwards, and the queue is only nearly

@@ -7,7 +7,9 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.ackmark.wal.Wal;
 
 /**
- * Applies backpressure to asynchronous key-value writes by limiting the memory of writes whose futures have not completed. The log buffer does not bound this memory, because a record can leave the buffer long before slow callbacks of earlier writes finish. Thread-safe.
+ * Applies backpressure to asynchronous key-value writes by limiting the memory of writes whose
+ * futures have not completed. The log buffer does not bound this memory, because a record can leave
+ * the buffer long before slow callbacks of earlier writes finish. Thread-safe.
  */
 final class Backlog {
   static final long MAX_BYTES = 8 << 20;

@@ -4,8 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * An atomic batch of key-value changes, stored as one log record. The changes
- * are applied in order, so the last one for a key wins. If any versioned change is not newer than its key's current version, the whole batch changes nothing. Immutable.
+ * An atomic batch of key-value changes, stored as one log record. The changes are applied in order,
+ * so the last one for a key wins. If any versioned change is not newer than its key's current
+ * version, the whole batch changes nothing. Immutable.
  */
 public final class Batch {
   private final List<Change> changes;

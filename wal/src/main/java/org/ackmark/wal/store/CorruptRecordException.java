@@ -2,7 +2,10 @@ package org.ackmark.wal.store;
 
 import java.io.IOException;
 
-/** Thrown when a log record is not a valid key-value store record, because its type or lengths are invalid. */
+/**
+ * Thrown when a log record is not a valid key-value store record, because its type or lengths are
+ * invalid.
+ */
 public class CorruptRecordException extends IOException {
   private static final long serialVersionUID = 1L;
 

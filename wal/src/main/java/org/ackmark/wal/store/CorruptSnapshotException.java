@@ -3,7 +3,8 @@ package org.ackmark.wal.store;
 import java.io.IOException;
 
 /**
- * Thrown when a key-value store snapshot is corrupt or missing, and its contents can't be rebuilt from the log. The directory is left unchanged.
+ * Thrown when a key-value store snapshot is corrupt or missing, and its contents can't be rebuilt
+ * from the log. The directory is left unchanged.
  */
 public class CorruptSnapshotException extends IOException {
   private static final long serialVersionUID = 1L;

@@ -7,7 +7,10 @@ import org.ackmark.wal.io.Joining;
 import org.ackmark.wal.io.Uninterrupted;
 
 /**
- * The key-value store's background thread, which takes a snapshot after a configured number of records or bytes and periodically discards obsolete log records. A failure is reported through {@link LogStore#housekeepingFailure}; it lets the log grow but endangers no acknowledged write. A failed snapshot is retried after the same number of records or bytes.
+ * The key-value store's background thread, which takes a snapshot after a configured number of
+ * records or bytes and periodically discards obsolete log records. A failure is reported through
+ * {@link LogStore#housekeepingFailure}; it lets the log grow but endangers no acknowledged write. A
+ * failed snapshot is retried after the same number of records or bytes.
  */
 final class Housekeeper {
   private final ApplyQueue queue;

@@ -1,7 +1,9 @@
 package org.ackmark.wal.store;
 
 /**
- * Estimates the age of log records from samples of (time, applied LSN), for time-based log retention. When the fixed-size table is full, every second sample is dropped. Ages then become less precise, but are never overstated. Not thread-safe.
+ * Estimates the age of log records from samples of (time, applied LSN), for time-based log
+ * retention. When the fixed-size table is full, every second sample is dropped. Ages then become
+ * less precise, but are never overstated. Not thread-safe.
  */
 public final class LogAges {
   /** 16 KiB in total; for one hour of log, the resolution is about 7 s. */

@@ -23,9 +23,9 @@ import org.ackmark.wal.io.Uninterrupted;
  *
  * <p>Records are applied in LSN order. A write becomes visible when its record is acknowledged, at
  * the log's own level or at the level in {@link StoreOptions}, and the call returns after that. A
- * write that has returned has the durability stated by {@link #guarantee}. <b>If the log acknowledges before
- * it syncs, a value that was read may be lost when the kernel crashes or the power fails</b>; call
- * {@link #sync} where that matters.
+ * write that has returned has the durability stated by {@link #guarantee}. <b>If the log
+ * acknowledges before it syncs, a value that was read may be lost when the kernel crashes or the
+ * power fails</b>; call {@link #sync} where that matters.
  *
  * <p>With {@link StoreOptions#DEFAULTS} the log grows until {@link #snapshot} is called. Other
  * options take snapshots automatically.
@@ -66,8 +66,8 @@ public final class LogStore implements KeyValue {
    * there. Blocks while it reads. If a crash interrupts the opening, the next recovery gives the
    * same result.
    *
-   * @param disk the directory of the store; {@link org.ackmark.wal.io.PosixDisk} implements it on the real
-   *     file system
+   * @param disk the directory of the store; {@link org.ackmark.wal.io.PosixDisk} implements it on
+   *     the real file system
    * @throws org.ackmark.wal.io.LogLockedException when the directory is in use by another log
    * @throws CorruptSnapshotException when a snapshot that the log can't replace is damaged or
    *     missing
@@ -99,7 +99,9 @@ public final class LogStore implements KeyValue {
           disk.toString(),
           0,
           log.appendedLsn() + 1,
-          "the log ends here, but the snapshot at lsn=" + syncedLsn + " shows that records are missing");
+          "the log ends here, but the snapshot at lsn="
+              + syncedLsn
+              + " shows that records are missing");
     }
     List<CorruptSnapshotException> refused = new ArrayList<>();
     StoreState loaded = files.newest(log.firstLsn(), refused);
@@ -118,7 +120,8 @@ public final class LogStore implements KeyValue {
         (lsn, record) -> {
           Batch batch = StoreRecord.decode(lsn, record);
           if (lsn != state[0].lsn() + 1) {
-            throw new CorruptRecordException(lsn, 0, "the record is out of sequence; previous lsn=" + state[0].lsn());
+            throw new CorruptRecordException(
+                lsn, 0, "the record is out of sequence; previous lsn=" + state[0].lsn());
           }
           state[0] = state[0].next(batch, state[0].treeAfter(batch));
         });
@@ -192,7 +195,9 @@ public final class LogStore implements KeyValue {
 
   /**
    * {@inheritDoc} Stages complete on the log's completion thread, in LSN order, after their write
-   * has become visible. The call blocks uninterruptibly while the log's buffer is full, or while incomplete writes occupy 8 MiB. To avoid deadlock, the 8 MiB limit does not apply to calls made from a stage of any store, or while a stage is waiting for a lock that the writer may hold.
+   * has become visible. The call blocks uninterruptibly while the log's buffer is full, or while
+   * incomplete writes occupy 8 MiB. To avoid deadlock, the 8 MiB limit does not apply to calls made
+   * from a stage of any store, or while a stage is waiting for a lock that the writer may hold.
    */
   @Override
   public CompletionStage<Boolean> writeAsync(Batch batch) {
@@ -276,7 +281,8 @@ public final class LogStore implements KeyValue {
   /**
    * Writes the visible state to a snapshot file and cleans the log as far as the {@link
    * LowWaterMark} allows. Reads and writes continue meanwhile. The log is synced first; the
-   * snapshot is durable before the low-water mark, and the mark before anything is deleted. Blocks on disk I/O; a second caller waits for the first. If the newest snapshot already holds the
+   * snapshot is durable before the low-water mark, and the mark before anything is deleted. Blocks
+   * on disk I/O; a second caller waits for the first. If the newest snapshot already holds the
    * visible state, no new one is written.
    *
    * @return the LSN up to which the durable snapshot holds every record; 0 for an empty store
@@ -324,7 +330,9 @@ public final class LogStore implements KeyValue {
     return recovery;
   }
 
-  /** Returns the failure of the latest automatic snapshot or log cleanup; empty when it succeeded. */
+  /**
+   * Returns the failure of the latest automatic snapshot or log cleanup; empty when it succeeded.
+   */
   public Optional<Exception> housekeepingFailure() {
     return housekeeper.flatMap(Housekeeper::failure);
   }

@@ -10,7 +10,9 @@ import org.ackmark.wal.io.LogFile;
 import org.ackmark.wal.io.WholeFile;
 
 /**
- * Reads, writes and deletes the key-value store's snapshot files in the log directory. Files are written atomically ({@link WholeFile}), so a crash can't corrupt them. Not thread-safe; the calling store must hold the directory lock.
+ * Reads, writes and deletes the key-value store's snapshot files in the log directory. Files are
+ * written atomically ({@link WholeFile}), so a crash can't corrupt them. Not thread-safe; the
+ * calling store must hold the directory lock.
  *
  * @param disk the directory, shared with the log; fails permanently after its first failed sync
  */
@@ -48,7 +50,9 @@ record SnapshotFiles(Disk disk) {
     return new CorruptSnapshotException(
         SnapshotName.of(firstLsn - 1),
         0,
-        "the snapshot is missing, and the log starts at lsn=" + firstLsn + ", so the earlier records are lost");
+        "the snapshot is missing, and the log starts at lsn="
+            + firstLsn
+            + ", so the earlier records are lost");
   }
 
   private StoreState read(long lsn) throws IOException {

@@ -3,7 +3,8 @@ package org.ackmark.wal.store;
 import java.nio.ByteBuffer;
 
 /**
- * Defines the little-endian layout of a key-value store snapshot file. Field offsets are confined to this class.
+ * Defines the little-endian layout of a key-value store snapshot file. Field offsets are confined
+ * to this class.
  *
  * <pre>
  *          0        8         12       16      24      32

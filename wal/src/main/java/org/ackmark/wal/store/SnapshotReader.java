@@ -11,8 +11,8 @@ import java.util.zip.CRC32C;
 import org.ackmark.wal.io.LogFile;
 
 /**
- * Reads a snapshot file and verifies each chunk's CRC before using its data. Not thread-safe. Allocates
- * no more than the longest chunk and the file's contents.
+ * Reads a snapshot file and verifies each chunk's CRC before using its data. Not thread-safe.
+ * Allocates no more than the longest chunk and the file's contents.
  */
 final class SnapshotReader implements AutoCloseable {
   private final Arena arena = Arena.ofConfined();

@@ -9,7 +9,8 @@ import java.util.zip.CRC32C;
 import org.ackmark.wal.io.LogFile;
 
 /**
- * Writes the key-value store's state to a new snapshot file, chunk by chunk. Not thread-safe. Blocks on disk I/O.
+ * Writes the key-value store's state to a new snapshot file, chunk by chunk. Not thread-safe.
+ * Blocks on disk I/O.
  *
  * <p>Writing takes no lock that a write to the store needs. But both use the same device, and a
  * commit of the log waits while the snapshot is synced. So the file is synced in slices, and this

@@ -7,8 +7,10 @@ import org.ackmark.wal.WalClosedException;
 import org.ackmark.wal.io.Uninterrupted;
 
 /**
- * Takes key-value store snapshots, one at a time, and discards the log records that they cover, while reads and writes continue. Crash safety depends on this order: first the log is synced, then the snapshot is durable, then
- * the low-water mark is durable, and only then are older files deleted.
+ * Takes key-value store snapshots, one at a time, and discards the log records that they cover,
+ * while reads and writes continue. Crash safety depends on this order: first the log is synced,
+ * then the snapshot is durable, then the low-water mark is durable, and only then are older files
+ * deleted.
  */
 final class Snapshots {
   private final Wal log;
@@ -58,7 +60,10 @@ final class Snapshots {
       log.await(lsn, Level.SYNCED);
     } catch (IllegalArgumentException e) { // the record exists, so the log refuses the level
       throw new UnsupportedOperationException(
-          "a log with guarantee=" + log.guarantee() + " can't be synced, so it does not support snapshots", e);
+          "a log with guarantee="
+              + log.guarantee()
+              + " can't be synced, so it does not support snapshots",
+          e);
     }
   }
 

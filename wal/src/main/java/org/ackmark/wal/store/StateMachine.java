@@ -8,7 +8,9 @@ import org.ackmark.wal.io.LogFile;
 import org.ackmark.wal.io.WholeFile;
 
 /**
- * A key-value state machine driven by an external log. Applies the log's records in memory, and can save the state in the snapshot format of {@link LogStore}. Writes no log itself, so its contents are only as durable as the external log.
+ * A key-value state machine driven by an external log. Applies the log's records in memory, and can
+ * save the state in the snapshot format of {@link LogStore}. Writes no log itself, so its contents
+ * are only as durable as the external log.
  *
  * <p>One thread at a time applies, saves and loads. Any number of threads may read meanwhile, and
  * each read sees the state after one record.
@@ -29,7 +31,8 @@ public final class StateMachine {
   public boolean apply(long lsn, Batch batch) {
     StoreState state = visible;
     if (lsn <= state.lsn()) {
-      throw new IllegalArgumentException("lsn=" + lsn + ", must be greater than the last applied LSN " + state.lsn());
+      throw new IllegalArgumentException(
+          "lsn=" + lsn + ", must be greater than the last applied LSN " + state.lsn());
     }
     SortedTree treeAfter = state.treeAfter(batch);
     visible = state.next(batch, treeAfter).at(lsn);
@@ -62,7 +65,8 @@ public final class StateMachine {
    */
   public void save(long lsn, Disk disk, String name) throws IOException {
     if (lsn < lsn()) {
-      throw new IllegalArgumentException("lsn=" + lsn + ", must be at least the last applied LSN " + lsn());
+      throw new IllegalArgumentException(
+          "lsn=" + lsn + ", must be at least the last applied LSN " + lsn());
     }
     StoreState saved = visible.at(lsn);
     WholeFile.write(disk, name + ".tmp", name, file -> SnapshotWriter.write(saved, file));

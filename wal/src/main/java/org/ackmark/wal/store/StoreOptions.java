@@ -7,7 +7,9 @@ import java.util.function.LongSupplier;
 import org.ackmark.wal.Level;
 
 /**
- * Key-value store settings for the acknowledgement level, snapshots and log cleanup. If all three intervals are 0, snapshots and cleanup run only on request. Otherwise they run on a background thread.
+ * Key-value store settings for the acknowledgement level, snapshots and log cleanup. If all three
+ * intervals are 0, snapshots and cleanup run only on request. Otherwise they run on a background
+ * thread.
  *
  * @param lowWaterMark how much of the log may be deleted
  * @param snapshotEveryRecords records between automatic snapshots; 0 for none

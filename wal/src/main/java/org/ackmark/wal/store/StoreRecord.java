@@ -181,6 +181,7 @@ public final class StoreRecord {
   }
 
   private static CorruptRecordException corrupt(long lsn, ByteBuffer in, String reason) {
-    return new CorruptRecordException(lsn, in.position(), "invalid key-value store record: " + reason);
+    return new CorruptRecordException(
+        lsn, in.position(), "invalid key-value store record: " + reason);
   }
 }

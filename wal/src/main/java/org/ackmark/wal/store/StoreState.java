@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The immutable contents of a key-value store as of one LSN. The effect of a batch depends
- * only on the previous state and the batch, so a replay gives the same result.
+ * The immutable contents of a key-value store as of one LSN. The effect of a batch depends only on
+ * the previous state and the batch, so a replay gives the same result.
  *
  * @param lsn the last record applied
  * @param logBytes bytes of the records applied since the store was opened or its snapshot was

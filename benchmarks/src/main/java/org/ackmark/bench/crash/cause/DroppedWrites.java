@@ -6,9 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.ackmark.bench.machine.device.Extent;
 
-/**
- * Maps the block writes lost in a crash to file names and offsets. Has no side effects.
- */
+/** Maps the block writes lost in a crash to file names and offsets. Has no side effects. */
 final class DroppedWrites {
   private static final int MAX_SHOWN = 6;
 

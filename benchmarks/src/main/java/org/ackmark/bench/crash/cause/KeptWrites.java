@@ -6,9 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * The time of the last surviving write to each disk sector after a crash. Immutable.
- */
+/** The time of the last surviving write to each disk sector after a crash. Immutable. */
 final class KeptWrites {
   private final Map<Long, Long> bySector = new HashMap<>();
   private final long lastNs;

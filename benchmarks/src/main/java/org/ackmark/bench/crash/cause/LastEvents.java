@@ -17,7 +17,8 @@ import org.ackmark.results.crash.Timeline.Kind;
 
 /**
  * Selects the events to show in the timeline of a failed crash test: the system calls that caused
- * the failure, the adjacent events, and the last events before the crash. Not thread-safe; single use.
+ * the failure, the adjacent events, and the last events before the crash. Not thread-safe; single
+ * use.
  */
 final class LastEvents {
   private static final int MAX_EVENTS = 60;

@@ -44,7 +44,9 @@ final class ReadFiles {
     return passes;
   }
 
-  /** In a crash state, a directory of the program may still be a symbolic link to a host directory. */
+  /**
+   * In a crash state, a directory of the program may still be a symbolic link to a host directory.
+   */
   private static boolean staysInside(Path directory, String name) {
     for (String part = name; !part.equals(Names.TOP); part = Names.folder(part)) {
       if (Files.isSymbolicLink(directory.resolve(part))) {

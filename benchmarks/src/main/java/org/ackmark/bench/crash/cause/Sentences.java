@@ -3,9 +3,7 @@ package org.ackmark.bench.crash.cause;
 import org.ackmark.bench.crash.cause.Operations.Ack;
 import org.ackmark.bench.machine.trace.FileCall;
 
-/**
- * Formats system calls and file names for the messages that explain a failed crash test.
- */
+/** Formats system calls and file names for the messages that explain a failed crash test. */
 final class Sentences {
   private Sentences() {}
 

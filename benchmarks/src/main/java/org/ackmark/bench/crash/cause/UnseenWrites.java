@@ -94,7 +94,8 @@ record UnseenWrites(CallModel model, Damage damage, Ack lost, LongPredicate matt
   }
 
   private String buffered(FileCall sync) {
-    return "; its %s ran while the data was still buffered in the program".formatted(quoted(sync.name()));
+    return "; its %s ran while the data was still buffered in the program"
+        .formatted(quoted(sync.name()));
   }
 
   /** Blames a sync of a file that the program never wrote to after it. */

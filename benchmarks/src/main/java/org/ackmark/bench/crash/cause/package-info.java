@@ -12,7 +12,9 @@
  * other states ──▶ Contrast: which of them matter ──▶ CauseAnalysis ──▶ Diagnosis
  * </pre>
  *
- * <p>The trace only shows which changes could be lost, and most of those are harmless. A cause therefore counts as proved only if the change is actually missing after the crash. All times are those of {@link System#nanoTime}, which
- * counts from the start of Linux, so that they can be compared directly.
+ * <p>The trace only shows which changes could be lost, and most of those are harmless. A cause
+ * therefore counts as proved only if the change is actually missing after the crash. All times are
+ * those of {@link System#nanoTime}, which counts from the start of Linux, so that they can be
+ * compared directly.
  */
 package org.ackmark.bench.crash.cause;

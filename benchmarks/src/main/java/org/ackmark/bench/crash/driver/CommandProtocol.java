@@ -75,7 +75,8 @@ record CommandProtocol(Driver driver) implements Protocol {
     });
     copies.lend(directory ->
         requirePassing(
-            "--check must also pass if the crash comes before --run has done anything (ACKMARK_DONE=0)",
+            "--check must also pass if the crash comes before --run has done anything"
+                + " (ACKMARK_DONE=0)",
             directory,
             false));
   }
@@ -136,7 +137,9 @@ record CommandProtocol(Driver driver) implements Protocol {
     }
     if (done && !check.late() && missesOnlyTheResult(directory)) {
       Acknowledgement end = history.acknowledgements().getFirst();
-      String detail = "the command finished before the crash, but its changes were lost: the check " + check.ending();
+      String detail =
+          "the command finished before the crash, but its changes were lost: the check "
+              + check.ending();
       return new StateVerdict(
           new RecoveryFinding(0, ContentFault.NONE, detail, check.tookNs()),
           acknowledged,
@@ -145,7 +148,8 @@ record CommandProtocol(Driver driver) implements Protocol {
     }
     String detail =
         "after a crash %s, the check %s"
-            .formatted(done ? "following the command's completion" : "during the command", check.ending());
+            .formatted(
+                done ? "following the command's completion" : "during the command", check.ending());
     ContentFault fault = check.late() ? ContentFault.LATE : ContentFault.REFUSED;
     return new StateVerdict(new RecoveryFinding(0, fault, detail, check.tookNs()), acknowledged);
   }

@@ -17,7 +17,8 @@ import org.ackmark.results.Guarantee;
 /**
  * Determines which operations survived a crash. Not thread-safe; single use.
  *
- * <p>Several operations may have written the same value. The value is then attributed to the newest possible operation, so that an ambiguity is never reported as a loss.
+ * <p>Several operations may have written the same value. The value is then attributed to the newest
+ * possible operation, so that an ambiguity is never reported as a loss.
  */
 final class ContentChecker {
   private static final int GONE = -1; // not even the version from before the run exists
@@ -79,7 +80,8 @@ final class ContentChecker {
             finding(
                 0,
                 ContentFault.PHANTOM,
-                "key %s exists after recovery, but was never written".formatted(Words.shortened(key))));
+                "key %s exists after recovery, but was never written"
+                    .formatted(Words.shortened(key))));
       }
       if (newest(key, versions.get(key).size()) == GONE) {
         return Optional.of(
@@ -175,7 +177,8 @@ final class ContentChecker {
             finding(
                 Math.max(0, missing.number() - 1),
                 ContentFault.HOLE,
-                "%s; the later operation %s survived, which violates write order".formatted(lacking(missing), later.id())));
+                "%s; the later operation %s survived, which violates write order"
+                    .formatted(lacking(missing), later.id())));
   }
 
   /**

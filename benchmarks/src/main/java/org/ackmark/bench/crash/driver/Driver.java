@@ -29,8 +29,8 @@ import org.ackmark.results.crash.CrashedLog;
  * @param operations number of acknowledged operations after which the power is cut; {@link
  *     #OPERATIONS} if absent
  * @param commands the settings that accompany {@code --run}; absent for {@code --exec}
- * @param exitCodeCounts whether {@code check} exited with code 0 on valid files, so that
- *     another code means a failure; false if absent
+ * @param exitCodeCounts whether {@code check} exited with code 0 on valid files, so that another
+ *     code means a failure; false if absent
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Driver(
@@ -113,7 +113,9 @@ public record Driver(
     return new Driver(command, user, promise, recoveryNs, isolation, operations, commands, counts);
   }
 
-  /** Returns the command in one line, without its directory, and without its middle if it is long. */
+  /**
+   * Returns the command in one line, without its directory, and without its middle if it is long.
+   */
   @Override
   public String label() {
     String name = command.strip().replaceFirst("^\\S*/(?=\\S)", "").replaceAll("\\s*\\R\\s*", " ");

@@ -64,7 +64,8 @@ record DriverCalls(Driver driver, Path directory) {
     try {
       EndedCall ended = finish(call, driver.recoveryNs());
       if (isJvmEnding()) { // which kills the driver, too
-        throw new InterruptedIOException("Ackmark was shut down during the driver's recovery check");
+        throw new InterruptedIOException(
+            "Ackmark was shut down during the driver's recovery check");
       }
       return ended;
     } catch (InterruptedException e) {

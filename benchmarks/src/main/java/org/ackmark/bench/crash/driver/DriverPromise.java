@@ -61,8 +61,7 @@ public record DriverPromise(Guarantee guarantee, long windowNs, boolean ordered)
     }
     if (windowNs > 0 && guarantee == Guarantee.POWER_LOSS) {
       throw new IllegalArgumentException(
-          "is %s, but 'power' allows no data loss; omit the loss window"
-              .formatted(text));
+          "is %s, but 'power' allows no data loss; omit the loss window".formatted(text));
     }
     return new DriverPromise(guarantee, windowNs, ordered);
   }
@@ -96,7 +95,8 @@ public record DriverPromise(Guarantee guarantee, long windowNs, boolean ordered)
   private static long windowNs(String text) {
     long ns = Quantity.ns(text);
     if (ns < 1 || ns > MAX_NS) {
-      throw new IllegalArgumentException("has loss window '%s', must be from 1ns to 10s".formatted(text));
+      throw new IllegalArgumentException(
+          "has loss window '%s', must be from 1ns to 10s".formatted(text));
     }
     return ns;
   }

@@ -7,9 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.ackmark.bench.process.Tool;
 
-/**
- * The Linux namespaces that isolate the processes of a crash test driver.
- */
+/** The Linux namespaces that isolate the processes of a crash test driver. */
 enum Isolation {
   /** A PID, an IPC and a network namespace. This needs root. */
   FULL("--pid --ipc --net"),
@@ -79,9 +77,11 @@ enum Isolation {
   String missing() {
     return switch (this) {
       case FULL -> "";
-      case PROCESSES -> "the driver shares the host network; a separate network namespace requires root";
+      case PROCESSES ->
+          "the driver shares the host network; a separate network namespace requires root";
       case NONE ->
-          "processes that detach from the driver will not be killed; killing them requires root and unshare from util-linux";
+          "processes that detach from the driver will not be killed; killing them requires root and"
+              + " unshare from util-linux";
     };
   }
 }

@@ -38,8 +38,9 @@ record KeyProtocol(Driver driver) implements Protocol {
     if (content.failure().isPresent()) {
       throw new UsageException(
           ScriptFlaws.of(driver.command())
-              .orElseGet(
-                  () -> "the driver's check step fails even without a crash: " + content.failure().get()));
+              .orElseGet(() ->
+                  "the driver's check step fails even without a crash: "
+                      + content.failure().get()));
     }
     return new Driver.Prepared(driver.withExitCodeCounting(check.succeeded()), content.values());
   }
@@ -70,11 +71,13 @@ record KeyProtocol(Driver driver) implements Protocol {
   public void requireTimedAcks(OperationHistory history, boolean ended, boolean buffered) {
     if (history.acknowledged() == 0 && ended) {
       throw new UsageException(
-          "the driver's run step exited without acknowledging an operation; it must stay in the foreground and keep writing until it is killed");
+          "the driver's run step exited without acknowledging an operation; it must stay in the"
+              + " foreground and keep writing until it is killed");
     }
     if (history.acknowledged() == 0) {
       throw new UsageException(
-          "no acknowledgement was received from the driver; make sure that it flushes each output line: "
+          "no acknowledgement was received from the driver; make sure that it flushes each output"
+              + " line: "
               + TimedLines.HOW_TO_FLUSH);
     }
     // Otherwise lines that arrive at once were only read late.

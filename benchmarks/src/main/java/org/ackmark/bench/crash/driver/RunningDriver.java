@@ -7,7 +7,8 @@ import java.util.concurrent.locks.LockSupport;
 import org.ackmark.bench.input.UsageException;
 
 /**
- * A crash test driver that is executing its workload, from process start until it is killed. Not thread-safe.
+ * A crash test driver that is executing its workload, from process start until it is killed. Not
+ * thread-safe.
  */
 final class RunningDriver implements AutoCloseable {
   private static final long POLL_INTERVAL_NS = 2_000_000;

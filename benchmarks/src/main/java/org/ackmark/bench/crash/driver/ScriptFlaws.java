@@ -37,14 +37,14 @@ final class ScriptFlaws {
     if (line.endsWith("\r") && (byShell || namesInterpreter)) {
       return Optional.of(
           script
-              + " can't run: its first line ends with a carriage return; save it with Unix (LF) line endings");
+              + " can't run: its first line ends with a carriage return; save it with Unix (LF)"
+              + " line endings");
     }
     String interpreter = namesInterpreter ? Words.of(line.substring(2))[0] : "";
     return interpreter.isEmpty() || Files.exists(Path.of(interpreter))
         ? Optional.empty()
         : Optional.of(
-            "%s can't run: its interpreter %s does not exist"
-                .formatted(script, interpreter));
+            "%s can't run: its interpreter %s does not exist".formatted(script, interpreter));
   }
 
   private static String firstLine(Path script) throws IOException {

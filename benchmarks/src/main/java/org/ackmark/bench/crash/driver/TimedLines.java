@@ -21,7 +21,8 @@ final class TimedLines {
 
   /** Advice on flushing each line, for a few languages. */
   static final String HOW_TO_FLUSH =
-      "print(..., flush=True) in Python, fflush(stdout) in C, $| = 1 in Perl; stdbuf -oL helps some programs that can't be changed";
+      "print(..., flush=True) in Python, fflush(stdout) in C, $| = 1 in Perl; stdbuf -oL helps some"
+          + " programs that can't be changed";
 
   private final ObjLongConsumer<String> listener;
   private final StringBuilder part = new StringBuilder(); // the incomplete last line
@@ -55,7 +56,8 @@ final class TimedLines {
       part.append(text, start, end);
       if (partFillsBuffer && part.length() < BUFFER_BYTES) {
         throw new UsageException(
-            "the driver buffers its output, so acknowledgement times cannot be determined; flush after each line: "
+            "the driver buffers its output, so acknowledgement times cannot be determined; flush"
+                + " after each line: "
                 + HOW_TO_FLUSH);
       }
       partFillsBuffer = false;

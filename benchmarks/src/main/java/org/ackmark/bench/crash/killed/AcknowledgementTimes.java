@@ -30,8 +30,8 @@ public final class AcknowledgementTimes implements VictimListener {
    *
    * @param script the records in the log, if any
    * @param heldLsn last record in the log; it is durable, so no recovery may lose it
-   * @param keepsShown whether the log guarantees to keep the records that a recovery has returned, as
-   *     Ackmark's do; otherwise only acknowledgements count
+   * @param keepsShown whether the log guarantees to keep the records that a recovery has returned,
+   *     as Ackmark's do; otherwise only acknowledgements count
    */
   public AcknowledgementTimes(RecordScript script, long heldLsn, boolean keepsShown) {
     this.keepsShown = keepsShown;

@@ -40,9 +40,7 @@ import org.ackmark.results.crash.CrashRow;
 public record KillLab(
     Path folder, String fileSystem, SplittableRandom random, StateBudget budget, Path failed)
     implements Lab<TestedLog> {
-  /**
-   * The number of concurrent victims: while one waits for the disk, the other uses the CPU.
-   */
+  /** The number of concurrent victims: while one waits for the disk, the other uses the CPU. */
   private static final int GROUPS = 2;
 
   /**

@@ -84,8 +84,8 @@ final class KilledLog implements VictimListener {
   }
 
   /**
-   * Returns whether the log can be stopped at a point; third-party logs can't, because they open their
-   * own files.
+   * Returns whether the log can be stopped at a point; third-party logs can't, because they open
+   * their own files.
    */
   boolean hasPoints() {
     return subject.isOurs();
@@ -131,7 +131,8 @@ final class KilledLog implements VictimListener {
     }
     if (failure != null) {
       RecoveryFinding found =
-          new RecoveryFinding(0, ContentFault.REFUSED, "the log failed without a crash: " + failure, 0);
+          new RecoveryFinding(
+              0, ContentFault.REFUSED, "the log failed without a crash: " + failure, 0);
       failure = null;
       incarnations = 0;
       record(

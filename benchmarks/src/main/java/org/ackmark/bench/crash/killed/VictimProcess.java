@@ -66,7 +66,8 @@ final class VictimProcess implements AutoCloseable {
   private static List<String> command(Path errors, List<String> moreFlags) {
     List<String> flags = new ArrayList<>(JavaCommand.access());
     flags.addAll(FLAGS);
-    // A killed JVM leaves the native libraries that it has unpacked; the lab deletes this directory.
+    // A killed JVM leaves the native libraries that it has unpacked; the lab deletes this
+    // directory.
     flags.add("-Djava.io.tmpdir=" + errors.toAbsolutePath().getParent());
     flags.addAll(moreFlags);
     return JavaCommand.of(flags, Victim.class.getName(), List.of());

@@ -99,7 +99,9 @@ public final class VictimRunner implements AutoCloseable {
         victim.serve(task(log, directory, acks, load), acks);
         if (!awaitRecords(log, acks, incarnation, load.records()) && !mayFail) {
           throw new LogFailedException(
-              log, "the log failed although no disk fault was injected: " + acks.failure().orElseThrow());
+              log,
+              "the log failed although no disk fault was injected: "
+                  + acks.failure().orElseThrow());
         }
         if (incarnation == load.incarnations()) {
           crashNs = System.nanoTime();

@@ -18,8 +18,8 @@ import org.ackmark.results.crash.Spread;
  */
 public final class CrashTally {
   /**
-   * A loss of at least this fraction of a run's records counts as a total loss. The states are a sample, so the worst
-   * one may lie somewhat before the end of the run.
+   * A loss of at least this fraction of a run's records counts as a total loss. The states are a
+   * sample, so the worst one may lie somewhat before the end of the run.
    */
   private static final double WHOLE = 0.75;
 

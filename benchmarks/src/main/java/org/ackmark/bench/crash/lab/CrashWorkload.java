@@ -133,7 +133,11 @@ public final class CrashWorkload {
     private static final long serialVersionUID = 1L;
 
     StuckException(String who) {
-      super(who + " for ever: the log made no progress for " + StallTimer.MAX_NS / 1_000_000_000 + " s");
+      super(
+          who
+              + " for ever: the log made no progress for "
+              + StallTimer.MAX_NS / 1_000_000_000
+              + " s");
     }
   }
 
@@ -149,7 +153,11 @@ public final class CrashWorkload {
           log.close();
           return null;
         });
-    join(Thread.ofPlatform().daemon().name("closing").start(closing), ledger, () -> 0, "close() is blocked");
+    join(
+        Thread.ofPlatform().daemon().name("closing").start(closing),
+        ledger,
+        () -> 0,
+        "close() is blocked");
     try {
       closing.get();
     } catch (ExecutionException e) {
@@ -316,8 +324,8 @@ public final class CrashWorkload {
   }
 
   /**
-   * Waits for permits, and returns the semaphore that gave them, which a truncation may have replaced
-   * since.
+   * Waits for permits, and returns the semaphore that gave them, which a truncation may have
+   * replaced since.
    */
   private Semaphore acquire(int count) throws IOException, InterruptedException {
     StallTimer timer = stallTimer(ledger);

@@ -71,7 +71,8 @@ final class RecordCheck implements RecordVisitor {
     for (int generation = 0; generation <= script.resumptions().size(); generation++) {
       if (record.equals(StoreRecord.encode(script.batch(lsn, generation)))) {
         return new FaultException(
-            ContentFault.PHANTOM, "lsn=" + lsn + " contains a record that had been removed by truncation");
+            ContentFault.PHANTOM,
+            "lsn=" + lsn + " contains a record that had been removed by truncation");
       }
     }
     for (long other = 1; other <= lsn; other++) {

@@ -20,8 +20,9 @@ import org.ackmark.wal.store.StoreRecord;
  * point. Immutable.
  *
  * <p>Each record is a batch of one to three changes to a few keys, which reveals partly applied
- * batches. If a recovery truncates the log and writing continues, LSNs are used again. The new records
- * differ from the old ones ({@link #resumedAfter}), which reveals truncated records that reappear.
+ * batches. If a recovery truncates the log and writing continues, LSNs are used again. The new
+ * records differ from the old ones ({@link #resumedAfter}), which reveals truncated records that
+ * reappear.
  *
  * @param valueBytes largest size of most values. Below 8, each record is as small as a store can
  *     write it, and some records are equal

@@ -3,13 +3,16 @@ package org.ackmark.bench.crash.lab;
 import java.util.Optional;
 
 /**
- * The progress of a log or driver that runs in a child process during disk fault injection. Not thread-safe.
+ * The progress of a log or driver that runs in a child process during disk fault injection. Not
+ * thread-safe.
  */
 public interface RunningProgram {
   /** Returns the number of operations that it has acknowledged so far. */
   long acknowledged();
 
-  /** Returns the number of operations that it has reported as failed; an error exit counts as one. */
+  /**
+   * Returns the number of operations that it has reported as failed; an error exit counts as one.
+   */
   long failed();
 
   /** Returns whether it can still acknowledge anything. */

@@ -50,7 +50,8 @@ public record SavedState(TestedLog subject, RecordScript script, long neededLsn,
     try {
       return JSON.readValue(Files.readAllBytes(file), SavedState.class);
     } catch (JacksonException e) {
-      throw new IOException(file + " is not a valid crash state file: " + e.getOriginalMessage(), e);
+      throw new IOException(
+          file + " is not a valid crash state file: " + e.getOriginalMessage(), e);
     }
   }
 
@@ -67,7 +68,10 @@ public record SavedState(TestedLog subject, RecordScript script, long neededLsn,
     }
     RecoveryFinding again = ScriptedLog.inspect(() -> subject.open(scratch), script);
     return again.reaching(
-        neededLsn, () -> "the recovered log ends at lsn=%s, but must reach lsn=%s".formatted(again.lsn(), neededLsn));
+        neededLsn,
+        () ->
+            "the recovered log ends at lsn=%s, but must reach lsn=%s"
+                .formatted(again.lsn(), neededLsn));
   }
 
   /** The bytes of all files of a log after a crash, before recovery. Immutable. */

@@ -80,7 +80,9 @@ final class ScriptedForeignLog implements ScriptedLog {
     log.replay(check);
     if (check.lastLsn() != lastLsn) {
       throw new FaultException(
-          ContentFault.HOLE, "the log had reached lsn=%s, but replay now ends at lsn=%s".formatted(lastLsn, check.lastLsn()));
+          ContentFault.HOLE,
+          "the log had reached lsn=%s, but replay now ends at lsn=%s"
+              .formatted(lastLsn, check.lastLsn()));
     }
   }
 

@@ -42,9 +42,9 @@ abstract sealed class ScriptedWal implements ScriptedLog {
   }
 
   /**
-   * Opens the log of a store without the store, so that its tail can be truncated, and blocking callers are not
-   * affected by the store's listeners. Never removes records that the store's snapshot
-   * needs, so that the store can be opened again afterwards.
+   * Opens the log of a store without the store, so that its tail can be truncated, and blocking
+   * callers are not affected by the store's listeners. Never removes records that the store's
+   * snapshot needs, so that the store can be opened again afterwards.
    */
   static ScriptedWal alone(Disk disk, WalOptions options) throws IOException {
     long snapshotLsn =
@@ -160,7 +160,8 @@ abstract sealed class ScriptedWal implements ScriptedLog {
       requireWorking();
       long lsn = log.append(script.record(lastLsn + 1));
       if (lsn != lastLsn + 1) {
-        throw new IOException("append returned non-consecutive lsn=" + lsn + " after lsn=" + lastLsn);
+        throw new IOException(
+            "append returned non-consecutive lsn=" + lsn + " after lsn=" + lastLsn);
       }
       lastLsn = lsn;
       if (acknowledged != null) {

@@ -10,7 +10,8 @@ final class StallTimer {
   static final long MAX_NS = 20_000_000_000L;
 
   /**
-   * The time between two calls. A longer gap counts only this much, because the log had no CPU time either.
+   * The time between two calls. A longer gap counts only this much, because the log had no CPU time
+   * either.
    */
   static final long POLL_INTERVAL_NS = 20_000_000;
 

@@ -49,7 +49,9 @@ public record StateVerdict(
     return found.valid() && loss.records == 0;
   }
 
-  /** Returns whether the log has a fault, or lost more than it guarantees for this kind of crash. */
+  /**
+   * Returns whether the log has a fault, or lost more than it guarantees for this kind of crash.
+   */
   public boolean breaks(CrashedLog log, CrashClass crash) {
     return !found.valid() || !log.mayLose(crash).allows(loss.records, loss.windowNs, loss.bytes);
   }

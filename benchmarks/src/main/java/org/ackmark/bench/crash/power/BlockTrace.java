@@ -25,7 +25,8 @@ final class BlockTrace {
    */
   BlockTrace(PagedImage base, List<DeviceEvent> events) {
     if (events.isEmpty() || !(events.getLast() instanceof DeviceEvent.Cut)) {
-      throw new IllegalArgumentException("a block trace must end with a power cut event: events=" + events.size());
+      throw new IllegalArgumentException(
+          "a block trace must end with a power cut event: events=" + events.size());
     }
     this.base = base;
     this.events = List.copyOf(events);

@@ -84,8 +84,8 @@ record ControlCrashes(PowerHarness harness, SmallestFailures failures, Splittabl
   }
 
   /**
-   * Simulates a kernel crash with the kernel's own means: shuts down the file system under a
-   * log, so that data in the page cache is never written. The trace has no events but the cut. This
+   * Simulates a kernel crash with the kernel's own means: shuts down the file system under a log,
+   * so that data in the page cache is never written. The trace has no events but the cut. This
    * confirms that {@link CrashState.Shape#KEPT} corresponds to such a crash. Not possible on btrfs.
    */
   private RecordedRun stopped(Variant variant) throws IOException, InterruptedException {

@@ -45,7 +45,8 @@ interface CrashableRun {
   default Diagnosis diagnose(CrashState state, StateVerdict verdict, RecoveryLane lane)
       throws IOException {
     return CauseAnalysis.withoutCalls(
-        new LaneCrash(this, state, lane), "system calls are traced only for programs tested with --exec or --run");
+        new LaneCrash(this, state, lane),
+        "system calls are traced only for programs tested with --exec or --run");
   }
 
   /**

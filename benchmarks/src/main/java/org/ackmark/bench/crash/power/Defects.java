@@ -15,7 +15,8 @@ import org.ackmark.bench.crash.power.Recording.Defect;
 
 /**
  * Injects device errors while a log is writing. The log must fail permanently and retain all
- * acknowledged records, because a retried sync can succeed even though data was lost. Not thread-safe.
+ * acknowledged records, because a retried sync can succeed even though data was lost. Not
+ * thread-safe.
  */
 record Defects(PowerHarness harness, SmallestFailures failures, SplittableRandom random) {
   private static final int STATES = 30;

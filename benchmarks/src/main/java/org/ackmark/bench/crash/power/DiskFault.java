@@ -7,7 +7,8 @@ import java.util.Optional;
 import org.ackmark.bench.crash.lab.RunningProgram;
 
 /**
- * A disk fault (full disk, I/O error or stall) injected at one point of a test run. Not thread-safe; single use.
+ * A disk fault (full disk, I/O error or stall) injected at one point of a test run. Not
+ * thread-safe; single use.
  */
 interface DiskFault {
   /** The progress of a fault. */

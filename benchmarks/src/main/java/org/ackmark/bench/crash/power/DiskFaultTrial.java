@@ -26,7 +26,9 @@ final class DiskFaultTrial {
   /** The test stops after this many consecutive inconclusive runs. */
   private static final int MAX_UNCOUNTED = 20;
 
-  /** Includes small counts, because further operations overwrite the lost data and hide the loss. */
+  /**
+   * Includes small counts, because further operations overwrite the lost data and hide the loss.
+   */
   private static final int[] OPERATIONS_AFTERWARDS = {1, 1, 3, 10, 40};
 
   private static final String NEVER_STRUCK = "the injected fault never triggered";
@@ -152,7 +154,9 @@ final class DiskFaultTrial {
                 .collect(Collectors.joining(", ", "", breach == null ? "" : "; " + breach)));
   }
 
-  /** Returns whether runs were left out in which the fault triggered, so that a loss may be unseen. */
+  /**
+   * Returns whether runs were left out in which the fault triggered, so that a loss may be unseen.
+   */
   boolean mayHaveMissedALoss() {
     return uncounted.keySet().stream().anyMatch(why -> !why.equals(NEVER_STRUCK));
   }

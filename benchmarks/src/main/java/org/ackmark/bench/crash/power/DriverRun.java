@@ -142,7 +142,10 @@ record DriverRun(
       long lateNs,
       RecordedCalls calls) {
     Printed {
-      calls = calls == null ? RecordedCalls.none("this crash state was saved without a system call trace") : calls;
+      calls =
+          calls == null
+              ? RecordedCalls.none("this crash state was saved without a system call trace")
+              : calls;
     }
 
     DriverRun on(TestedFileSystem testedFs, BlockTrace trace) {

@@ -78,8 +78,7 @@ record DriverRuns(
     } catch (UsageException e) {
       long freeBytes = Files.getFileStore(directory).getUsableSpace();
       if (freeBytes < MIN_FREE_BYTES || e.getMessage().contains(DISK_FULL)) {
-        throw new UsageException(
-            e.getMessage() + "; the test disk is full, so increase --size", e);
+        throw new UsageException(e.getMessage() + "; the test disk is full, so increase --size", e);
       }
       throw e;
     }

@@ -13,7 +13,8 @@ import org.ackmark.bench.crash.lab.RecordScript;
 /**
  * Scans a block I/O trace for records that a log acknowledged before they were fully durable,
  * without mounting the file system. Each part of a record is recognised by eight bytes unique to
- * that record. A crash just before the flush of such a part exposes the loss. Not thread-safe; single use.
+ * that record. A crash just before the flush of such a part exposes the loss. Not thread-safe;
+ * single use.
  */
 final class EarlyAcknowledgement {
   /**

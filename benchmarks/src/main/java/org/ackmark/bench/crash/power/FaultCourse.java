@@ -26,7 +26,9 @@ final class FaultCourse {
   private String reaction = "";
   private String failedCall = "";
 
-  /** Creates a fault injection that ends this many operations after the fault, failed ones included. */
+  /**
+   * Creates a fault injection that ends this many operations after the fault, failed ones included.
+   */
   FaultCourse(DiskFault fault, int afterwards) {
     this.fault = fault;
     this.afterwards = afterwards;

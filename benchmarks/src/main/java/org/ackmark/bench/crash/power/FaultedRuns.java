@@ -2,9 +2,7 @@ package org.ackmark.bench.crash.power;
 
 import java.io.IOException;
 
-/**
- * Records runs of a log or program, with or without an injected disk fault. Not thread-safe.
- */
+/** Records runs of a log or program, with or without an injected disk fault. Not thread-safe. */
 interface FaultedRuns extends PowerTrial.Runs {
   /** Records a run without a fault, and returns the moments at which one could strike. */
   FaultMoments moments(long stallNs) throws IOException, InterruptedException;

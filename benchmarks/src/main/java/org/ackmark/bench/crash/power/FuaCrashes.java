@@ -32,7 +32,9 @@ final class FuaCrashes {
    */
   record Suspect(CrashState state, FileCall lost, FileCall synced) {
     String sentence() {
-      return ("a device with FUA (force unit access) can lose the unsynced direct `%s` at offset %s of `%s`; it survived this test only because the `O_DSYNC` write at offset %s of `%s` flushed the whole device cache")
+      return ("a device with FUA (force unit access) can lose the unsynced direct `%s` at offset %s"
+              + " of `%s`; it survived this test only because the `O_DSYNC` write at offset %s"
+              + " of `%s` flushed the whole device cache")
           .formatted(lost.name(), lost.offset(), lost.path(), synced.offset(), synced.path());
     }
   }

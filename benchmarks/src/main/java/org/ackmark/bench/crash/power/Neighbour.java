@@ -13,7 +13,8 @@ import java.util.concurrent.TimeUnit;
 /**
  * A background process that syncs an unrelated file on the tested file system, as happens on any
  * real machine. Each sync commits the journal, which persists the names and sizes of all files but
- * not their data. This exposes some bugs and hides others, so only some runs use it. Not thread-safe.
+ * not their data. This exposes some bugs and hides others, so only some runs use it. Not
+ * thread-safe.
  *
  * <p>It is a process, because a thread that waits for the recorded device could never be ended if
  * this JVM, which serves the device, were killed.
@@ -112,7 +113,9 @@ final class Neighbour implements AutoCloseable {
       ended.join();
     } catch (CompletionException e) {
       throw new IOException(
-          "the background process on the test file system could not sync its file: " + e.getCause().getMessage(), e);
+          "the background process on the test file system could not sync its file: "
+              + e.getCause().getMessage(),
+          e);
     }
   }
 }

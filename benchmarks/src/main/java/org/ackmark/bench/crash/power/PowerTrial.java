@@ -195,7 +195,8 @@ final class PowerTrial {
   private CrashRow row(CrashedLog log, CrashClass crashClass, CrashTally tally) {
     String fileSystem = harness.testedFs().type().text();
     return tally.tried() == 0
-        ? CrashRow.skipped(log, crashClass, fileSystem, "the sample was too small to include this kind of crash")
+        ? CrashRow.skipped(
+            log, crashClass, fileSystem, "the sample was too small to include this kind of crash")
         : CrashRow.of(log, crashClass, fileSystem, tally.outcome(true));
   }
 }

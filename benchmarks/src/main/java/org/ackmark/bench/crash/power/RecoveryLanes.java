@@ -16,12 +16,11 @@ import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.bench.machine.device.PagedImage;
 
 /**
- * Recovers post-crash disk images in parallel on a pool of {@link RecoveryLane} devices. Not thread-safe.
+ * Recovers post-crash disk images in parallel on a pool of {@link RecoveryLane} devices. Not
+ * thread-safe.
  */
 final class RecoveryLanes implements AutoCloseable {
-  /**
-   * The number of lanes. It exceeds the CPU count, because a mount mostly waits for the kernel.
-   */
+  /** The number of lanes. It exceeds the CPU count, because a mount mostly waits for the kernel. */
   private static final int COUNT = 2 * Runtime.getRuntime().availableProcessors();
 
   private final List<RecoveryLane> lanes = new ArrayList<>();

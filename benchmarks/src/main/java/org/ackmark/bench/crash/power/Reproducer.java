@@ -215,7 +215,8 @@ public record Reproducer(Note note, BlockTrace trace) {
     return found.reaching(
         note.neededLsn(),
         () ->
-            "the recovered log ends at lsn=%s, but lsn=%s was acknowledged".formatted(found.lsn(), note.neededLsn()));
+            "the recovered log ends at lsn=%s, but lsn=%s was acknowledged"
+                .formatted(found.lsn(), note.neededLsn()));
   }
 
   private RecoveryFinding checked(RecoveryLane lane) throws IOException {
@@ -268,7 +269,8 @@ public record Reproducer(Note note, BlockTrace trace) {
       PagedImage base = readImage(in);
       return new Reproducer(note, new BlockTrace(base, readEvents(in)));
     } catch (JacksonException e) {
-      throw new IOException(file + " is not a valid crash state file: " + e.getOriginalMessage(), e);
+      throw new IOException(
+          file + " is not a valid crash state file: " + e.getOriginalMessage(), e);
     } catch (IOException e) {
       throw new IOException(file + " is not a valid crash state file: " + e.getMessage(), e);
     }

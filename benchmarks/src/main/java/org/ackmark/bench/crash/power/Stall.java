@@ -10,7 +10,8 @@ import org.ackmark.results.Quantities;
 /**
  * An injected disk fault that blocks all writes and flushes for a while, and then completes them.
  *
- * <p>Completing them would hide the bug of a program that times out and acknowledges anyway. The test therefore also simulates a machine reset at the last moment of the stall.
+ * <p>Completing them would hide the bug of a program that times out and acknowledges anyway. The
+ * test therefore also simulates a machine reset at the last moment of the stall.
  */
 final class Stall implements DiskFault {
   private final long number;

@@ -14,18 +14,16 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.ackmark.bench.dump.Dump;
 
-/**
- * Lists the files on disk after a crash and before recovery, as an aid to debugging.
- */
+/** Lists the files on disk after a crash and before recovery, as an aid to debugging. */
 final class StateFiles {
   private static final int MAX_OF_A_FOLDER = 10;
 
   private StateFiles() {}
 
   /**
-   * Dumps all segments, and names the other files with their directories and sizes. Of a directory with
-   * many it names those that changed last. What can't be read is described as such, because that
-   * may be why the state has failed.
+   * Dumps all segments, and names the other files with their directories and sizes. Of a directory
+   * with many it names those that changed last. What can't be read is described as such, because
+   * that may be why the state has failed.
    */
   static String describe(Path directory) {
     StringBuilder text = new StringBuilder();

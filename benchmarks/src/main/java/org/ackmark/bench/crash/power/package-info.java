@@ -14,9 +14,9 @@
  * data. Acknowledgements carry the time at which they were given, by the same clock as the device's
  * events, so they are always counted correctly.
  *
- * <p>A state in which the device kept everything corresponds to a kernel crash, and any
- * other to a power loss. {@code ControlCrashes} are crashes with a known result, which show that
- * this lab would detect a loss.
+ * <p>A state in which the device kept everything corresponds to a kernel crash, and any other to a
+ * power loss. {@code ControlCrashes} are crashes with a known result, which show that this lab
+ * would detect a loss.
  *
  * <p>{@code DiskFaultLab} uses the same devices for faults that a program meets while it runs. Each
  * run has one {@code DiskFault}, at one of the {@code FaultMoments}, and only one or two states.

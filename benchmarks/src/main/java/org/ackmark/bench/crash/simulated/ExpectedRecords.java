@@ -58,7 +58,8 @@ final class ExpectedRecords implements CrashWorkload.Ledger {
   synchronized void opened(ScriptedLog open) throws IOException {
     long lsn = open.lastLsn();
     if (lsn < safeLsn) {
-      throw new IOException("the reopened log ends at lsn=" + lsn + ", but was durable up to lsn=" + safeLsn);
+      throw new IOException(
+          "the reopened log ends at lsn=" + lsn + ", but was durable up to lsn=" + safeLsn);
     }
     open.compare(script);
     log = open;

@@ -2,9 +2,7 @@ package org.ackmark.bench.crash.simulated;
 
 import java.util.Locale;
 
-/**
- * The faults that can be injected while a log writes to a simulated disk.
- */
+/** The faults that can be injected while a log writes to a simulated disk. */
 enum FaultScenario {
   /** One write fails; the next would succeed. */
   WRITE_FAILS_ONCE,

@@ -78,12 +78,15 @@ final class FaultTrial {
         return "%s: %s".formatted(found.fault(), found.detail());
       }
       if (!verdict.isIntact()) {
-        return "%s of %s acknowledged records lost".formatted(verdict.loss().records(), verdict.ackedLsn());
+        return "%s of %s acknowledged records lost"
+            .formatted(verdict.loss().records(), verdict.ackedLsn());
       }
       if (acknowledgedAfter > 0) {
         return "the log acknowledged %s more records after failing".formatted(acknowledgedAfter);
       }
-      return failed ? "the log failed without losing records" : "the log continued without losing records";
+      return failed
+          ? "the log failed without losing records"
+          : "the log continued without losing records";
     }
   }
 

@@ -168,7 +168,8 @@ final class LogLifetime {
   }
 
   /**
-   * Simulates crashes before operations, more often before rare ones, and always after a device fault.
+   * Simulates crashes before operations, more often before rare ones, and always after a device
+   * fault.
    */
   private void before(Operation operation, FailurePlaces.Failure injected, SimDisk own) {
     if (!operation.kind().changes()) {

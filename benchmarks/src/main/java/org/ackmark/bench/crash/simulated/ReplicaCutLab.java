@@ -27,7 +27,8 @@ import org.ackmark.wal.WalOptions;
  * Measures what replicated logs lose when some of their replicas lose power. The real log runs
  * under load on simulated disks, which discard all unsynced data.
  *
- * @param seed determines the crash points and the disk and network delays, but threads may run in another order
+ * @param seed determines the crash points and the disk and network delays, but threads may run in
+ *     another order
  * @param timeNs the time for all cases together; each gets a few cuts even if that takes longer
  */
 public record ReplicaCutLab(long seed, long timeNs) {
@@ -47,7 +48,8 @@ public record ReplicaCutLab(long seed, long timeNs) {
     public Case {
       failing = Set.copyOf(failing);
       if (!covers(log)) {
-        throw new IllegalArgumentException("log=" + log.label() + " is not a disk-based replicated log");
+        throw new IllegalArgumentException(
+            "log=" + log.label() + " is not a disk-based replicated log");
       }
     }
   }
@@ -67,7 +69,8 @@ public record ReplicaCutLab(long seed, long timeNs) {
   public ReplicaLosses measure(List<Case> cases) throws IOException, InterruptedException {
     long endNs = System.nanoTime() + timeNs;
     if (control().broken().isEmpty()) {
-      throw new IllegalStateException("control experiment failed: no data loss was detected on disks that ignore syncs");
+      throw new IllegalStateException(
+          "control experiment failed: no data loss was detected on disks that ignore syncs");
     }
     return measure(cases, endNs);
   }

@@ -23,7 +23,8 @@ import org.ackmark.wal.sim.SimDisk;
  * latency of each disk and network link, and the acknowledgement that triggers the power loss.
  * Single use.
  *
- * <p>A leader needs only W replicas, and the others may be any distance behind. This rarely happens by chance in a short run, so a <em>lagging</em> run disconnects them for the last few records.
+ * <p>A leader needs only W replicas, and the others may be any distance behind. This rarely happens
+ * by chance in a short run, so a <em>lagging</em> run disconnects them for the last few records.
  */
 final class ReplicaLoad {
   private static final int IN_FLIGHT = 64;
@@ -141,7 +142,8 @@ final class ReplicaLoad {
     try {
       return powerless.get(SimulatedReplicas.TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
     } catch (ExecutionException e) {
-      throw new IOException("the log failed before the simulated power loss: " + e.getCause().getMessage(), e);
+      throw new IOException(
+          "the log failed before the simulated power loss: " + e.getCause().getMessage(), e);
     } catch (TimeoutException e) {
       throw new IOException("the log did not acknowledge lsn=" + cutLsn, e);
     }

@@ -90,7 +90,10 @@ public record SimulatedLab(long seed, StateBudget budget, Path failed) implement
     if (!subject.isOurs()) {
       notes.add(
           CrashRow.skipped(
-              subject.log(), CrashClass.SIMULATED, FILE_SYSTEM, "third-party logs cannot use a simulated disk"));
+              subject.log(),
+              CrashClass.SIMULATED,
+              FILE_SYSTEM,
+              "third-party logs cannot use a simulated disk"));
       return;
     }
     Failures failures = new Failures(failed);
@@ -128,7 +131,8 @@ public record SimulatedLab(long seed, StateBudget budget, Path failed) implement
         "group loses records or fails to recover",
         seen == 0
             ? "nothing was lost"
-            : "data loss or failed recovery in %s of %s crash states".formatted(seen, outcome.statesTried()),
+            : "data loss or failed recovery in %s of %s crash states"
+                .formatted(seen, outcome.statesTried()),
         seen > 0);
   }
 
@@ -180,8 +184,8 @@ public record SimulatedLab(long seed, StateBudget budget, Path failed) implement
   }
 
   /**
-   * Measures the CPU time of this process, divided by the number of CPUs. On a busy
-   * machine a log is thus tested about as much as on an idle one. Immutable.
+   * Measures the CPU time of this process, divided by the number of CPUs. On a busy machine a log
+   * is thus tested about as much as on an idle one. Immutable.
    */
   private static final class ComputingTime {
     private static final int MAX_TIMES = 4; // the wall-clock time may be longer by this factor

@@ -183,7 +183,8 @@ final class StateChecker {
   }
 
   /**
-   * Continues to write. Records that were returned once must remain, and truncated records must not reappear.
+   * Continues to write. Records that were returned once must remain, and truncated records must not
+   * reappear.
    */
   private Closed continueWriting(CrashedDisk state, ScriptedLog log, SplittableRandom random)
       throws IOException {
@@ -238,7 +239,8 @@ final class StateChecker {
     long logBytes = loss.bytes() + loss.records() * EntryHeader.BYTES;
     return logBytes <= window.bytes()
         ? found
-        : found.withHole("the log lost %s bytes, more than its limit of %s".formatted(logBytes, window.bytes()));
+        : found.withHole(
+            "the log lost %s bytes, more than its limit of %s".formatted(logBytes, window.bytes()));
   }
 
   /**

@@ -9,9 +9,9 @@
  * remain, and truncated records must not reappear.
  *
  * <p>In half of the tests the device fails, at each place where the log changes the disk in turn,
- * while other threads write ({@code FailurePlaces}). In others records are truncated, or there are a
- * few huge or hundreds of tiny records ({@code RecordSizes}). A closed log may refuse to open if a
- * bit has changed, but must not take the damage for a torn tail. A replica that has received a
+ * while other threads write ({@code FailurePlaces}). In others records are truncated, or there are
+ * a few huge or hundreds of tiny records ({@code RecordSizes}). A closed log may refuse to open if
+ * a bit has changed, but must not take the damage for a torn tail. A replica that has received a
  * snapshot must keep it ({@code SnapshotReplica}).
  *
  * <p>{@code FaultLab} tests how a log reacts to each kind of fault, or if a caller is interrupted.
@@ -21,6 +21,7 @@
  * replicated log until a seeded moment. The {@code ReplicaCut} that it leaves starts a leader after
  * each {@code ReplicaFailure}, and counts the acknowledged records that are missing.
  *
- * <p>This package tests the log against a model of the kernel. The {@code power} package tests it against the real kernel.
+ * <p>This package tests the log against a model of the kernel. The {@code power} package tests it
+ * against the real kernel.
  */
 package org.ackmark.bench.crash.simulated;

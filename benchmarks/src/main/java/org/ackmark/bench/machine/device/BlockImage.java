@@ -7,9 +7,10 @@ import java.nio.ByteBuffer;
  * The backing store of an emulated block device. Crash tests implement this interface to record
  * writes and flushes, or to inject faults.
  *
- * <p>Methods are called concurrently. Offsets and lengths are multiples of 512 and lie
- * within the device. The kernel blocks until each call returns, so an implementation must not access files on the device or wait for a thread that does. An {@link IOException} reaches the file
- * system as EIO, a {@link org.ackmark.wal.io.NoSpaceException} as ENOSPC, an {@link
+ * <p>Methods are called concurrently. Offsets and lengths are multiples of 512 and lie within the
+ * device. The kernel blocks until each call returns, so an implementation must not access files on
+ * the device or wait for a thread that does. An {@link IOException} reaches the file system as EIO,
+ * a {@link org.ackmark.wal.io.NoSpaceException} as ENOSPC, an {@link
  * java.io.InterruptedIOException} as EINTR.
  */
 public interface BlockImage {

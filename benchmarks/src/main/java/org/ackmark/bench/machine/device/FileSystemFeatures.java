@@ -39,7 +39,8 @@ record FileSystemFeatures(List<String> makeOptions, List<String> differences) {
             .collect(Collectors.toSet());
     List<String> differences = new ArrayList<>();
     if (!features.contains("has_journal")) {
-      differences.add("the lack of a journal: a crash could destroy a test image that has no journal");
+      differences.add(
+          "the lack of a journal: a crash could destroy a test image that has no journal");
     }
     if (field(output, "Journal device").isPresent()) {
       differences.add("the external journal device");

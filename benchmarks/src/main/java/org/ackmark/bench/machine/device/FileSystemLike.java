@@ -103,13 +103,19 @@ public record FileSystemLike(
     return directory.mount().orElseThrow().point().toString();
   }
 
-  /** Describes a disk with FUA, which persists single writes, whereas a loop device flushes its whole cache. */
+  /**
+   * Describes a disk with FUA, which persists single writes, whereas a loop device flushes its
+   * whole cache.
+   */
   static Optional<String> fua(BlockDevice device) {
     return device
         .disks()
         .filter(disk -> Boolean.TRUE.equals(disk.recorded().fua()))
         .findFirst()
-        .map(disk -> "FUA support on " + disk.name() + ", which persists a write without a full cache flush");
+        .map(disk ->
+            "FUA support on "
+                + disk.name()
+                + ", which persists a write without a full cache flush");
   }
 
   /** Returns the layers that reorder and split writes: encryption, RAID and logical volumes. */

@@ -11,7 +11,9 @@ import java.nio.file.Path;
  *   file system → /dev/loopN → image file → /dev/fuse → this process → BlockImage
  * </pre>
  *
- * <p>Open one instance per process. Thread-safe. Only other processes may access files on these devices. A page fault on such a file in this JVM could deadlock, because a safepoint stops the FUSE server threads.
+ * <p>Open one instance per process. Thread-safe. Only other processes may access files on these
+ * devices. A page fault on such a file in this JVM could deadlock, because a safepoint stops the
+ * FUSE server threads.
  */
 public final class FuseBlockDevices implements AutoCloseable {
   private final String owner = MountOwner.self().text();
@@ -50,8 +52,8 @@ public final class FuseBlockDevices implements AutoCloseable {
   }
 
   /**
-   * Mounts an empty directory of images under {@code workFolder}. First removes the mounts that killed
-   * processes have left anywhere.
+   * Mounts an empty directory of images under {@code workFolder}. First removes the mounts that
+   * killed processes have left anywhere.
    *
    * @throws IOException if a requirement is missing: {@link LabRequirements#missing} says which
    */
@@ -60,7 +62,9 @@ public final class FuseBlockDevices implements AutoCloseable {
     return new FuseBlockDevices(workFolder);
   }
 
-  /** Removes the mounts of killed processes, which would prevent the deletion of their directories. */
+  /**
+   * Removes the mounts of killed processes, which would prevent the deletion of their directories.
+   */
   public static void removeLeftovers() throws IOException {
     LeftoverMounts.remove(MountOwner::dead);
   }

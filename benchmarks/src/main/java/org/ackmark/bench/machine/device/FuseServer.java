@@ -106,7 +106,8 @@ final class FuseServer implements AutoCloseable {
   }
 
   private static void fail(Throwable cause) {
-    throw new IllegalStateException("unexpected error in an emulated block device: " + cause, cause);
+    throw new IllegalStateException(
+        "unexpected error in an emulated block device: " + cause, cause);
   }
 
   private static void join(Thread thread) {

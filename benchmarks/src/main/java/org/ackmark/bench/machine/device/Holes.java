@@ -13,7 +13,9 @@ public final class Holes {
   private Holes() {}
 
   /**
-   * Returns whether all blocks from an offset on are holes or only preallocated; false if that can't be determined. Opens the file, but reads nothing. Opening breaks any lease on the file and signals the lease holder.
+   * Returns whether all blocks from an offset on are holes or only preallocated; false if that
+   * can't be determined. Opens the file, but reads nothing. Opening breaks any lease on the file
+   * and signals the lease holder.
    */
   public static boolean from(Path file, long offset) {
     int fd = SystemCalls.open(file.toString(), SystemCalls.O_RDONLY | O_NONBLOCK);

@@ -6,9 +6,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
-/**
- * A registry of the disk images served through a FUSE mount, indexed by file name and node ID.
- */
+/** A registry of the disk images served through a FUSE mount, indexed by file name and node ID. */
 final class Images {
   private final Map<String, Long> nodes = new ConcurrentHashMap<>();
   private final Map<Long, BlockImage> images = new ConcurrentHashMap<>();

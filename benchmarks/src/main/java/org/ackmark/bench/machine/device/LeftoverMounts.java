@@ -13,7 +13,8 @@ import org.ackmark.bench.machine.Mount;
 /**
  * Cleans up the mounts and loop devices left behind by terminated Ackmark processes.
  *
- * <p>The owning process ({@link MountOwner}) is encoded in the name of each backing file and FUSE image directory. Mounts without an owner, or whose owner may be alive, are left alone.
+ * <p>The owning process ({@link MountOwner}) is encoded in the name of each backing file and FUSE
+ * image directory. Mounts without an owner, or whose owner may be alive, are left alone.
  */
 final class LeftoverMounts {
   private static final int MNT_FORCE = 1;
@@ -28,9 +29,9 @@ final class LeftoverMounts {
   /**
    * Removes the mounts of the owners that {@code choice} accepts, which frees their devices.
    *
-   * <p>Directories of images are unmounted first, by force. Each access to their devices then fails,
-   * instead of waiting for a process that is ending. A process that was killed while it waited for
-   * its own answer can exit only then.
+   * <p>Directories of images are unmounted first, by force. Each access to their devices then
+   * fails, instead of waiting for a process that is ending. A process that was killed while it
+   * waited for its own answer can exit only then.
    */
   static void remove(Choice choice) throws IOException {
     List<Mount> mounts = Mount.all(KernelFiles.live());

@@ -12,8 +12,9 @@ import java.util.BitSet;
 /**
  * A RAM-backed block device, used to mount thousands of post-crash disk images quickly.
  *
- * <p>The device does not use FUSE, so it is far faster than a {@link FuseBlockDevices.Device}, and its files may be accessed from this process too. It neither records nor drops writes.
- * Not thread-safe.
+ * <p>The device does not use FUSE, so it is far faster than a {@link FuseBlockDevices.Device}, and
+ * its files may be accessed from this process too. It neither records nor drops writes. Not
+ * thread-safe.
  */
 public final class MemoryDevice implements AutoCloseable {
   private static final int PAGE_BYTES = PagedImage.PAGE_BYTES;
@@ -53,7 +54,9 @@ public final class MemoryDevice implements AutoCloseable {
   }
 
   /**
-   * Replaces the device's contents with {@code image}, which must have the same size. The device must be unmounted. Only differing pages are copied, so undoing the previous mount's writes is cheap.
+   * Replaces the device's contents with {@code image}, which must have the same size. The device
+   * must be unmounted. Only differing pages are copied, so undoing the previous mount's writes is
+   * cheap.
    */
   public void load(PagedImage image) throws IOException {
     if (image.sizeBytes() != memory.byteSize()) {

@@ -17,7 +17,8 @@ import java.util.function.IntSupplier;
 /**
  * A mounted file system. Uses mount(2) and umount2(2) directly. Not thread-safe.
  *
- * <p>Mounting replays the journal, which reads and writes the device. Mounting therefore blocks if the device blocks, and throws an {@link IOException} if the kernel rejects the file system.
+ * <p>Mounting replays the journal, which reads and writes the device. Mounting therefore blocks if
+ * the device blocks, and throws an {@link IOException} if the kernel rejects the file system.
  */
 public final class MountedFileSystem implements AutoCloseable {
   private static final int MNT_DETACH = 2;
@@ -43,7 +44,8 @@ public final class MountedFileSystem implements AutoCloseable {
   /**
    * Mounts {@code device} at {@code folder}, which is created if necessary and removed on unmount.
    *
-   * @param options as after {@code mount -o}, or empty: {@code barrier=0} makes ext4 lose data on power loss. Options that a crash image needs, such as xfs's {@code nouuid}, are added.
+   * @param options as after {@code mount -o}, or empty: {@code barrier=0} makes ext4 lose data on
+   *     power loss. Options that a crash image needs, such as xfs's {@code nouuid}, are added.
    * @throws FileSystemException if the device stays busy or the directory can't be made, which says
    *     nothing about the file system
    */
@@ -109,8 +111,8 @@ public final class MountedFileSystem implements AutoCloseable {
   /**
    * Unmounts the file system, which writes dirty data.
    *
-   * @throws IOException if its files are still in use; then it is no longer visible in the directory,
-   *     but stays mounted on its device until they are closed
+   * @throws IOException if its files are still in use; then it is no longer visible in the
+   *     directory, but stays mounted on its device until they are closed
    */
   @Override
   public void close() throws IOException {

@@ -8,7 +8,9 @@ import java.util.BitSet;
  * A sparse in-memory disk image, stored as an array of pages. Pages that were never written use no
  * memory.
  *
- * <p>Copies are copy-on-write, so each post-crash image uses memory only for the pages that differ. {@link FuseBlockDevices} can expose an image as a device that never loses writes, and {@link MemoryDevice} can load an image as the disk contents after a crash. Thread-safe.
+ * <p>Copies are copy-on-write, so each post-crash image uses memory only for the pages that differ.
+ * {@link FuseBlockDevices} can expose an image as a device that never loses writes, and {@link
+ * MemoryDevice} can load an image as the disk contents after a crash. Thread-safe.
  */
 public final class PagedImage implements BlockImage {
   /** The kernel's page, and a file system's usual block. */
@@ -27,7 +29,8 @@ public final class PagedImage implements BlockImage {
 
   public static PagedImage ofSize(long sizeBytes) {
     if (sizeBytes <= 0 || sizeBytes % PAGE_BYTES != 0) {
-      throw new IllegalArgumentException("size must be a positive multiple of the page size: sizeBytes=" + sizeBytes);
+      throw new IllegalArgumentException(
+          "size must be a positive multiple of the page size: sizeBytes=" + sizeBytes);
     }
     return new PagedImage(new byte[Math.toIntExact(sizeBytes / PAGE_BYTES)][]);
   }

@@ -20,7 +20,9 @@ import org.ackmark.wal.io.NoSpaceException;
 /**
  * Native bindings for the Linux system calls that create block devices and mount file systems.
  *
- * <p>Each method returns the call's result or a negated errno, which {@link #checked} converts to an exception. Calls that perform I/O block. See section 2 of the man pages for their semantics. Thread-safe.
+ * <p>Each method returns the call's result or a negated errno, which {@link #checked} converts to
+ * an exception. Calls that perform I/O block. See section 2 of the man pages for their semantics.
+ * Thread-safe.
  */
 @SuppressWarnings("restricted") // links native code
 final class SystemCalls {
@@ -178,7 +180,8 @@ final class SystemCalls {
     return Linker.nativeLinker()
         .defaultLookup()
         .find(name)
-        .orElseThrow(() -> new UnsupportedOperationException("the C library has no function " + name));
+        .orElseThrow(
+            () -> new UnsupportedOperationException("the C library has no function " + name));
   }
 
   private static MethodHandle link(String name, FunctionDescriptor descriptor) {

@@ -48,7 +48,8 @@ final class UnmountAtExit {
       boolean alone = RUNNING.writeLock().tryLock(TIMEOUT_S, TimeUnit.SECONDS);
       LeftoverMounts.remove(self::equals);
       if (!alone) {
-        System.err.println("a file system was still being mounted at exit; the next crash test will unmount it");
+        System.err.println(
+            "a file system was still being mounted at exit; the next crash test will unmount it");
       }
     } catch (IOException | InterruptedException e) {
       System.err.println("could not unmount the test file systems: " + e.getMessage());

@@ -9,7 +9,10 @@
  *        FuseBlockDevices ── /dev/fuse ── BlockImage               MemoryDevice ── PagedImage
  * </pre>
  *
- * <p>{@link FuseBlockDevices} passes every write and flush to an in-process {@link BlockImage}, in the order issued by the kernel. Only other processes may access files on such a device. {@link MemoryDevice} records nothing and is far faster. It is used to mount the post-crash disk images built from a recording, so that recovery can run in this process.
+ * <p>{@link FuseBlockDevices} passes every write and flush to an in-process {@link BlockImage}, in
+ * the order issued by the kernel. Only other processes may access files on such a device. {@link
+ * MemoryDevice} records nothing and is far faster. It is used to mount the post-crash disk images
+ * built from a recording, so that recovery can run in this process.
  *
  * <p>Mounting a clean image in memory, opening four files, writing and syncing one, and unmounting
  * takes 1.5 ms on ext4, 3.1 ms on btrfs and 4.4 ms on xfs, on two idle cores with Linux 6.18. Most
@@ -17,6 +20,7 @@
  * MountedFileSystem#shutDown} makes the unmount slower, not faster. Replacing 12 MiB of contents
  * takes 4 ms of CPU time for the comparison.
  *
- * <p>Devices and mounts are removed when their process exits. If the process is killed, the next run identifies the leftovers by their {@link MountOwner} name and removes them.
+ * <p>Devices and mounts are removed when their process exits. If the process is killed, the next
+ * run identifies the leftovers by their {@link MountOwner} name and removes them.
  */
 package org.ackmark.bench.machine.device;

@@ -9,7 +9,8 @@ import org.ackmark.results.Finding.Severity;
  * The results of the {@code ackmark doctor} checks, which determine whether a machine is suitable
  * for benchmarking.
  *
- * @param findings one finding per check, ordered by ID; only the prerequisite checks are included if any of them fails
+ * @param findings one finding per check, ordered by ID; only the prerequisite checks are included
+ *     if any of them fails
  * @param strict whether warnings also block the benchmark
  */
 public record Diagnosis(List<Finding> findings, boolean strict) {

@@ -79,7 +79,8 @@ final class DirectoryChecks {
       return refusal("the directory is in use or contains other files", shared.get());
     }
     return s.otherRuns().isEmpty()
-        ? Symptom.fine("no other benchmark is running", "no other ackmark or JMH process holds a lock")
+        ? Symptom.fine(
+            "no other benchmark is running", "no other ackmark or JMH process holds a lock")
         : Symptom.warning(
             "another benchmark is running",
             String.join("; ", s.otherRuns()),

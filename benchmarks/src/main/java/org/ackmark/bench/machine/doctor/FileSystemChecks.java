@@ -73,7 +73,8 @@ final class FileSystemChecks {
         : Symptom.warning(
             "ext4 has no journal",
             "journal_task=<none>",
-            "unmount the file system and add a journal with tune2fs -j, unless your production servers also run without a journal");
+            "unmount the file system and add a journal with tune2fs -j, unless your production"
+                + " servers also run without a journal");
   }
 
   private static Symptom dataJournal(ExaminedMachine s) {
@@ -101,7 +102,8 @@ final class FileSystemChecks {
             "deleting a file sends discard requests to the device",
             "mount option discard is set",
             "mount with nodiscard and run fstrim between runs")
-        : Symptom.fine("deleting a file sends no discard requests", "mount option discard is not set");
+        : Symptom.fine(
+            "deleting a file sends no discard requests", "mount option discard is not set");
   }
 
   private static Symptom direct(ExaminedMachine s) {
@@ -123,7 +125,8 @@ final class FileSystemChecks {
     String evidence = "file system type " + s.directory().fileSystem();
     return s.directory().mount().map(Mount::copiesOnWrite).orElse(false)
         ? Symptom.note(
-            "the file system is copy-on-write, so zero-filling log files in advance only wastes time",
+            "the file system is copy-on-write, so zero-filling log files in advance only wastes"
+                + " time",
             evidence,
             "log files are only preallocated, and each sync must also write block metadata")
         : Symptom.fine("log files can be zero-filled in advance", evidence);

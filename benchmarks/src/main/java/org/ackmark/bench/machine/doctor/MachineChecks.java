@@ -72,7 +72,8 @@ final class MachineChecks {
   private static Symptom governor(ExaminedMachine s) {
     String governor = s.machine().cpu().governor();
     if (governor == null) {
-      return Symptom.fine("frequency governor", "none: the firmware or hypervisor controls the frequency");
+      return Symptom.fine(
+          "frequency governor", "none: the firmware or hypervisor controls the frequency");
     }
     return governor.equals("performance")
         ? Symptom.fine("frequency governor", governor)
@@ -89,7 +90,8 @@ final class MachineChecks {
         .map(on ->
             on.equals(true)
                 ? Symptom.note(
-                    "turbo boost is on: the CPU frequency varies with temperature and the load on other cores",
+                    "turbo boost is on: the CPU frequency varies with temperature and the load on"
+                        + " other cores",
                     "intel_pstate/no_turbo or cpufreq/boost",
                     "disable turbo boost to detect differences of a few per cent")
                 : Symptom.fine("turbo boost is off", "intel_pstate/no_turbo or cpufreq/boost"))
@@ -120,7 +122,8 @@ final class MachineChecks {
         ? Symptom.warning(
             "the machine stalls under load, which can dominate p99 commit latency",
             evidence,
-            "check for a CPU quota on the container or host; syncing less often may avoid throttling")
+            "check for a CPU quota on the container or host; syncing less often may avoid"
+                + " throttling")
         : Symptom.fine("the machine does not stall under load", evidence);
   }
 
@@ -139,7 +142,9 @@ final class MachineChecks {
   private static Symptom battery(ExaminedMachine s) {
     return s.machine().facts().value("onBattery").equals(Optional.of(true))
         ? Symptom.warning(
-            "the machine runs on its battery", "class/power_supply reports Discharging", "connect the power supply")
+            "the machine runs on its battery",
+            "class/power_supply reports Discharging",
+            "connect the power supply")
         : Symptom.fine("not on battery", "no battery is discharging");
   }
 
@@ -150,7 +155,9 @@ final class MachineChecks {
     }
     return SLOW_CLOCKS.contains(clock)
         ? Symptom.warning(
-            "reading the clock is slow", "clock source " + clock, "use the tsc clock source if it is stable on this machine")
+            "reading the clock is slow",
+            "clock source " + clock,
+            "use the tsc clock source if it is stable on this machine")
         : Symptom.fine("clock source", clock);
   }
 

@@ -10,9 +10,7 @@ import java.util.stream.Collectors;
 import org.ackmark.bench.machine.IdleWatch;
 import org.ackmark.results.environment.NetworkInterface;
 
-/**
- * Checks the network interfaces and TCP settings that affect replication benchmarks.
- */
+/** Checks the network interfaces and TCP settings that affect replication benchmarks. */
 final class NetworkChecks {
   private static final int MIN_MBPS = 1_000;
   private static final int USUAL_MTU_BYTES = 1_500;

@@ -71,7 +71,8 @@ final class SyncChecks {
         ? Symptom.warning(
             "sync latency is too low for a spinning disk",
             evidence + ", yet " + s.diskNames() + " reports rotational=1",
-            "check for a cache that acknowledges syncs early; in a virtual machine, the rotational flag is unreliable")
+            "check for a cache that acknowledges syncs early; in a virtual machine, the rotational"
+                + " flag is unreliable")
         : Symptom.fine("sync latency", evidence);
   }
 

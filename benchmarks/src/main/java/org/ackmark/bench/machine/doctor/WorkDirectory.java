@@ -70,7 +70,8 @@ public final class WorkDirectory implements AutoCloseable {
   }
 
   /**
-   * Claims a directory, creates it if its parent exists, and deletes the directories of a killed run.
+   * Claims a directory, creates it if its parent exists, and deletes the directories of a killed
+   * run.
    *
    * @throws DirectoryException if it can't be used, is in use, or holds files of others
    */
@@ -149,7 +150,10 @@ public final class WorkDirectory implements AutoCloseable {
 
   private static DirectoryException inUse(Path directory) {
     return new DirectoryException(
-        Reason.IN_USE, directory + " is in use by another ackmark process; wait for it to finish, or use another directory");
+        Reason.IN_USE,
+        directory
+            + " is in use by another ackmark process; wait for it to finish, or use another"
+            + " directory");
   }
 
   public Path path() {
@@ -157,7 +161,8 @@ public final class WorkDirectory implements AutoCloseable {
   }
 
   /**
-   * Creates an empty directory. It is deleted when this is closed or, after a crash, by the next run.
+   * Creates an empty directory. It is deleted when this is closed or, after a crash, by the next
+   * run.
    */
   public Path folder(String name) throws IOException {
     return marker.makeFolder(name);

@@ -6,6 +6,7 @@
  *   WorkDirectory   claims the directory, and cleans up what a killed run left there
  * </pre>
  *
- * <p>Each check is a pure function of the collected machine data. {@link Diagnosis} holds and formats the findings.
+ * <p>Each check is a pure function of the collected machine data. {@link Diagnosis} holds and
+ * formats the findings.
  */
 package org.ackmark.bench.machine.doctor;

@@ -34,7 +34,8 @@ record DeviceLimit(DeviceUse device, LogUse log) {
 
   private static final String FEWER_SYNCS =
       "Batch more commits per sync (group commit, more writers, a group delay)";
-  private static final String FEWER_BYTES = "Write smaller records, or provide more disk bandwidth.";
+  private static final String FEWER_BYTES =
+      "Write smaller records, or provide more disk bandwidth.";
 
   Limit limit() {
     return declaredCap()
@@ -75,14 +76,20 @@ record DeviceLimit(DeviceUse device, LogUse log) {
     long extraBytes = device.copiesOnWrite() ? EXTRA_BYTES_PER_COPYING_SYNC : EXTRA_BYTES_PER_SYNC;
     double ownBytes = MAX_OWN_COPIES * log.bytesPerSecond() + extraBytes * log.syncsPerSecond();
     double ownFlushes = MAX_FLUSHES_PER_SYNC * log.syncsPerSecond();
-    String advice = "Find the other writing processes (iotop, pidstat -d), or move the log to a dedicated disk.";
+    String advice =
+        "Find the other writing processes (iotop, pidstat -d), or move the log to a dedicated"
+            + " disk.";
     if (device.bytesPerSecond() > ownBytes + IDLE_BYTES_PER_SECOND) {
       String evidence =
           "The device wrote %s, but the log accounts for only %s."
               .formatted(rate(device.bytesPerSecond()), rate(log.bytesPerSecond()));
       return log.mapped()
           ? limit(
-              Cause.UNKNOWN, evidence + " Either other processes write to the device, or msync writes whole folios (groups of pages).", null)
+              Cause.UNKNOWN,
+              evidence
+                  + " Either other processes write to the device, or msync writes whole folios"
+                  + " (groups of pages).",
+              null)
           : limit(Cause.OTHER_WRITERS, evidence, advice);
     }
     Double flushes = device.flushesPerSecond();

@@ -42,7 +42,9 @@ final class Limits {
   Limit ofLateSender() {
     Limit limit = ofRate();
     boolean cpusLeft = limit.cause() == Cause.PROCESSOR && !uses(machine.cpus());
-    return cpusLeft ? sender("The load generator's single thread could not append at this rate.") : limit;
+    return cpusLeft
+        ? sender("The load generator's single thread could not append at this rate.")
+        : limit;
   }
 
   private Optional<Limit> pausedRate() {
@@ -123,8 +125,7 @@ final class Limits {
 
   private Limit withStalls(Limit limit) {
     return machine.stalls() && !PAUSED.contains(limit.cause())
-        ? limit.withMoreEvidence(
-            "The machine also stalled " + pauses(Wait.PAUSED_MACHINE) + ".")
+        ? limit.withMoreEvidence("The machine also stalled " + pauses(Wait.PAUSED_MACHINE) + ".")
         : limit;
   }
 
@@ -138,7 +139,8 @@ final class Limits {
     return new Limit(
         Cause.CPU_QUOTA,
         "A cgroup quota limits this process" + allowed + ", and withheld " + withheld + ".",
-        "Raise the CPU quota, or use less CPU: a group commit delay reduces syncs and thread wake-ups.");
+        "Raise the CPU quota, or use less CPU: a group commit delay reduces syncs and thread"
+            + " wake-ups.");
   }
 
   private Limit pausedMachine() {
@@ -155,7 +157,8 @@ final class Limits {
     return new Limit(
         Cause.PAUSED_MACHINE,
         (stood + stolen).strip(),
-        "The host may be enforcing a CPU quota. Try fewer syncs (a group commit delay) or dedicated CPUs.");
+        "The host may be enforcing a CPU quota. Try fewer syncs (a group commit delay) or dedicated"
+            + " CPUs.");
   }
 
   private Limit collections() {
@@ -183,7 +186,9 @@ final class Limits {
 
   private static Limit sender(String evidence) {
     return new Limit(
-        Cause.SENDER, evidence, "The bottleneck is the load generator, not the log. Try a lower rate.");
+        Cause.SENDER,
+        evidence,
+        "The bottleneck is the load generator, not the log. Try a lower rate.");
   }
 
   private static Limit queue() {
@@ -196,7 +201,8 @@ final class Limits {
   private static Limit unseen() {
     return new Limit(
         Cause.UNKNOWN,
-        "Most of the slow commits waited for something that is not measured, such as other replicas.",
+        "Most of the slow commits waited for something that is not measured, such as other"
+            + " replicas.",
         null);
   }
 

@@ -12,8 +12,8 @@ import org.ackmark.results.Limit;
  *
  * @param pauses the pauses by kind; a kind that was not looked for is absent
  * @param throttledNs time that a CPU quota withheld, summed over the CPUs
- * @param lostCpuPercent share of the requested CPU time that the hypervisor or a quota took;
- *     null if not known
+ * @param lostCpuPercent share of the requested CPU time that the hypervisor or a quota took; null
+ *     if not known
  * @param usedCpus CPUs that the measured processes kept busy on average; null if not known
  * @param cpus CPUs that they could use
  * @param cpuQuota CPUs that the cgroup allows; null if it sets no limit
@@ -34,8 +34,8 @@ public record MachineUse(
   private static final double MIN_STALLED_SHARE = 0.01;
 
   /**
-   * Returns a copy with the use of CPUs and device that a cost implies, for a measurement
-   * without a {@link MachineWatch}.
+   * Returns a copy with the use of CPUs and device that a cost implies, for a measurement without a
+   * {@link MachineWatch}.
    *
    * @param copiesOnWrite whether the file system writes trees of metadata with each sync
    */
@@ -65,7 +65,10 @@ public record MachineUse(
     return new Limits(this, log).ofRate();
   }
 
-  /** Returns the bottleneck of an open-loop load that missed its target rate although the log was not saturated. */
+  /**
+   * Returns the bottleneck of an open-loop load that missed its target rate although the log was
+   * not saturated.
+   */
   public Limit limitOfLateSender(LogUse log) {
     return new Limits(this, log).ofLateSender();
   }

@@ -11,7 +11,8 @@ import org.ackmark.results.Quantities;
 /**
  * The slowest commits of a load test, counted by cause of delay. Immutable.
  *
- * <p>The counts are derived from one {@link Span} per commit. The span's {@code note} field holds the number of records queued ahead of the commit, or {@link #SENT_LATE}.
+ * <p>The counts are derived from one {@link Span} per commit. The span's {@code note} field holds
+ * the number of records queued ahead of the commit, or {@link #SENT_LATE}.
  *
  * @param fromNs response time from which a commit counted as slow
  */

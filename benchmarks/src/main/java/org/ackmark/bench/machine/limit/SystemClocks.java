@@ -16,9 +16,7 @@ import org.ackmark.bench.machine.LostCpu;
  * sleep allocate no memory, so they trigger no garbage collections.
  */
 final class SystemClocks implements PauseMeter.Clocks, AutoCloseable {
-  /**
-   * Time on a CPU, time in the run queue, slices: Documentation/scheduler/sched-stats.rst.
-   */
+  /** Time on a CPU, time in the run queue, slices: Documentation/scheduler/sched-stats.rst. */
   private static final String SCHEDULER_FILE = "/proc/thread-self/schedstat";
 
   /** ZGC and Shenandoah report their concurrent work as cycles, beside their pauses. */

@@ -8,6 +8,7 @@
  *   Attribution of the slowest commits ─────────────────&gt; SlowCommits ┘
  * </pre>
  *
- * <p>Pauses inflate sync latency, so machine and JVM pauses are checked before the disk. If the metrics match no cause, the bottleneck is reported as unknown.
+ * <p>Pauses inflate sync latency, so machine and JVM pauses are checked before the disk. If the
+ * metrics match no cause, the bottleneck is reported as unknown.
  */
 package org.ackmark.bench.machine.limit;

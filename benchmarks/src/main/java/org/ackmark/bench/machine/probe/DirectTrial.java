@@ -28,7 +28,10 @@ public final class DirectTrial {
 
   private DirectTrial() {}
 
-  /** Returns why the directory's file system rejects {@code O_DIRECT}; empty if the flag is accepted. */
+  /**
+   * Returns why the directory's file system rejects {@code O_DIRECT}; empty if the flag is
+   * accepted.
+   */
   public static Optional<String> refusal(Path directory) throws IOException {
     Disk disk = new PosixDisk(directory);
     ZeroedFile.delete(disk, FILE_NAME);

@@ -92,7 +92,8 @@ public final class Floor implements AutoCloseable {
   /** Writes and syncs for this long, and adds the time of each to {@code latencies}. */
   public Slice slice(long durationNs, LatencyHistogram latencies) throws IOException {
     if (failure != null) {
-      throw new IOException("a write or sync of the disk probe failed earlier: " + failure.getMessage(), failure);
+      throw new IOException(
+          "a write or sync of the disk probe failed earlier: " + failure.getMessage(), failure);
     }
     try {
       return loop.run(durationNs, Long.MAX_VALUE, latencies);

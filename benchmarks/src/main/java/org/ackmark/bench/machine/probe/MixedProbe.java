@@ -92,7 +92,8 @@ public final class MixedProbe implements Closeable {
   }
 
   /**
-   * Writes the streams in their proportions as fast as the disk allows, and returns the throughput as a multiple of the target rates.
+   * Writes the streams in their proportions as fast as the disk allows, and returns the throughput
+   * as a multiple of the target rates.
    *
    * @param maxBytes the number of bytes after which it ends early
    */

@@ -99,7 +99,8 @@ final class MixedSlice {
       case null -> {}
       case IOException e -> throw e;
       case UnavailableException e -> throw e;
-      case Exception e -> throw new IllegalStateException("a writer thread of the disk probe failed", e);
+      case Exception e ->
+          throw new IllegalStateException("a writer thread of the disk probe failed", e);
     }
   }
 

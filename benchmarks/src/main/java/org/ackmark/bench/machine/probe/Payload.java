@@ -12,7 +12,8 @@ import org.ackmark.wal.io.LogFile;
  * Generates the data that the disk probe writes. The data is incompressible and every 4 KiB block
  * is unique, so neither compression nor deduplication can reduce the I/O. Not thread-safe.
  *
- * <p>Writes cycle through a private buffer filled from {@link RandomBytes}. Only a few bytes change before each write, because refilling the buffer would be measured as disk time.
+ * <p>Writes cycle through a private buffer filled from {@link RandomBytes}. Only a few bytes change
+ * before each write, because refilling the buffer would be measured as disk time.
  */
 final class Payload {
   /** Twice what btrfs, and by default ZFS, compress at a time. */

@@ -4,9 +4,7 @@ import java.util.Arrays;
 import java.util.Optional;
 import org.ackmark.wal.io.FileMethod;
 
-/**
- * The I/O methods that the disk probe measures, such as a write followed by {@code fdatasync}.
- */
+/** The I/O methods that the disk probe measures, such as a write followed by {@code fdatasync}. */
 public enum ProbeMethod {
   FDATASYNC("fdatasync", "write + fdatasync", FileMethod.FDATASYNC, Layout.ZEROED, true),
   FSYNC("fsync", "write + fsync", FileMethod.FSYNC, Layout.ZEROED, true),

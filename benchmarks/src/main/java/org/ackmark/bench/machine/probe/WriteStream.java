@@ -12,7 +12,8 @@ import org.ackmark.wal.io.FileMethod;
  *     end of a slice, because the kernel would write the data eventually
  * @param stepsPerSecond the rate of all threads together
  * @param usualBytes bytes written by each of the first three steps in a cycle of four
- * @param fourthBytes bytes written by every fourth step, chosen to match both a median and a mean size
+ * @param fourthBytes bytes written by every fourth step, chosen to match both a median and a mean
+ *     size
  * @param writes the number of writes among which a step divides its bytes
  * @param threads number of writer threads, each with its own file
  */

@@ -7,9 +7,7 @@ import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.io.FileMethod;
 import org.ackmark.wal.io.LogFile;
 
-/**
- * Creates and deletes the zero-filled files that the disk probe overwrites.
- */
+/** Creates and deletes the zero-filled files that the disk probe overwrites. */
 final class ZeroedFile {
   private static final long CHUNK_BYTES = 1 << 20;
 

@@ -14,7 +14,8 @@ import org.ackmark.bench.machine.trace.RunningProcess.Target;
  * memory mappings from {@code /proc}. Older trace events may still arrive afterwards. Replaying
  * them is harmless, because they lead to the same state.
  *
- * @param listener receives the process's deleted files, writable mappings and asynchronous I/O queues
+ * @param listener receives the process's deleted files, writable mappings and asynchronous I/O
+ *     queues
  */
 record Adoption(CallResolver resolver, NameTree names, CallListener listener) {
   /** Returns whether the process was new to the resolver, and has not ended. */

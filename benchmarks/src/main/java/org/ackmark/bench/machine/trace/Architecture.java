@@ -3,9 +3,7 @@ package org.ackmark.bench.machine.trace;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * The system call numbers and open flags that differ between CPU architectures.
- */
+/** The system call numbers and open flags that differ between CPU architectures. */
 enum Architecture {
   X86_64(1, 18, 0x4000, 0x10000),
   ARM64(64, 68, 0x10000, 0x4000);

@@ -128,7 +128,9 @@ final class Call {
     end(new TraceEvent.Exit(ns, enter.thread(), enter.call(), FileCall.UNFINISHED));
   }
 
-  /** Notifies the listener that the call starts to sync a file, or all files if the name is null. */
+  /**
+   * Notifies the listener that the call starts to sync a file, or all files if the name is null.
+   */
   void announceSync(Name name) {
     listener.syncBegan(name == null ? 0 : name.inode.number, enter.ns());
   }

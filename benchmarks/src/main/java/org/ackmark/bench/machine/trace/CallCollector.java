@@ -100,13 +100,17 @@ final class CallCollector implements CallListener {
       gaps.add("the kernel dropped %s trace events".formatted(lostEvents));
     }
     if (omitted > 0) {
-      gaps.add("only the first %s of %s system calls were recorded".formatted(maxCalls, maxCalls + omitted));
+      gaps.add(
+          "only the first %s of %s system calls were recorded"
+              .formatted(maxCalls, maxCalls + omitted));
     }
     if (forgottenFiles > 0) {
       gaps.add("the program used more files than the trace can track");
     }
     if (cutNames) {
-      gaps.add("the kernel truncated traced paths longer than %s bytes".formatted(KernelPaths.MAX_BYTES));
+      gaps.add(
+          "the kernel truncated traced paths longer than %s bytes"
+              .formatted(KernelPaths.MAX_BYTES));
     }
     if (hiddenFlags) {
       gaps.add("the kernel trace does not include the flags of openat2");

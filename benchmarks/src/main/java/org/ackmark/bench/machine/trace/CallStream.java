@@ -108,7 +108,9 @@ final class CallStream implements AutoCloseable {
     try {
       remove();
     } catch (IOException e) {
-      System.err.println("could not remove the tracefs instance (the next trace will remove it): " + e.getMessage());
+      System.err.println(
+          "could not remove the tracefs instance (the next trace will remove it): "
+              + e.getMessage());
     }
   }
 

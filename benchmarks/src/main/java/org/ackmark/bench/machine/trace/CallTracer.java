@@ -21,7 +21,8 @@ public final class CallTracer implements AutoCloseable {
   }
 
   /**
-   * Runs {@code work} and returns the file system calls of the processes that it starts, from their start. If tracing is unavailable, the work still runs and the result gives the reason.
+   * Runs {@code work} and returns the file system calls of the processes that it starts, from their
+   * start. If tracing is unavailable, the work still runs and the result gives the reason.
    *
    * @param listing the content of the directory before the work
    */

@@ -29,7 +29,9 @@ final class CpuBuffers {
   private final int maxHeld;
   private long dropped;
 
-  /** Reads the given directories of {@code per_cpu}, and drops what exceeds {@code maxHeld} events. */
+  /**
+   * Reads the given directories of {@code per_cpu}, and drops what exceeds {@code maxHeld} events.
+   */
   CpuBuffers(List<Path> cpus, PageDecoder decoder, int maxHeld) {
     this.maxHeld = maxHeld;
     this.cpus = cpus;

@@ -68,7 +68,8 @@ record EventFormat(String name, int id, List<Field> fields) {
         return field;
       }
     }
-    throw new IllegalArgumentException("field=%s is missing from trace event %s".formatted(fieldName, name));
+    throw new IllegalArgumentException(
+        "field=%s is missing from trace event %s".formatted(fieldName, name));
   }
 
   boolean hasStrings() {

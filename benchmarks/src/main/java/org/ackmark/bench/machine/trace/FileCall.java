@@ -10,7 +10,8 @@ import java.util.Set;
  * @param path name of the file when the call was made, or its last name if it had none any more;
  *     empty if the call concerns no single file
  * @param newPath the name that a rename or a hard link gives the file; otherwise empty
- * @param file ID of the file or directory, stable across renames and links, and never reused; 0 if the call concerns no single file
+ * @param file ID of the file or directory, stable across renames and links, and never reused; 0 if
+ *     the call concerns no single file
  * @param offset start of the affected byte range, or {@link #UNKNOWN}
  * @param length length of the affected byte range, or {@link #UNKNOWN}
  * @param startNs when it began, on the clock of {@link System#nanoTime}
@@ -37,7 +38,10 @@ public record FileCall(
   /** The result of a call that had not returned when a {@link ProgramTrace} ended. */
   public static final long UNFINISHED = Long.MIN_VALUE;
 
-  /** The type of file operation. Calls that change nothing, such as reads and plain opens, have no kind. */
+  /**
+   * The type of file operation. Calls that change nothing, such as reads and plain opens, have no
+   * kind.
+   */
   public enum Kind {
     /** Opens a file that did not exist. */
     CREATE,

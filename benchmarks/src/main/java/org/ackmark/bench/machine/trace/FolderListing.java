@@ -52,8 +52,8 @@ public final class FolderListing {
   }
 
   /**
-   * Adds the files to a tree as the content of a directory, which is not itself accessed: this process
-   * may serve its device. Returns that directory.
+   * Adds the files to a tree as the content of a directory, which is not itself accessed: this
+   * process may serve its device. Returns that directory.
    */
   Name addTo(NameTree tree, Path folder) throws IOException {
     Path absolute = folder.toAbsolutePath();

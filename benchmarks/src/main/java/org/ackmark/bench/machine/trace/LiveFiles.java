@@ -63,7 +63,9 @@ final class LiveFiles implements NameTree.Examiner {
   }
 
   /**
-   * Returns the state of the blocks before a write. On the first write within a file's size, checks whether the end of the file is only preallocated, as after {@code fallocate}. The check would break a lease, so it is skipped if the writer, the only possible holder, has a lease.
+   * Returns the state of the blocks before a write. On the first write within a file's size, checks
+   * whether the end of the file is only preallocated, as after {@code fallocate}. The check would
+   * break a lease, so it is skipped if the writer, the only possible holder, has a lease.
    */
   Blocks blocks(FileCall write, Inode inode) {
     if (inode.mayBeReserved && inode.lastWrite == Blocks.OVERWRITTEN) {

@@ -5,9 +5,7 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-/**
- * Tracks the shared memory-mapped file ranges of a traced process. Not thread-safe.
- */
+/** Tracks the shared memory-mapped file ranges of a traced process. Not thread-safe. */
 final class Mappings {
   private static final long PAGE_BYTES = 4096;
 

@@ -41,7 +41,9 @@ final class OwnedInstance implements AutoCloseable {
         instance.close();
       }
     } catch (IOException | InterruptedException e) {
-      System.err.println("could not remove the tracefs instance (the next trace will remove it): " + e.getMessage());
+      System.err.println(
+          "could not remove the tracefs instance (the next trace will remove it): "
+              + e.getMessage());
     }
   }
 

@@ -76,7 +76,8 @@ final class PageDecoder {
     int id = Short.toUnsignedInt(event.getShort(0));
     Decoding decoding = decodings.get(id);
     if (decoding == null) {
-      throw new IllegalArgumentException("received a trace event that was not enabled: event=%s".formatted(id));
+      throw new IllegalArgumentException(
+          "received a trace event that was not enabled: event=%s".formatted(id));
     }
     return decoding.of(ns, event.getInt(THREAD_OFFSET), event);
   }

@@ -18,7 +18,9 @@ public interface ProgramListener {
    */
   void syncBegan(long file, long ns);
 
-  /** Called when a rename has replaced a file, or an open file was deleted before tracing started. */
+  /**
+   * Called when a rename has replaced a file, or an open file was deleted before tracing started.
+   */
   void displaced(long file, long ns);
 
   /**
@@ -26,7 +28,8 @@ public interface ProgramListener {
    * a deletion, the name could not be found out.
    *
    * @param disk null if it is not known
-   * @param blocks the state of the blocks before a write; null for other calls, or if it is not known
+   * @param blocks the state of the blocks before a write; null for other calls, or if it is not
+   *     known
    */
   void returned(FileCall call, Disk disk, Blocks blocks);
 }

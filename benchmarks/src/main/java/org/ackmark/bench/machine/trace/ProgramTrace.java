@@ -55,7 +55,8 @@ public final class ProgramTrace implements AutoCloseable {
     Tracefs.find();
     if (!Files.readSymbolicLink(PROC.resolve("self/ns/pid")).toString().equals(HOST_PIDS)) {
       throw new NoTraceException(
-          "can't trace inside a container, because the kernel trace uses host process IDs; run this command on the host");
+          "can't trace inside a container, because the kernel trace uses host process IDs; run this"
+              + " command on the host");
     }
   }
 
@@ -69,7 +70,8 @@ public final class ProgramTrace implements AutoCloseable {
     requirePossible();
     Path descriptors = PROC.resolve(pid + "/fd");
     if (Files.exists(descriptors) && !Files.isReadable(descriptors)) {
-      throw new NoTraceException("tracing the process needs root, or read access to " + descriptors);
+      throw new NoTraceException(
+          "tracing the process needs root, or read access to " + descriptors);
     }
     Set<String> traced = new HashSet<>(CallResolver.calls());
     traced.removeAll(UNTRACED);

@@ -7,7 +7,8 @@ import java.util.List;
  * as JSON with saved crash-test disk images. Immutable.
  *
  * @param list the calls in the order in which they returned, including failed writes and syncs;
- *     paths are relative to the traced directory ({@code .}), except that a rename or link path outside the directory is absolute
+ *     paths are relative to the traced directory ({@code .}), except that a rename or link path
+ *     outside the directory is absolute
  * @param missing why nothing was recorded, in one sentence; empty if there was a trace
  * @param gaps why calls may be absent from the list, in one sentence; empty if the list is complete
  */

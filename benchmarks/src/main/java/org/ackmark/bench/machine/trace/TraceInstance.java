@@ -191,7 +191,8 @@ final class TraceInstance implements AutoCloseable {
       if (event instanceof TraceEvent.Marker(long ns, int thread)) {
         if (ns < beforeNs - CLOCK_TOLERANCE_NS || ns > afterNs + CLOCK_TOLERANCE_NS) {
           throw new NoTraceException(
-              "the kernel trace clock differs from this process's clock, possibly because of a time namespace");
+              "the kernel trace clock differs from this process's clock, possibly because of a time"
+                  + " namespace");
         }
         return thread;
       }

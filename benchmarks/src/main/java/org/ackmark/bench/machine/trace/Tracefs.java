@@ -33,7 +33,8 @@ record Tracefs(Path root, Architecture architecture) {
   static Tracefs among(List<Mount> mounts, String processor) throws IOException {
     Optional<Architecture> architecture = Architecture.named(processor);
     if (architecture.isEmpty()) {
-      throw new NoTraceException("system call tracing is supported only on x86-64 and ARM64, not on " + processor);
+      throw new NoTraceException(
+          "system call tracing is supported only on x86-64 and ARM64, not on " + processor);
     }
     Optional<Path> root =
         mounts.stream().filter(m -> m.type().equals("tracefs")).map(Mount::point).findFirst();
@@ -47,7 +48,8 @@ record Tracefs(Path root, Architecture architecture) {
           "tracing system calls needs root, or write access to " + tracefs.instances());
     }
     if (tracefs.format(OPEN).isEmpty()) {
-      throw new NoTraceException("this kernel can't trace system calls: it lacks CONFIG_FTRACE_SYSCALLS");
+      throw new NoTraceException(
+          "this kernel can't trace system calls: it lacks CONFIG_FTRACE_SYSCALLS");
     }
     return tracefs;
   }
@@ -56,7 +58,8 @@ record Tracefs(Path root, Architecture architecture) {
   void requirePaths() throws IOException {
     if (!format(OPEN).orElseThrow().hasStrings()) {
       throw new NoTraceException(
-          "this kernel's system call trace contains no file paths; Linux 6.19 or later is required");
+          "this kernel's system call trace contains no file paths; Linux 6.19 or later is"
+              + " required");
     }
   }
 

@@ -13,12 +13,18 @@
  * calls are in {@link DescriptorRules}, {@link NameRules}, {@link DataRules} and {@link
  * MappingRules}.
  *
- * <p>There are two entry points. {@link CallTracer} traces newly started processes and records their calls within one directory tree. It needs Linux 6.19 or later, where trace events include paths. {@link ProgramTrace} attaches to a running process and stores no calls. It reads missing state from {@code /proc}: {@link Adoption} finds the files that are already open, and {@link OpenedPaths} finds the paths that events lack.
+ * <p>There are two entry points. {@link CallTracer} traces newly started processes and records
+ * their calls within one directory tree. It needs Linux 6.19 or later, where trace events include
+ * paths. {@link ProgramTrace} attaches to a running process and stores no calls. It reads missing
+ * state from {@code /proc}: {@link Adoption} finds the files that are already open, and {@link
+ * OpenedPaths} finds the paths that events lack.
  *
- * <p>Written data never enters the trace. The kernel's own events for {@code write}
- * and {@code pwrite64} would copy the data, so these two calls are traced through {@code raw_syscalls}, which has
- * only the registers.
+ * <p>Written data never enters the trace. The kernel's own events for {@code write} and {@code
+ * pwrite64} would copy the data, so these two calls are traced through {@code raw_syscalls}, which
+ * has only the registers.
  *
- * <p>Tracing does not capture writes to memory-mapped files, io_uring, Linux AIO, 32-bit programs, or writes to descriptors passed through a socket. All traced processes must share the root directory and mounts of this process or, when attaching, of the target process.
+ * <p>Tracing does not capture writes to memory-mapped files, io_uring, Linux AIO, 32-bit programs,
+ * or writes to descriptors passed through a socket. All traced processes must share the root
+ * directory and mounts of this process or, when attaching, of the target process.
  */
 package org.ackmark.bench.machine.trace;

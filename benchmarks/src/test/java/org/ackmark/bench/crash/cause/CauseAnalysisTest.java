@@ -92,11 +92,13 @@ class CauseAnalysisTest {
   void shouldNameTheFolderThatWasNotSyncedAfterARename() throws Exception {
     Diagnosis found =
         replacing(
-                "create dir/tmp, write dir/tmp 9, fsync dir/tmp, rename dir/tmp dir/config, fsync ., ack 1, cut")
+                "create dir/tmp, write dir/tmp 9, fsync dir/tmp, rename dir/tmp dir/config, fsync"
+                    + " ., ack 1, cut")
             .explain("1", Map.of("dir/config", 7, "dir/tmp", 9));
 
     String sentence =
-        "the directory `dir` was not synced after the rename of `dir/tmp` to `dir/config`; only the test directory was synced";
+        "the directory `dir` was not synced after the rename of `dir/tmp` to `dir/config`; only the"
+            + " test directory was synced";
     assertEquals(List.of(new Cause("dir/config", "rename", sentence, true)), found.causes());
   }
 
@@ -148,7 +150,8 @@ class CauseAnalysisTest {
 
     assertEquals(
         List.of(
-            "no sync came between the `write` of 9 bytes at offset 0 of `wal` and the `write` of 1 byte at offset 0 of `other`, and only the second reached the disk"),
+            "no sync came between the `write` of 9 bytes at offset 0 of `wal` and the `write` of 1"
+                + " byte at offset 0 of `other`, and only the second reached the disk"),
         proved(found));
   }
 

@@ -95,7 +95,8 @@ class CommandsIT {
         "after a crash during the command, the check exited with code 1",
         notes.failures().getFirst().found());
     assertEquals(
-        "ackmark crash --class kill --prepare 'echo old >f' --run ': >f; sleep 86400' --check 'test -s f' --cut-after 200ms",
+        "ackmark crash --class kill --prepare 'echo old >f' --run ': >f; sleep 86400' --check 'test"
+            + " -s f' --cut-after 200ms",
         inPlace.again(CrashClass.KILL));
   }
 }

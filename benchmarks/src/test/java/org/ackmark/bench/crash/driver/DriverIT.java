@@ -67,7 +67,8 @@ class DriverIT {
   @Test
   void shouldRefuseARunThatAcknowledgedNothing() throws Exception {
     String why = refused("echo begin 1 put k v").getMessage();
-    assertTrue(why.contains("without acknowledging an operation; it must stay in the foreground"), why);
+    assertTrue(
+        why.contains("without acknowledging an operation; it must stay in the foreground"), why);
     assertEquals(
         "the driver reported every operation as failed: no table",
         refused("echo begin 1 put k v; echo no table >&2; echo fail 1").getMessage());

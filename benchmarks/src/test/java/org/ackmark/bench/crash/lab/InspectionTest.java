@@ -33,7 +33,8 @@ class InspectionTest {
     RecoveryFinding found = inspected(records);
 
     assertEquals(ContentFault.PHANTOM, found.fault(), found.detail());
-    assertTrue(found.detail().contains("lsn=8 contains the record written at lsn=3"), found.detail());
+    assertTrue(
+        found.detail().contains("lsn=8 contains the record written at lsn=3"), found.detail());
   }
 
   @Test
@@ -44,7 +45,9 @@ class InspectionTest {
         ScriptedLog.inspect(() -> TestedLog.of(OPTIONS).open(disk), SCRIPT.resumedAfter(15));
 
     assertEquals(ContentFault.PHANTOM, found.fault(), found.detail());
-    assertTrue(found.detail().contains("lsn=16 contains a record that had been removed by truncation"), found.detail());
+    assertTrue(
+        found.detail().contains("lsn=16 contains a record that had been removed by truncation"),
+        found.detail());
   }
 
   @Test

@@ -87,7 +87,9 @@ class DiskFaultIT {
     assertTrue(
         failure
             .found()
-            .matches("(the disk|device write|device flush) .*; the program printed .*after remounting.*"),
+            .matches(
+                "(the disk|device write|device flush) .*; the program printed .*after"
+                    + " remounting.*"),
         failure.found());
     Path kept = Path.of(failure.replay().replace("ackmark crash --replay ", ""));
     assertFalse(Reproducer.read(kept).again(folder.resolve("again")).valid());

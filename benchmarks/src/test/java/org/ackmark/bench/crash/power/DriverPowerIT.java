@@ -270,7 +270,8 @@ class DriverPowerIT {
     DriverRun untraced =
         new DriverRun.Printed(run.driver(), run.held(), run.history().lines(), run.lateNs(), null)
             .on(run.testedFs(), run.trace());
-    assertTrue(untraced.warning(harness.lanes().first()).orElseThrow().contains("may go undetected"));
+    assertTrue(
+        untraced.warning(harness.lanes().first()).orElseThrow().contains("may go undetected"));
   }
 
   @ParameterizedTest

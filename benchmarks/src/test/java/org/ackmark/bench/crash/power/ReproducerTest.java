@@ -61,7 +61,9 @@ class ReproducerTest {
     String name = "/released/losses/driver/power-unsynced-ext4-2.gz";
     Reproducer old = Reproducer.read(Path.of(getClass().getResource(name).toURI()));
     DriverRun.Printed printed = old.note().printed();
-    assertEquals(RecordedCalls.none("this crash state was saved without a system call trace"), printed.calls());
+    assertEquals(
+        RecordedCalls.none("this crash state was saved without a system call trace"),
+        printed.calls());
 
     FileCall rename =
         new FileCall(

@@ -115,7 +115,8 @@ class ChecksTest {
     Diagnosis diagnosis =
         Doctor.diagnose(Subjects.of("ext4-virtio", "/no/such", root, Subjects.GOOD));
     assertEquals(
-        "fdatasync takes 120 µs, yet vda reports rotational=1", finding(diagnosis, "D15").evidence());
+        "fdatasync takes 120 µs, yet vda reports rotational=1",
+        finding(diagnosis, "D15").evidence());
   }
 
   @ParameterizedTest

@@ -49,7 +49,8 @@ class DoctorTextTest {
   void shouldSayThatStrictnessRefused() {
     String verdict = render(true, WARNING).lines().reduce((a, b) -> b).orElseThrow();
     assertEquals(
-        "verdict: not fit to measure on (0 refused, 1 warnings, 0 fine; strict mode allows no warnings)",
+        "verdict: not fit to measure on (0 refused, 1 warnings, 0 fine; strict mode allows no"
+            + " warnings)",
         verdict);
   }
 

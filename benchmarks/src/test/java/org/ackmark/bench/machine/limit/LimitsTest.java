@@ -94,8 +94,7 @@ class LimitsTest {
     pauses = Map.of(Wait.PAUSED_MACHINE, new Pauses(3, 40 * MS, 14 * MS));
     Limit limit = limits().ofRate();
     assertEquals(Cause.SYNC_TIME, limit.cause());
-    assertTrue(
-        limit.evidence().contains("stalled 3 times for up to 14.0 ms"), limit.evidence());
+    assertTrue(limit.evidence().contains("stalled 3 times for up to 14.0 ms"), limit.evidence());
   }
 
   @Test

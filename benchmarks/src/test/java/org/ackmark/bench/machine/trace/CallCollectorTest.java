@@ -45,7 +45,9 @@ class CallCollectorTest {
     RecordedCalls calls = collector.result(7, 1);
     assertEquals(3, calls.list().size());
     assertEquals(
-        "the kernel dropped 7 trace events; only the first 3 of 5 system calls were recorded; the program used more files than the trace can track; the kernel truncated traced paths longer than 165 bytes; the kernel trace does not include the flags of openat2",
+        "the kernel dropped 7 trace events; only the first 3 of 5 system calls were recorded; the"
+            + " program used more files than the trace can track; the kernel truncated traced paths"
+            + " longer than 165 bytes; the kernel trace does not include the flags of openat2",
         calls.gaps());
   }
 }
