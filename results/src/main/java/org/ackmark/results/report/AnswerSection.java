@@ -16,7 +16,8 @@ import org.ackmark.results.text.TableStyle;
 final class AnswerSection {
   private AnswerSection() {}
 
-  static Element of(RunView run) {
+  /** The {@code lead} chart follows the outcome of any objective, and precedes all else. */
+ static Element of(RunView run, Optional<Chart<?>> lead) {
     Element opening = Element.of("div", "opening");
     if (!run.run().claimsFigures()) {
       String working = WorkingVariants.render(run.observations(), TableStyle.plain());
@@ -24,21 +25,21 @@ final class AnswerSection {
     }
     objectives(run).forEach(said -> opening.add(Html.text("p", "found", Words.unbroken(said))));
     Answers answers = run.answers();
-    if (answers.all().isEmpty() && answers.notes().isEmpty()) {
-      if (run.tuned().isPresent()) {
-        return opening; // the objective is the whole answer
-      }
-      finding(run).ifPresent(found -> opening.add(Html.text("p", "found", Words.unbroken(found))));
-      return opening;
+    if (answers.all().isEmpty() && answers.notes().isEmpty() && run.tuned().isEmpty()) {
+      finding(run, lead).ifPresent(found -> opening.add(Html.text("p", "found", Words.unbroken(found))));
     }
+    // Without a recommendation the notes give the reason, which a reader needs before any chart.
+    if (answers.all().isEmpty()) {
+      answers.notes().forEach(note -> opening.add(Html.text("p", "found", note)));
+    }
+    lead.flatMap(chart -> ChartSection.of(chart, List.of(run))).ifPresent(opening::add);
     if (!answers.all().isEmpty()) {
       Element list = Element.of("dl", "answers");
       answers.all().forEach(answer -> list.add(answer(answer)));
       opening.add(list);
-    }
-    String weight = answers.all().isEmpty() ? "found" : "quiet";
-    answers.notes().forEach(note -> opening.add(Html.text("p", weight, note)));
-    return opening;
+ answers.notes().forEach(note -> opening.add(Html.text("p", "quiet", note)));
+}
+ return opening;
   }
 
   /** Returns a sentence for each objective of the run and its outcome. */
@@ -64,13 +65,16 @@ final class AnswerSection {
   }
 
   /** Returns the message of the first chart, since charts are ordered by relevance to the run. */
-  private static Optional<String> finding(RunView run) {
+  private static Optional<String> finding(RunView run, Optional<Chart<?>> lead) {
     if (run.run().arms() != null && run.comparisons().isEmpty()) {
       return Optional.of(
           "%s were measured side by side; ackmark compare shows how they differ"
               .formatted(Quantities.count(run.run().arms().size(), "build")));
     }
-    Stream<Chart<?>> charts = Charts.ALL.stream();
+    if (lead.isPresent()) {
+ return Optional.empty(); // its heading is the finding
+}
+ Stream<Chart<?>> charts = Charts.ALL.stream();
     return charts.flatMap(chart -> message(chart, run).stream()).findFirst();
   }
 

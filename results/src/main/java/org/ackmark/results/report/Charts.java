@@ -1,5 +1,7 @@
 package org.ackmark.results.report;
 
+import java.util.Optional;
+
 import java.util.List;
 import java.util.Set;
 
@@ -37,6 +39,19 @@ public final class Charts {
   static List<Chart<?>> of(List<RunView> runs) {
     boolean searches = runs.stream().allMatch(run -> run.tuned().isPresent());
     return ALL.stream().filter(chart -> !searches || OF_A_SEARCH.contains(chart.id)).toList();
+  }
+
+  /** Returns the most relevant chart for which the run has data; empty if it reports no figures. */
+  static Optional<Chart<?>> lead(RunView run) {
+    if (!run.run().claimsFigures()) {
+      return Optional.empty();
+    }
+    return of(List.of(run)).stream().filter(chart -> isDrawn(chart, run)).findFirst();
+  }
+
+  private static <P> boolean isDrawn(Chart<P> chart, RunView run) {
+    List<P> panels = chart.shown(chart.panels(run));
+    return !panels.isEmpty() && chart.drawable(panels);
   }
 
   /** Returns the series names of the runs, so that each series looks the same in every chart. */

@@ -58,7 +58,7 @@ final class LossDrawing {
       canvas.axisBelow(frames.get(i), times, Quantities::exactTime, "");
     }
     head(loss, "lost when power fails");
-    if (data.rows().stream().anyMatch(row -> window(row.loss()) > 0)) {
+    if (data.rows().stream().anyMatch(row -> window(row.loss()) > 0 || row.loss().log().statedWindowNs() != null)) {
       canvas.axisBelow(timed(loss), windows, Quantities::exactTime, "");
     }
     canvas.line("zero", loss.left(), loss.top(), loss.left(), loss.bottom());
@@ -131,11 +131,9 @@ final class LossDrawing {
     String text =
         (nothing ? "nothing" : LossWords.lost(loss))
             + (loss.crashClass() == CrashClass.SIMULATED ? ", simulated" : "");
-    if (!nothing && window(loss) == 0) {
-      beside("quiet inband", frame, frame.left(), frame.left(), y, text);
-      return;
-    }
-    double x = nothing ? frame.left() : timed(frame).x(windows, window(loss));
+    // A simulation has no clock: draw the stated limit or the arrow, but no measured point.
+    boolean measured = nothing || window(loss) > 0;
+    double x = nothing || !measured ? frame.left() : timed(frame).x(windows, window(loss));
     if (row.kind() == LossChart.Kind.UNBOUNDED && !LossWords.hasAmount(loss)) {
       x = frame.right() - ARROW; // the same for all, since the time only reflects the test
     }
@@ -151,10 +149,12 @@ final class LossDrawing {
       end = Math.max(x, timed(frame).x(windows, loss.log().statedWindowNs()));
       canvas.line("promise", end, y - 8, end, y + 8);
     }
-    style
+    if (measured) {
+style
         .mark(canvas, x, y, RADIUS, false)
         .tooltip(
             "%s: lost %s, may lose %s".formatted(row.name(), text, LossWords.allowed(loss.log())));
+}
     beside("quiet inband", frame, x, end, y, text);
   }
 }

@@ -25,10 +25,14 @@ public final class Page {
   private final List<RunView> runs;
   private final Path file;
 
+  /** The chart of a single run that is shown in the header, above the recommendations. */
+  private final Optional<Chart<?>> lead;
+
   /** Creates the page of the runs; its links are relative to {@code file}. */
   public Page(List<RunView> runs, Path file) {
     this.runs = List.copyOf(runs);
     this.file = file;
+ this.lead = runs.size() == 1 ? Charts.lead(runs.getFirst()) : Optional.empty();
   }
 
   public String render() {
@@ -44,7 +48,7 @@ public final class Page {
     String heading =
         runs.size() == 1 ? "What an acknowledged write costs here" : "Two runs side by side";
     return PageFrame.header(heading)
-        .add(Html.beside(runs, false, (run, _) -> List.of(subtitle(run), AnswerSection.of(run))));
+        .add(Html.beside(runs, false, (run, _) -> List.of(subtitle(run), AnswerSection.of(run, lead))));
   }
 
   /** Returns the run's name and status, with a link to the details. */
@@ -72,7 +76,7 @@ public final class Page {
       }
       shown.addAll(runs.size() == 1 ? rankings() : List.of(pairOfRankings()));
       int tables = shown.size();
-      Charts.of(runs).forEach(chart -> ChartSection.of(chart, runs).ifPresent(shown::add));
+      Charts.of(runs).stream().filter(chart -> !lead.equals(Optional.of(chart))).forEach(chart -> ChartSection.of(chart, runs).ifPresent(shown::add));
       shown.add(Math.min(Math.max(1, tables), shown.size()), TrustSection.section(runs));
     } else {
       shown.add(TrustSection.section(runs));

@@ -105,11 +105,29 @@ class BrowserIT {
         document.title = [innerWidth, before, fits()].join(" ");
         </script></body>\
         """;
+    assertEquals("1280 true false", titleAfter(measure, page));
+  }
+
+  /** The second measurement is the control: the table below must be seen to miss the screen. */
+  @Test
+  void shouldShowTheWholeLossChartOnTheFirstScreen() throws Exception {
+    Path run = WidestRun.at(folder.resolve("run"));
+    Path page = run.resolve(Report.FILE);
+    Report.write(List.of(run), page);
+    String measure =
+        """
+        <script>
+        const seen = (what) => document.querySelector(what).getBoundingClientRect().bottom <= 800;
+        document.title = [innerWidth, seen("#loss figure"), seen(".ranked")].join(" ");
+        </script></body>\
+        """;
+    assertEquals("1280 true false", titleAfter(measure, page));
+  }
+
+  private String titleAfter(String script, Path page) throws Exception {
     String text = Files.readString(page);
-    Files.writeString(
-        page, text.replaceFirst("<meta http-equiv=[^>]*>", "").replace("</body>", measure));
-    String shown = visit(page).page;
-    assertEquals("1280 true false", shown.replaceFirst("(?s).*?<title>(.*?)</title>.*", "$1"));
+    Files.writeString(page, text.replaceFirst("<meta http-equiv=[^>]*>", "").replace("</body>", script));
+    return visit(page).page.replaceFirst("(?s).*?<title>(.*?)</title>.*", "$1");
   }
 
   @Test
