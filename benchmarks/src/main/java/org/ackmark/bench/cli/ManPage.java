@@ -1,5 +1,6 @@
 package org.ackmark.bench.cli;
 
+import org.ackmark.bench.command.OptionGroup;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -49,14 +50,19 @@ record ManPage(CommandSpec command) {
   }
 
   private void addArguments(List<String> lines) {
-    List<ArgSpec> arguments = new ArrayList<>(command.positionalParameters());
-    command.options().stream()
-        .filter(option -> !option.hidden())
-        .sorted(Comparator.comparing(OptionSpec::longestName))
-        .forEach(arguments::add);
-    if (!arguments.isEmpty()) {
+    if (!command.args().isEmpty()) {
       lines.add(".SH OPTIONS");
     }
+    addEntries(lines, command.positionalParameters());
+    for (OptionGroup group : OptionGroup.of(command)) {
+      if (!group.heading().equals(OptionGroup.USUAL)) {
+        lines.add(".SS " + escaped(group.heading()));
+      }
+      addEntries(lines, group.options());
+    }
+  }
+
+  private static void addEntries(List<String> lines, List<? extends ArgSpec> arguments) {
     for (ArgSpec argument : arguments) {
       String names = argument instanceof OptionSpec option ? String.join(", ", option.names()) : "";
       String value = argument.arity().max() > 0 ? " " + argument.paramLabel() : "";

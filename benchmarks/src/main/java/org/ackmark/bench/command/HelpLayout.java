@@ -34,16 +34,16 @@ record HelpLayout(CommandSpec command) {
     Map<String, IHelpSectionRenderer> sections = usage.sectionMap();
     sections.put(SECTION_KEY_DESCRIPTION, _ -> text(paragraphs(usage.description())) + "\n");
     sections.put(SECTION_KEY_PARAMETER_LIST, help -> list(help, command.positionalParameters()));
-    sections.put(SECTION_KEY_OPTION_LIST, help -> list(help, sortedOptions()));
+    sections.put(SECTION_KEY_OPTION_LIST, this::options);
     sections.remove(SECTION_KEY_EXIT_CODE_LIST); // they follow the examples
     sections.put(
         SECTION_KEY_FOOTER, _ -> text(Stream.concat(paragraphs(usage.footer()), exitCodes())));
   }
 
-  private List<OptionSpec> sortedOptions() {
-    return command.options().stream()
-        .sorted(Comparator.comparing(option -> option.longestName().replaceFirst("^-+", "")))
-        .toList();
+  private String options(Help help) {
+    return OptionGroup.of(command).stream()
+        .map(group -> group.heading() + ":\n" + list(help, group.options()))
+        .collect(Collectors.joining("\n", command.positionalParameters().isEmpty() ? "" : "\n", ""));
   }
 
   private String list(Help help, List<? extends ArgSpec> arguments) {

@@ -1,5 +1,10 @@
 package org.ackmark.bench.cli;
 
+import org.ackmark.bench.command.OptionGroup;
+import java.util.StringJoiner;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.LinkedHashMap;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -25,6 +30,9 @@ final class CommandReference {
 
   private static final List<String> IN_EVERY_COMMAND = List.of("--help", "--verbose");
 
+  /** The command that first showed each table row. Later commands link to it. */
+  private final Map<String, CommandSpec> firstUse = new HashMap<>();
+
   private CommandReference() {}
 
   static String of(CommandLine program) {
@@ -32,7 +40,7 @@ final class CommandReference {
     return HEAD
         + commands.stream().skip(1).map(CommandReference::link).collect(Collectors.joining(" ·\n"))
         + "\n"
-        + commands.stream().map(CommandReference::section).collect(Collectors.joining());
+        + commands.stream().map(new CommandReference()::section).collect(Collectors.joining());
   }
 
   private static Stream<CommandSpec> withSubcommands(CommandLine line) {
@@ -46,24 +54,33 @@ final class CommandReference {
     return "[%s](#%s)".formatted(name.replaceFirst("^ackmark ", ""), name.replace(' ', '-'));
   }
 
-  private static String section(CommandSpec command) {
+  private String section(CommandSpec command) {
     StringBuilder text = new StringBuilder("\n## " + command.qualifiedName() + "\n\n");
     text.append(prose(command.usageMessage().description())).append('\n');
-    String rows =
-        Stream.<ArgSpec>concat(command.positionalParameters().stream(), options(command))
-            .filter(argument -> !argument.hidden())
-            .map(argument ->
-                "| `" + name(argument) + "` | " + prose(argument.description()) + " |\n")
-            .collect(Collectors.joining());
-    if (!rows.isEmpty()) {
-      text.append("\n| argument | meaning |\n|---|---|\n").append(rows);
-    }
-    String footer =
+    text.append(arguments(command));
+ String footer =
         Stream.concat(Stream.of(command.usageMessage().footer()), exitCodes(command))
             .flatMap(CommandReference::wrapped)
             .collect(Collectors.joining("\n"))
             .strip();
     return footer.isEmpty() ? text.toString() : text + "\n```\n" + footer + "\n```\n";
+  }
+
+  private String arguments(CommandSpec command) {
+    StringBuilder rows = new StringBuilder();
+    Map<String, StringJoiner> repeated = new LinkedHashMap<>();
+    for (ArgSpec argument : Stream.<ArgSpec>concat(command.positionalParameters().stream(), options(command)).toList()) {
+      String row = "| `" + name(argument) + "` | " + prose(argument.description()) + " |\n";
+      CommandSpec first = firstUse.putIfAbsent(row, command);
+      if (first == null) {
+        rows.append(row);
+      } else {
+        String name = argument instanceof OptionSpec option ? option.longestName() : argument.paramLabel();
+        repeated.computeIfAbsent(link(first), _ -> new StringJoiner(", ")).add("`" + name + "`");
+      }
+    }
+    repeated.forEach((link, names) -> rows.append("| " + names + " | See " + link + ". |\n"));
+    return rows.isEmpty() ? "" : "\n| argument | meaning |\n|---|---|\n" + rows;
   }
 
   private static Stream<String> exitCodes(CommandSpec command) {
@@ -77,9 +94,9 @@ final class CommandReference {
   }
 
   private static Stream<OptionSpec> options(CommandSpec command) {
-    return command.options().stream()
+    return OptionGroup.of(command).stream().flatMap(group -> group.options().stream())
         .filter(option -> !IN_EVERY_COMMAND.contains(option.longestName()))
-        .sorted(Comparator.comparing(OptionSpec::longestName));
+        ;
   }
 
   private static String name(ArgSpec argument) {

@@ -1,5 +1,8 @@
 package org.ackmark.bench.cli;
 
+import org.ackmark.bench.command.OptionGroup;
+import picocli.CommandLine.Model.OptionSpec;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -17,7 +20,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** Options are sorted by name: each text must be understood without its neighbours. */
+/** Checks the layout and the wording rules of every command's help. */
 class HelpTest {
   private static final Terminal TERMINAL = new Terminal(System.out, System.err, List.of());
 
@@ -36,6 +39,27 @@ class HelpTest {
                 .forEach(
                     option -> torn.add(command.getCommandName() + " " + option.longestName())));
     assertEquals(List.of(), torn);
+  }
+
+  @Test
+  void shouldNotMixReplicaOptionsWithTheUsualOnes() {
+    String help = Invocation.of("run", "--help").out();
+    assertTrue(help.matches("(?s).*\nOptions:\n  --variant .*\n\nReplication:\n  --quorum .*"), help);
+  }
+
+  @Test
+  void shouldListEachVisibleOptionOnceInAShortGroup() {
+    for (CommandLine line : commands(new CommandLines(Ackmark.class, TERMINAL).create()).toList()) {
+      List<OptionGroup> groups = OptionGroup.of(line.getCommandSpec());
+      assertEquals(
+          names(line.getCommandSpec().options().stream().filter(option -> !option.hidden())),
+          names(groups.stream().flatMap(group -> group.options().stream())));
+      groups.forEach(group -> assertTrue(group.options().size() <= 10, line.getCommandName() + ": " + group.heading()));
+    }
+  }
+
+  private static List<String> names(Stream<OptionSpec> options) {
+    return options.map(OptionSpec::longestName).sorted().toList();
   }
 
   private static boolean isWhole(String text) {
