@@ -94,15 +94,15 @@ final class DirectoryLock {
 
     Descriptor(String path) throws IOException {
       this.path = path;
-      this.fd = LibC.open(path, LibC.O_RDWR | LibC.O_CREAT);
+      this.fd = FileCalls.open(path, FileCalls.O_RDWR | FileCalls.O_CREAT);
     }
 
     @Override
     public Attempt tryLock() throws IOException {
-      if (LibC.tryLock(fd, path)) {
+      if (LockCalls.tryLock(fd, path)) {
         return Attempt.LOCKED;
       }
-      boolean here = LibC.lockHolder(fd, path) == ProcessHandle.current().pid();
+      boolean here = LockCalls.lockHolder(fd, path) == ProcessHandle.current().pid();
       return here ? Attempt.RECORD_LOCKED_HERE : Attempt.HELD_ELSEWHERE;
     }
 
@@ -110,12 +110,12 @@ final class DirectoryLock {
     public synchronized void close() throws IOException {
       if (!closed) {
         try {
-          LibC.unlock(fd, path); // a child process shares the descriptor until it has started
+          LockCalls.unlock(fd, path); // a child process shares the descriptor until it has started
         } catch (IOException e) {
           // closing releases it too
         } finally {
           closed = true;
-          LibC.close(fd, path);
+          FileCalls.close(fd, path);
         }
       }
     }

@@ -1,5 +1,7 @@
 package org.ackmark.wal.io;
 
+import java.util.List;
+import java.lang.invoke.MethodHandles;
 import java.util.Optional;
 
 /**
@@ -22,7 +24,7 @@ public final class ForeignFunctions {
 
   /** The kernel page size in bytes: 4 KiB on x86, up to 64 KiB elsewhere. */
   public static long pageBytes() {
-    return LibC.PAGE_BYTES;
+    return MemoryCalls.PAGE_BYTES;
   }
 
   static Optional<String> find(String system) {
@@ -30,12 +32,15 @@ public final class ForeignFunctions {
       return Optional.of("this system is " + system + ", not Linux");
     }
     try {
-      return LibC.PAGE_BYTES > 0
-          ? Optional.empty()
-          : Optional.of("the kernel reports no page size");
-    } catch (LinkageError e) { // the class binds all functions when it is initialized
-      return Optional.of(
-          e.getCause() instanceof IllegalCallerException
+      // Each class links its functions when it is initialised.
+for (Class<?> calls : List.of(LibC.class, FileCalls.class, LockCalls.class, MemoryCalls.class, FutexCalls.class)) {
+MethodHandles.lookup().ensureInitialized(calls);
+}
+return Optional.empty();
+} catch (IllegalAccessException e) {
+throw new LinkageError("a class of this package is inaccessible", e);
+} catch (LinkageError e) {
+return Optional.of(e.getCause() instanceof IllegalCallerException
               ? "this JVM was not started with " + JvmFlags.nativeAccess()
               : "this JVM can't call native functions (" + e.getCause() + ")");
     }

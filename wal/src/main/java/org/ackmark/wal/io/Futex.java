@@ -32,7 +32,7 @@ public final class Futex {
 
   /** Whether this system has futexes and the JVM may call them; if not, no thread may sleep. */
   public static boolean isSupported() {
-    return ForeignFunctions.missing().isEmpty() && LibC.FUTEX_NUMBER != 0;
+    return ForeignFunctions.missing().isEmpty() && FutexCalls.FUTEX_NUMBER != 0;
   }
 
   /** How often {@link #wakeAll} was called. */
@@ -46,7 +46,7 @@ public final class Futex {
    */
   public void sleep(int wakeUps) {
     try {
-      LibC.futexWait(memory.address(), wakeUps, memory.address() + TIMEOUT_AT);
+      FutexCalls.futexWait(memory.address(), wakeUps, memory.address() + TIMEOUT_AT);
     } finally {
       Reference.reachabilityFence(memory);
     }
@@ -55,7 +55,7 @@ public final class Futex {
   public void wakeAll() {
     try {
       COUNTER.getAndAdd(memory, 0L, 1);
-      LibC.futexWake(memory.address());
+      FutexCalls.futexWake(memory.address());
     } finally {
       Reference.reachabilityFence(memory);
     }

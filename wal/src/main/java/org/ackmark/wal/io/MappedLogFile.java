@@ -25,7 +25,7 @@ final class MappedLogFile implements LogFile {
   private static final long CHUNK_BYTES = 64 << 20;
 
   /** A folio covers at most what one page of the page table does: 2 MiB with pages of 4 KiB. */
-  private static final long MAX_FOLIO_BYTES = LibC.PAGE_BYTES / Long.BYTES * LibC.PAGE_BYTES;
+  private static final long MAX_FOLIO_BYTES = MemoryCalls.PAGE_BYTES / Long.BYTES * MemoryCalls.PAGE_BYTES;
 
   private final PosixFile file;
   private final MappedBytes bytes;
@@ -157,13 +157,13 @@ final class MappedLogFile implements LogFile {
       long to;
       synchronized (this) {
         requireOpen();
-        from = firstPageAt(dirtyFrom, LibC.PAGE_BYTES);
+        from = firstPageAt(dirtyFrom, MemoryCalls.PAGE_BYTES);
         to = dirtyTo;
         dirtyFrom = Long.MAX_VALUE;
         dirtyTo = 0;
       }
       if (to > from) {
-        LibC.msync(address + from, to - from, file.toString());
+        MemoryCalls.msync(address + from, to - from, file.toString());
         splitFoliosAfter(to, to - from);
       }
     }
@@ -179,12 +179,12 @@ final class MappedLogFile implements LogFile {
    * Where the kernel refuses, syncs only write more than they need to.
    */
   private void splitFoliosAfter(long offset, long lastSyncBytes) {
-    long from = firstPageAt(offset, LibC.PAGE_BYTES);
-    long to = Math.min(sizeBytes, offset + 2 * lastSyncBytes + LibC.PAGE_BYTES);
+    long from = firstPageAt(offset, MemoryCalls.PAGE_BYTES);
+    long to = Math.min(sizeBytes, offset + 2 * lastSyncBytes + MemoryCalls.PAGE_BYTES);
     if (from < to
         && lastSyncBytes < MAX_FOLIO_BYTES
-        && LibC.madvise(address + from, to - from, LibC.MADV_POPULATE_READ)) {
-      var _ = LibC.madvise(address + from, to - from, LibC.MADV_COLD);
+        && MemoryCalls.madvise(address + from, to - from, MemoryCalls.MADV_POPULATE_READ)) {
+      var _ = MemoryCalls.madvise(address + from, to - from, MemoryCalls.MADV_COLD);
     }
   }
 

@@ -83,7 +83,7 @@ public final class PosixDisk implements Disk {
         new PosixFile(
             path.toString(),
             method == FileMethod.MAPPED ? FileMethod.FDATASYNC : method,
-            create ? LibC.O_CREAT | LibC.O_EXCL : 0);
+            create ? FileCalls.O_CREAT | FileCalls.O_EXCL : 0);
     return method == FileMethod.MAPPED ? MappedLogFile.over(file, path.toString()) : file;
   }
 
@@ -108,11 +108,11 @@ public final class PosixDisk implements Disk {
       return;
     }
     String path = directory.toString();
-    int fd = LibC.open(path, LibC.O_RDONLY);
+    int fd = FileCalls.open(path, FileCalls.O_RDONLY);
     try {
-      LibC.fsync(fd, path);
+      FileCalls.fsync(fd, path);
     } finally {
-      LibC.close(fd, path);
+      FileCalls.close(fd, path);
     }
   }
 
@@ -160,7 +160,7 @@ public final class PosixDisk implements Disk {
       return files
           .filter(Files::isRegularFile)
           .findFirst()
-          .map(file -> LibC.directAlignmentBytes(file.toString()).orElse(USUAL_BLOCK_BYTES))
+          .map(file -> FileCalls.directAlignmentBytes(file.toString()).orElse(USUAL_BLOCK_BYTES))
           .map(bytes -> Math.max(bytes, USUAL_BLOCK_BYTES))
           .orElse(USUAL_BLOCK_BYTES);
     } catch (IOException | UncheckedIOException e) {

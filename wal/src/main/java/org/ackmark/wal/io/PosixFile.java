@@ -17,22 +17,22 @@ final class PosixFile implements LogFile {
   PosixFile(String path, FileMethod method, int creationFlags) throws IOException {
     this.path = path;
     this.method = method;
-    this.fd = LibC.open(path, LibC.O_RDWR | creationFlags | flags(method));
+    this.fd = FileCalls.open(path, FileCalls.O_RDWR | creationFlags | flags(method));
     this.readFd = method.direct() ? openForReading() : fd;
   }
 
   private int openForReading() throws IOException {
     try {
-      return LibC.open(path, LibC.O_RDONLY);
+      return FileCalls.open(path, FileCalls.O_RDONLY);
     } catch (IOException e) {
-      try (Closeable _ = () -> LibC.close(fd, path)) {
+      try (Closeable _ = () -> FileCalls.close(fd, path)) {
         throw e;
       }
     }
   }
 
   private static int flags(FileMethod method) {
-    return (method.direct() ? LibC.O_DIRECT : 0) | (method.syncsOnWrite() ? LibC.O_DSYNC : 0);
+    return (method.direct() ? FileCalls.O_DIRECT : 0) | (method.syncsOnWrite() ? FileCalls.O_DSYNC : 0);
   }
 
   @Override
@@ -41,7 +41,7 @@ final class PosixFile implements LogFile {
     requireOpen();
     requireNative(source);
     try {
-      LibC.pwrite(fd, source.address() + sourceOffset, lengthBytes, fileOffset, path);
+      FileCalls.pwrite(fd, source.address() + sourceOffset, lengthBytes, fileOffset, path);
     } finally {
       Reference.reachabilityFence(source);
     }
@@ -53,7 +53,7 @@ final class PosixFile implements LogFile {
     requireOpen();
     requireNative(target);
     try {
-      return LibC.pread(readFd, target.address() + targetOffset, lengthBytes, fileOffset, path);
+      return FileCalls.pread(readFd, target.address() + targetOffset, lengthBytes, fileOffset, path);
     } finally {
       Reference.reachabilityFence(target);
     }
@@ -76,8 +76,8 @@ final class PosixFile implements LogFile {
   public void sync() throws IOException {
     requireOpen();
     switch (method) {
-      case FSYNC -> LibC.fsync(fd, path);
-      case FDATASYNC, DIRECT -> LibC.fdatasync(fd, path);
+      case FSYNC -> FileCalls.fsync(fd, path);
+      case FDATASYNC, DIRECT -> FileCalls.fdatasync(fd, path);
       case DSYNC, DIRECT_DSYNC -> {}
       case MAPPED -> throw new IllegalStateException("method=" + method);
     }
@@ -86,26 +86,26 @@ final class PosixFile implements LogFile {
   @Override
   public long sizeBytes() throws IOException {
     requireOpen();
-    return LibC.size(fd, path);
+    return FileCalls.size(fd, path);
   }
 
   @Override
   public void resize(long sizeBytes) throws IOException {
     requireOpen();
-    LibC.ftruncate(fd, sizeBytes, path);
+    FileCalls.ftruncate(fd, sizeBytes, path);
   }
 
   @Override
   public void reserve(long sizeBytes) throws IOException {
     requireOpen();
-    LibC.reserve(fd, sizeBytes, path);
+    FileCalls.reserve(fd, sizeBytes, path);
   }
 
   @Override
   public boolean extendWithDeviceZeros(long sizeBytes) throws IOException {
     long presentBytes = sizeBytes();
     return sizeBytes <= presentBytes
-        || LibC.writeZeroes(fd, presentBytes, sizeBytes - presentBytes, path);
+        || FileCalls.writeZeroes(fd, presentBytes, sizeBytes - presentBytes, path);
   }
 
   @Override
@@ -115,9 +115,9 @@ final class PosixFile implements LogFile {
     }
     closed = true; // close(2) releases the descriptor even when it fails
     if (readFd != fd) {
-      LibC.close(readFd, path);
+      FileCalls.close(readFd, path);
     }
-    LibC.close(fd, path);
+    FileCalls.close(fd, path);
   }
 
   @Override

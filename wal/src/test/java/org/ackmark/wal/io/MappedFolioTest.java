@@ -20,7 +20,7 @@ class MappedFolioTest {
   private static final int FILE_BYTES = 4 << 20;
   private static final int RECORD_BYTES = 1064;
   private static final int COMMITS = 50;
-  private static final long MAX_BYTES_PER_COMMIT = 4 * LibC.PAGE_BYTES;
+  private static final long MAX_BYTES_PER_COMMIT = 4 * MemoryCalls.PAGE_BYTES;
 
   /** The commits cross from one folio of 1 or 2 MiB into the next. */
   private static final long FIRST_OFFSET = (2 << 20) - COMMITS / 2 * RECORD_BYTES;

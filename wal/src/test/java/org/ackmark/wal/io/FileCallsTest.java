@@ -15,12 +15,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class LibCTest {
+class FileCallsTest {
   /** A wrong offset in the kernel's answer would give another number. */
   @Test
   void shouldReadTheAlignmentThatDirectWritesNeed(@TempDir Path folder) throws IOException {
     Path file = Files.write(folder.resolve("file"), new byte[1]);
-    OptionalInt bytes = LibC.directAlignmentBytes(file.toString());
+    OptionalInt bytes = FileCalls.directAlignmentBytes(file.toString());
     assumeTrue(bytes.isPresent(), "SKIPPED: this kernel or file system does not say it");
     assertEquals(1, Integer.bitCount(bytes.getAsInt()), () -> "bytes=" + bytes);
     assertTrue(bytes.getAsInt() >= 4 && bytes.getAsInt() <= 1 << 20, () -> "bytes=" + bytes);
@@ -41,6 +41,6 @@ class LibCTest {
     "riscv64, 00040000"
   })
   void shouldAskForDirectWritesAsTheArchitectureDoes(String architecture, String flag) {
-    assertEquals(Integer.parseInt(flag, 8), LibC.directFlag(architecture));
+    assertEquals(Integer.parseInt(flag, 8), FileCalls.directFlag(architecture));
   }
 }
