@@ -41,4 +41,9 @@ public record Point(
   public String title() {
     return "%s %s, %s writers (%s)".formatted(variant, benchmark, writers, threadKind.label());
   }
+
+  /** Describes the writers. The thread kind is omitted for platform threads, the default. */
+  public String writersLabel() {
+    return threadKind == ThreadKind.PLATFORM ? Integer.toString(writers) : writers + " " + threadKind.label();
+  }
 }

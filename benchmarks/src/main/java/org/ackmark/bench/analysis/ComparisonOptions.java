@@ -11,7 +11,7 @@ import org.ackmark.results.compare.Outcome;
 import org.ackmark.results.files.DurableFile;
 import org.ackmark.results.files.StoredRun;
 import org.ackmark.results.json.JsonText;
-import org.ackmark.results.table.ComparisonTable;
+import org.ackmark.results.compare.ComparisonTable;
 import picocli.CommandLine.Option;
 
 /**

@@ -15,7 +15,7 @@ import org.ackmark.results.history.Annotation;
 import org.ackmark.results.history.History;
 import org.ackmark.results.history.Series;
 import org.ackmark.results.json.JsonText;
-import org.ackmark.results.table.HistoryTable;
+import org.ackmark.results.history.HistoryTable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;

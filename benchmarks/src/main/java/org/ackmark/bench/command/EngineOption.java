@@ -2,7 +2,7 @@ package org.ackmark.bench.command;
 
 import java.util.Optional;
 import org.ackmark.bench.input.UsageException;
-import org.ackmark.bench.replicas.Protocol;
+import org.ackmark.bench.replicas.spec.Protocol;
 import picocli.CommandLine.Option;
 
 /**

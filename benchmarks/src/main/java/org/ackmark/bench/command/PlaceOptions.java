@@ -7,11 +7,11 @@ import java.util.OptionalInt;
 import java.util.stream.Stream;
 import org.ackmark.bench.input.Quantity;
 import org.ackmark.bench.input.UsageException;
-import org.ackmark.bench.replicas.Hosts;
-import org.ackmark.bench.replicas.Link;
-import org.ackmark.bench.replicas.Placement;
+import org.ackmark.bench.replicas.spec.Hosts;
+import org.ackmark.bench.replicas.spec.Link;
+import org.ackmark.bench.replicas.spec.Placement;
 import org.ackmark.bench.replicas.ReplicaHosts;
-import org.ackmark.bench.replicas.Replication;
+import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.quorum.Quorum;
 import picocli.CommandLine.Option;
 

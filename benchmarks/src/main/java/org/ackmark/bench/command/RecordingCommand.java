@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.ackmark.bench.input.UsageException;
-import org.ackmark.bench.replicas.Hosts;
+import org.ackmark.bench.replicas.spec.Hosts;
 import org.ackmark.bench.session.SessionOptions;
 import org.ackmark.results.Observation;
 import org.ackmark.results.ResultsException;

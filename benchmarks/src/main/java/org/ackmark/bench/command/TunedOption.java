@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.profile.KnobTexts;
 import org.ackmark.bench.profile.TunedFile;
-import org.ackmark.bench.replicas.Replication;
+import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.wal.WalOptions;
 import picocli.CommandLine.Option;
 

@@ -3,8 +3,8 @@ package org.ackmark.bench.command;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.ackmark.bench.input.UsageException;
-import org.ackmark.bench.replicas.Hosts;
-import org.ackmark.bench.replicas.Zones;
+import org.ackmark.bench.replicas.spec.Hosts;
+import org.ackmark.bench.replicas.spec.Zones;
 import picocli.CommandLine.Option;
 
 /** Command-line options that assign replicas and their leader to availability zones. */

@@ -27,7 +27,7 @@ import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashResult;
 import org.ackmark.results.crash.CrashRow;
 import org.ackmark.results.json.JsonText;
-import org.ackmark.results.table.LossTable;
+import org.ackmark.results.crash.LossTable;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
 import picocli.CommandLine.Command;

@@ -15,7 +15,7 @@ import org.ackmark.bench.crash.power.Reproducer;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.machine.device.LabRequirements;
 import org.ackmark.bench.machine.doctor.WorkDirectory;
-import org.ackmark.results.table.FailureText;
+import org.ackmark.results.crash.FailureText;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;

@@ -5,7 +5,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.ackmark.bench.measure.Assignment;
 import org.ackmark.bench.measure.ClosedLoop;
-import org.ackmark.bench.replicas.Replication;
+import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.results.ThreadKind;
 import org.openjdk.jmh.annotations.Level;
 import org.openjdk.jmh.annotations.Param;

@@ -11,7 +11,7 @@ import org.ackmark.bench.measure.Assignment;
 import org.ackmark.bench.measure.Records;
 import org.ackmark.bench.measure.TrialRules;
 import org.ackmark.bench.measure.Watchdog;
-import org.ackmark.bench.replicas.Replication;
+import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.bench.subject.Handicap;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.wal.Wal;

@@ -3,7 +3,7 @@ package org.ackmark.bench.jmh;
 import java.util.concurrent.TimeUnit;
 import org.ackmark.bench.measure.Assignment;
 import org.ackmark.bench.measure.ClosedLoop;
-import org.ackmark.bench.replicas.Replication;
+import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.results.ThreadKind;
 import org.ackmark.wal.store.LogStore;
 import org.openjdk.jmh.annotations.Benchmark;

@@ -8,7 +8,7 @@ import org.ackmark.bench.measure.Load;
 import org.ackmark.bench.measure.Writer;
 import org.ackmark.bench.measure.WriterGroup;
 import org.ackmark.bench.measure.WriterOperation;
-import org.ackmark.bench.replicas.Replication;
+import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.results.ThreadKind;
 import org.openjdk.jmh.annotations.Level;
 import org.openjdk.jmh.annotations.Param;

@@ -2,7 +2,7 @@ package org.ackmark.bench.load;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
-import org.ackmark.bench.replicas.Replication;
+import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.json.JsonText;
 

@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.ackmark.bench.machine.limit.LogUse;
 import org.ackmark.bench.machine.limit.MachineUse;
 import org.ackmark.bench.measure.RateDrops;
-import org.ackmark.bench.replicas.Replication;
+import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.bench.session.BlockRecord;
 import org.ackmark.bench.session.Floors;
 import org.ackmark.bench.subject.LogSpec;

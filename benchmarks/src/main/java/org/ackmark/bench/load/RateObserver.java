@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.OptionalLong;
 import org.ackmark.bench.input.Label;
-import org.ackmark.bench.replicas.Replication;
+import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.bench.session.BlockProbe;
 import org.ackmark.bench.session.BlockRecord;
 import org.ackmark.bench.session.Floors;

@@ -12,10 +12,10 @@ import org.ackmark.bench.machine.LostCpu;
 import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.machine.Usage;
 import org.ackmark.bench.machine.UsageCounter;
-import org.ackmark.bench.replicas.Fault;
+import org.ackmark.bench.replicas.spec.Fault;
 import org.ackmark.bench.replicas.Forecast;
 import org.ackmark.bench.replicas.Outage;
-import org.ackmark.bench.replicas.Protocol;
+import org.ackmark.bench.replicas.spec.Protocol;
 import org.ackmark.bench.subject.MeasuredLog;
 import org.ackmark.wal.WalCounters;
 

@@ -10,7 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.process.Folders;
-import org.ackmark.bench.replicas.Placement;
+import org.ackmark.bench.replicas.spec.Placement;
 import org.ackmark.bench.subject.MeasuredLog;
 import org.ackmark.wal.WalOptions;
 

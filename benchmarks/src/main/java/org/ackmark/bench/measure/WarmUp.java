@@ -1,7 +1,7 @@
 package org.ackmark.bench.measure;
 
 import java.util.Map;
-import org.ackmark.bench.replicas.Placement;
+import org.ackmark.bench.replicas.spec.Placement;
 import org.ackmark.bench.subject.LogSpec;
 
 /**

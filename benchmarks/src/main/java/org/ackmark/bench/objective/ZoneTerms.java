@@ -1,8 +1,8 @@
 package org.ackmark.bench.objective;
 
 import java.util.Optional;
-import org.ackmark.bench.replicas.Layouts;
-import org.ackmark.bench.replicas.Zones;
+import org.ackmark.bench.replicas.spec.Layouts;
+import org.ackmark.bench.replicas.spec.Zones;
 
 /**
  * The availability zones in which the user wants replicas placed. Immutable.

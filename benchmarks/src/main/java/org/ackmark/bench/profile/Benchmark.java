@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.ackmark.bench.input.Label;
-import org.ackmark.bench.replicas.Protocol;
+import org.ackmark.bench.replicas.spec.Protocol;
 import org.ackmark.results.ThreadKind;
 
 /** The operation that a profile's workload measures. Determines which workload keys apply. */

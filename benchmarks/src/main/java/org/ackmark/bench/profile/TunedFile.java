@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.ackmark.bench.input.TextFile;
-import org.ackmark.bench.replicas.Replication;
+import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.files.DurableFile;
 import org.ackmark.results.text.Wrapping;

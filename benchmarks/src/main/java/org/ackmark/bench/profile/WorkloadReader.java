@@ -10,7 +10,7 @@ import org.ackmark.bench.input.Label;
 import org.ackmark.bench.input.Rule;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.input.YamlNode;
-import org.ackmark.bench.replicas.Replication;
+import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.results.ThreadKind;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Variant;

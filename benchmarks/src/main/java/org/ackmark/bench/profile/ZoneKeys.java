@@ -5,10 +5,10 @@ import java.util.Optional;
 import org.ackmark.bench.input.Fields;
 import org.ackmark.bench.input.Rule;
 import org.ackmark.bench.input.UsageException;
-import org.ackmark.bench.replicas.Layouts;
-import org.ackmark.bench.replicas.Placement;
-import org.ackmark.bench.replicas.Replication;
-import org.ackmark.bench.replicas.Zones;
+import org.ackmark.bench.replicas.spec.Layouts;
+import org.ackmark.bench.replicas.spec.Placement;
+import org.ackmark.bench.replicas.spec.Replication;
+import org.ackmark.bench.replicas.spec.Zones;
 
 /**
  * The workload keys in a benchmark profile that assign replicas to availability zones. Immutable.

@@ -8,7 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.ackmark.bench.input.UsageException;
-import org.ackmark.bench.replicas.NodeServer;
+import org.ackmark.bench.replicas.node.NodeServer;
 import org.ackmark.quorum.tcp.Secret;
 import org.ackmark.quorum.tcp.TcpOptions;
 import org.ackmark.quorum.tcp.Tls;

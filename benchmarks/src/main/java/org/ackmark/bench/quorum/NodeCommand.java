@@ -12,7 +12,7 @@ import org.ackmark.bench.command.AckmarkCommand;
 import org.ackmark.bench.command.ExitCode;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.process.Checkout;
-import org.ackmark.bench.replicas.NodeServer;
+import org.ackmark.bench.replicas.node.NodeServer;
 import org.ackmark.quorum.Quorum;
 import org.ackmark.wal.io.LogLockedException;
 import picocli.CommandLine.Command;

@@ -1,5 +1,8 @@
 package org.ackmark.bench.replicas;
 
+import org.ackmark.bench.replicas.node.ControlMessage;
+import org.ackmark.bench.replicas.node.SyncProbe;
+import org.ackmark.bench.replicas.node.NodeException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,5 +1,12 @@
 package org.ackmark.bench.replicas;
 
+import org.ackmark.bench.replicas.spec.Hosts;
+import org.ackmark.bench.replicas.node.ControlMessage;
+import org.ackmark.bench.replicas.node.Closing;
+import org.ackmark.bench.replicas.node.NodeException;
+import org.ackmark.bench.replicas.node.NodeServer;
+import org.ackmark.bench.replicas.node.NodeProcess;
+import org.ackmark.bench.replicas.node.Names;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -13,7 +20,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.ackmark.bench.process.Folders;
-import org.ackmark.bench.replicas.Hosts.Host;
+import org.ackmark.bench.replicas.spec.Hosts.Host;
 import org.ackmark.quorum.net.NodeId;
 import org.ackmark.quorum.tcp.Secret;
 import org.ackmark.quorum.tcp.TcpOptions;

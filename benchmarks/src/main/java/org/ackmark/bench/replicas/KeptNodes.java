@@ -1,5 +1,7 @@
 package org.ackmark.bench.replicas;
 
+import org.ackmark.bench.replicas.spec.Link;
+import org.ackmark.bench.replicas.node.Namespace;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;

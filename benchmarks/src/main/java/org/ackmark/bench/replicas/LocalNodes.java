@@ -1,5 +1,9 @@
 package org.ackmark.bench.replicas;
 
+import org.ackmark.bench.replicas.node.RunningReplica;
+import org.ackmark.bench.replicas.node.Closing;
+import org.ackmark.bench.replicas.node.Names;
+import org.ackmark.bench.replicas.node.ReplicaPart;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -15,14 +19,14 @@ import org.ackmark.wal.io.Disk;
  * In-process replicas that share one disk and communicate through queues. Each replica has its own
  * log and directory. This setup measures the cost of additional replicas without network cost.
  */
-final class LocalNodes implements Nodes {
+public final class LocalNodes implements Nodes {
   private final List<NodeId> all;
   private final Path directory;
   private final Disks disks;
   private final LocalNetwork network = new LocalNetwork();
   private final Map<NodeId, RunningReplica> parts = new HashMap<>();
 
-  LocalNodes(int count, Path directory, Disks disks) {
+  public LocalNodes(int count, Path directory, Disks disks) {
     this.all = Names.nodes(count);
     this.directory = directory;
     this.disks = disks;
@@ -51,12 +55,12 @@ final class LocalNodes implements Nodes {
   }
 
   /** Disconnects a replica and closes its part. */
-  void leave(NodeId node) throws IOException {
+  public void leave(NodeId node) throws IOException {
     network.leave(node);
     parts.remove(node).close();
   }
 
-  Disk disk(NodeId node) throws IOException {
+  public Disk disk(NodeId node) throws IOException {
     return disks.in(Replicas.folder(directory, node));
   }
 

@@ -1,5 +1,9 @@
 package org.ackmark.bench.replicas;
 
+import org.ackmark.bench.replicas.spec.Hosts;
+import org.ackmark.bench.replicas.node.ControlMessage;
+import org.ackmark.bench.replicas.spec.Route;
+import org.ackmark.bench.replicas.spec.Zones;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;

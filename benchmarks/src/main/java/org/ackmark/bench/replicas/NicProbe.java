@@ -1,5 +1,7 @@
 package org.ackmark.bench.replicas;
 
+import org.ackmark.bench.replicas.node.ControlMessage;
+import org.ackmark.bench.replicas.node.EchoMessage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

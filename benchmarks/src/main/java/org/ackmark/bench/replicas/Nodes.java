@@ -1,5 +1,6 @@
 package org.ackmark.bench.replicas;
 
+import org.ackmark.bench.replicas.node.ReplicaPart;
 import java.io.IOException;
 import java.util.List;
 import org.ackmark.quorum.log.Workers;
@@ -12,7 +13,7 @@ import org.ackmark.wal.WalCounters;
  * A set of replica nodes and the network that connects them. The first node runs in this process,
  * together with the benchmark's writers.
  */
-interface Nodes extends AutoCloseable {
+public interface Nodes extends AutoCloseable {
 
   /** Returns all replicas, the one in this process first. */
   List<NodeId> all();

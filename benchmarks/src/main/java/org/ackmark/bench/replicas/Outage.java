@@ -1,5 +1,6 @@
 package org.ackmark.bench.replicas;
 
+import org.ackmark.bench.replicas.spec.Fault;
 import java.io.IOException;
 import java.util.OptionalLong;
 import java.util.concurrent.locks.LockSupport;

@@ -1,5 +1,7 @@
 package org.ackmark.bench.replicas;
 
+import org.ackmark.bench.replicas.node.ControlMessage;
+import org.ackmark.bench.replicas.node.SyncProbe;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.ExecutionException;

@@ -1,5 +1,10 @@
 package org.ackmark.bench.replicas;
 
+import org.ackmark.bench.replicas.node.ControlMessage;
+import org.ackmark.bench.replicas.node.Closing;
+import org.ackmark.bench.replicas.node.NodeException;
+import org.ackmark.bench.replicas.node.NodeServer;
+import org.ackmark.bench.replicas.node.ReplicaPart;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.net.InetSocketAddress;

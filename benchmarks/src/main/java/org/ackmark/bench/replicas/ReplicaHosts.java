@@ -1,5 +1,8 @@
 package org.ackmark.bench.replicas;
 
+import org.ackmark.bench.replicas.spec.Hosts;
+import org.ackmark.bench.replicas.spec.Placement;
+import org.ackmark.bench.replicas.spec.Replication;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,5 +1,15 @@
 package org.ackmark.bench.replicas;
 
+import org.ackmark.bench.replicas.spec.Hosts;
+import org.ackmark.bench.replicas.spec.Protocol;
+import org.ackmark.bench.replicas.spec.Link;
+import org.ackmark.bench.replicas.node.HeldPort;
+import org.ackmark.bench.replicas.node.Namespace;
+import org.ackmark.bench.replicas.spec.Placement;
+import org.ackmark.bench.replicas.node.NodeServer;
+import org.ackmark.bench.replicas.spec.Replication;
+import org.ackmark.bench.replicas.node.NodeProcess;
+import org.ackmark.bench.replicas.node.Names;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -12,7 +22,7 @@ import org.ackmark.quorum.tcp.Secret;
 import org.ackmark.quorum.tcp.TcpOptions;
 
 /** Starts local replica nodes or connects to remote nodes, depending on the {@link Placement}. */
-final class ReplicaStarter {
+public final class ReplicaStarter {
   /** The session of a node that this process has started, and the name of its log's directory. */
   static final String SESSION = "log";
 
@@ -26,7 +36,7 @@ final class ReplicaStarter {
    *
    * @param count number of nodes: the replicas, and the client if it is not one of them
    */
-  static Nodes nodes(Replication replication, int count, Path directory, Disks disks, Hosts hosts)
+  public static Nodes nodes(Replication replication, int count, Path directory, Disks disks, Hosts hosts)
       throws IOException, InterruptedException {
     if (replication.protocol() == Protocol.ETCD) { // its servers are not nodes of this program
       return new LocalNodes(1, directory, disks);

@@ -1,5 +1,20 @@
 package org.ackmark.bench.replicas;
 
+import org.ackmark.bench.replicas.node.RunningReplica;
+import org.ackmark.bench.replicas.spec.Fault;
+import org.ackmark.bench.replicas.spec.Hosts;
+import org.ackmark.bench.replicas.node.Closing;
+import org.ackmark.bench.replicas.etcd.EtcdCluster;
+import org.ackmark.bench.replicas.spec.Protocol;
+import org.ackmark.bench.replicas.spec.Link;
+import org.ackmark.bench.replicas.node.RatisPart;
+import org.ackmark.bench.replicas.spec.Layout;
+import org.ackmark.bench.replicas.node.SyncProbe;
+import org.ackmark.bench.replicas.node.NodeException;
+import org.ackmark.bench.replicas.spec.Replication;
+import org.ackmark.bench.replicas.etcd.EtcdProgram;
+import org.ackmark.bench.replicas.node.Names;
+import org.ackmark.bench.replicas.node.ReplicaPart;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -50,7 +65,7 @@ public final class Replicas implements AutoCloseable {
   private static final long LOSS_SEED = 20_260_101;
 
   /** This is long, because replicas that share a disk may stall together without being lost. */
-  static final Duration TIMEOUT = Duration.ofSeconds(10);
+  public static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   /** Longer than a sync takes, and much shorter than a restart of a node. */
   private static final Duration RETRY = Duration.ofMillis(500);
@@ -127,7 +142,7 @@ public final class Replicas implements AutoCloseable {
         replication.at(level), ofEach, directory.resolve("again"), disks, remote.again());
   }
 
-  static Network emulated(Link link, Network plain, Timer timer) {
+  public static Network emulated(Link link, Network plain, Timer timer) {
     if (!link.emulated()) {
       return plain;
     }
@@ -271,7 +286,7 @@ public final class Replicas implements AutoCloseable {
     EtcdProgram program =
         EtcdProgram.installed().orElseThrow(() -> new NodeException(EtcdProgram.MISSING));
     etcd =
-        EtcdCluster.start(program, folders(directory, replication.quorum().n()), ELECTION_TIMEOUT);
+        EtcdCluster.start(program, folders(directory, replication.quorum().n()), ELECTION_TIMEOUT, TIMEOUT);
     opened.push(etcd);
     return etcd.store();
   }

@@ -1,5 +1,8 @@
 package org.ackmark.bench.replicas;
 
+import org.ackmark.bench.replicas.spec.Route;
+import org.ackmark.bench.replicas.spec.Layout;
+import org.ackmark.bench.replicas.node.NodeServer;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.SplittableRandom;

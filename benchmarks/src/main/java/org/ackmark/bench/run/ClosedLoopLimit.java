@@ -10,7 +10,7 @@ import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.machine.WriteCaps;
 import org.ackmark.bench.machine.limit.LogUse;
 import org.ackmark.bench.machine.limit.MachineUse;
-import org.ackmark.bench.replicas.Hosts;
+import org.ackmark.bench.replicas.spec.Hosts;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.Cost;
 import org.ackmark.results.Guarantee;

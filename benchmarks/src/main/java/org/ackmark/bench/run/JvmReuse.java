@@ -5,7 +5,7 @@ import org.ackmark.bench.measure.WarmUp;
 import org.ackmark.bench.profile.Limits;
 import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.profile.Profile;
-import org.ackmark.bench.replicas.Replication;
+import org.ackmark.bench.replicas.spec.Replication;
 
 /**
  * Decides which measurements of a run share a JVM. Reuse saves time, because JIT warm-up takes

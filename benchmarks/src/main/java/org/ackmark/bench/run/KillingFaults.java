@@ -5,7 +5,7 @@ import java.util.List;
 import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.profile.Profile;
 import org.ackmark.bench.profile.ProfileReader;
-import org.ackmark.bench.replicas.Fault;
+import org.ackmark.bench.replicas.spec.Fault;
 
 /**
  * Adjusts a built-in profile for faults that kill a replica process, by using one longer

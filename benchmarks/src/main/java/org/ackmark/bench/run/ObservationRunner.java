@@ -23,7 +23,7 @@ import org.ackmark.bench.profile.Limits;
 import org.ackmark.bench.profile.Parameter;
 import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.profile.Profile;
-import org.ackmark.bench.replicas.Hosts;
+import org.ackmark.bench.replicas.spec.Hosts;
 import org.ackmark.bench.session.Floors;
 import org.ackmark.bench.session.Recording;
 import org.ackmark.bench.subject.LogSpec;

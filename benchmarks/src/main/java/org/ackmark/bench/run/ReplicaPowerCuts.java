@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.ackmark.bench.crash.simulated.ReplicaCutLab;
 import org.ackmark.bench.crash.simulated.ReplicaCutLab.Case;
 import org.ackmark.bench.profile.Point;
-import org.ackmark.bench.replicas.Replication;
+import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.bench.session.Recording;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.Zoning;

@@ -36,7 +36,7 @@ import org.ackmark.results.json.JsonText;
 import org.ackmark.results.systems.MeasuredSystems;
 import org.ackmark.results.table.OpenLoadTable;
 import org.ackmark.results.table.ResultTable;
-import org.ackmark.results.table.SystemsTable;
+import org.ackmark.results.systems.SystemsTable;
 import org.ackmark.results.table.WorkingVariants;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

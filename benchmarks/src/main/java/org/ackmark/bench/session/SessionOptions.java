@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
-import org.ackmark.bench.replicas.Hosts;
+import org.ackmark.bench.replicas.spec.Hosts;
 
 /**
  * The options common to all recorded runs: the work and result directories, and the strictness of

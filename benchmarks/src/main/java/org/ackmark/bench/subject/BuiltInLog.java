@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.ackmark.bench.replicas.Disks;
-import org.ackmark.bench.replicas.Replication;
+import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.results.Cost;
 import org.ackmark.results.Parameters;
 import org.ackmark.results.crash.CrashedLog;

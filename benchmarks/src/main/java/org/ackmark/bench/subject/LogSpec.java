@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.ackmark.bench.replicas.Disks;
-import org.ackmark.bench.replicas.Replication;
+import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.results.Cost;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.Parameters;

@@ -7,7 +7,7 @@ import java.util.TreeSet;
 import org.ackmark.bench.systems.StorageSystem.Remark;
 import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.Quantities;
-import org.ackmark.results.report.Words;
+import org.ackmark.results.report.view.Words;
 import org.ackmark.results.systems.MeasuredSetting;
 import org.ackmark.results.text.Columns;
 import org.ackmark.results.text.Paragraphs;

@@ -11,7 +11,7 @@ import org.ackmark.bench.objective.CrashKind;
 import org.ackmark.bench.objective.Loss;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.crash.LossBound;
-import org.ackmark.results.report.Words;
+import org.ackmark.results.report.view.Words;
 
 /**
  * A storage system's documented data loss after a process crash, OS crash and power loss. Values

@@ -29,7 +29,7 @@ import org.ackmark.results.json.JsonText;
 import org.ackmark.results.json.Redactor;
 import org.ackmark.results.systems.MeasuredSetting;
 import org.ackmark.results.systems.MeasuredSystems;
-import org.ackmark.results.table.SystemsTable;
+import org.ackmark.results.systems.SystemsTable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

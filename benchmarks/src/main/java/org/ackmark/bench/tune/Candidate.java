@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import org.ackmark.bench.objective.CrashKind;
 import org.ackmark.bench.objective.Requirement;
 import org.ackmark.bench.profile.KnobTexts;
-import org.ackmark.bench.replicas.Replication;
+import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.quorum.Quorum;
 import org.ackmark.results.Zoning;

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.ackmark.bench.objective.Requirement;
 import org.ackmark.bench.objective.Slo;
-import org.ackmark.bench.replicas.Placement;
+import org.ackmark.bench.replicas.spec.Placement;
 import org.ackmark.results.Quantities;
 import org.ackmark.wal.Level;
 

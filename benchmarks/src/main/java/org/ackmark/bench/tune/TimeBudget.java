@@ -5,7 +5,7 @@ import org.ackmark.bench.measure.WarmUp;
 import org.ackmark.bench.objective.ReplicaTerms;
 import org.ackmark.bench.objective.Requirement;
 import org.ackmark.bench.objective.Slo;
-import org.ackmark.bench.replicas.Placement;
+import org.ackmark.bench.replicas.spec.Placement;
 import org.ackmark.bench.tune.SettingTrials.Stage;
 import org.ackmark.results.latency.Quantile;
 

@@ -10,8 +10,8 @@ import java.util.stream.Collectors;
 import org.ackmark.bench.objective.ReplicaTerms;
 import org.ackmark.bench.objective.Requirement;
 import org.ackmark.bench.objective.Slo;
-import org.ackmark.bench.replicas.Layout;
-import org.ackmark.bench.replicas.Replication;
+import org.ackmark.bench.replicas.spec.Layout;
+import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Zoning;
 

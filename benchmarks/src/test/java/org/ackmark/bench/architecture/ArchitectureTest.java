@@ -64,8 +64,8 @@ public class ArchitectureTest {
           "crash.killed.VictimProcess",
           "crash.power.Neighbour",
           "measure.Worker",
-          "replicas.EtcdMember",
-          "replicas.NodeProcess",
+          "replicas.etcd.EtcdMember",
+          "replicas.node.NodeProcess",
           "watch.HeldCommand");
 
   private static final ArchRule NO_CYCLE =

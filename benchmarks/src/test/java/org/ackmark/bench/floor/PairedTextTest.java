@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.util.List;
 import org.ackmark.bench.floor.Pairing.CommitParts;
 import org.ackmark.bench.floor.Pairing.Pair;
-import org.ackmark.bench.replicas.Replication;
+import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.ThreadKind;
 import org.ackmark.results.text.TableStyle;

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import org.ackmark.bench.input.TextFile;
-import org.ackmark.bench.replicas.Replication;
+import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.wal.WalOptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -9,7 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.ackmark.bench.replicas.Replication;
+import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.tune.TuneResult;
 import org.ackmark.results.tune.TunedSetting;

@@ -1,5 +1,9 @@
 package org.ackmark.bench.replicas;
 
+import org.ackmark.bench.replicas.node.ControlMessage;
+import org.ackmark.bench.replicas.node.Namespace;
+import org.ackmark.bench.quorum.RecordedClients;
+import org.ackmark.bench.replicas.node.NodeException;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;

@@ -1,5 +1,11 @@
 package org.ackmark.bench.replicas;
 
+import org.ackmark.bench.replicas.node.Closing;
+import org.ackmark.bench.replicas.node.HeldPort;
+import org.ackmark.bench.replicas.node.Namespace;
+import org.ackmark.bench.replicas.node.NodeProcess;
+import org.ackmark.bench.replicas.node.Names;
+import org.ackmark.bench.replicas.node.ReplicaPart;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;

@@ -1,5 +1,7 @@
 package org.ackmark.bench.replicas;
 
+import org.ackmark.bench.replicas.node.HeldPort;
+import org.ackmark.bench.replicas.node.NodeServer;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;

@@ -1,5 +1,12 @@
 package org.ackmark.bench.replicas;
 
+import org.ackmark.bench.replicas.spec.Fault;
+import org.ackmark.bench.replicas.spec.Protocol;
+import org.ackmark.bench.replicas.spec.Link;
+import org.ackmark.bench.replicas.spec.Placement;
+import org.ackmark.bench.quorum.RecordedClients;
+import org.ackmark.bench.replicas.spec.Replication;
+import org.ackmark.bench.replicas.spec.RatisWays;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 

@@ -1,5 +1,7 @@
 package org.ackmark.bench.replicas;
 
+import org.ackmark.bench.replicas.node.Closing;
+import org.ackmark.bench.replicas.node.NodeServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -1,5 +1,9 @@
 package org.ackmark.bench.replicas;
 
+import org.ackmark.bench.replicas.spec.Route;
+import org.ackmark.bench.replicas.spec.Layout;
+import org.ackmark.bench.replicas.node.EchoMessage;
+import org.ackmark.bench.replicas.node.Names;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -11,7 +15,7 @@ import java.util.LongSummaryStatistics;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import org.ackmark.bench.replicas.Layout.Seat;
+import org.ackmark.bench.replicas.spec.Layout.Seat;
 import org.ackmark.quorum.net.Message;
 import org.ackmark.quorum.net.MessageTooLargeException;
 import org.ackmark.quorum.net.Network;

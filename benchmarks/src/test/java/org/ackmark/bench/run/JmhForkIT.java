@@ -20,7 +20,7 @@ import org.ackmark.bench.profile.Benchmark;
 import org.ackmark.bench.profile.Limits;
 import org.ackmark.bench.profile.Parameter;
 import org.ackmark.bench.profile.Point;
-import org.ackmark.bench.replicas.Replication;
+import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.bench.subject.MeasuredLog;
 import org.ackmark.results.ThreadKind;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.util.Optional;
-import org.ackmark.bench.replicas.Replication;
+import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.bench.run.BrokenProvider;
 import org.ackmark.results.Cost;
 import org.ackmark.results.Guarantee;

@@ -13,7 +13,7 @@ import org.ackmark.results.systems.MeasuredSystems;
 import org.ackmark.results.systems.RunLoss;
 import org.ackmark.results.systems.SettingLoss;
 import org.ackmark.results.systems.Setup;
-import org.ackmark.results.table.SystemsTable;
+import org.ackmark.results.systems.SystemsTable;
 import org.ackmark.results.text.TableStyle;
 import org.ackmark.wal.Guarantee;
 import org.ackmark.wal.spi.ForeignLog;

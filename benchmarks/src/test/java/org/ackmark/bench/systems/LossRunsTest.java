@@ -24,7 +24,7 @@ import org.ackmark.results.crash.CrashRow;
 import org.ackmark.results.crash.FailingState;
 import org.ackmark.results.systems.MeasuredSystems;
 import org.ackmark.results.systems.SettingLoss;
-import org.ackmark.results.table.SystemsTable;
+import org.ackmark.results.systems.SystemsTable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

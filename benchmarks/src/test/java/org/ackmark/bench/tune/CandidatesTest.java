@@ -12,7 +12,7 @@ import org.ackmark.bench.crash.killed.HastyProvider;
 import org.ackmark.bench.objective.CrashKind;
 import org.ackmark.bench.objective.ReplicaTerms;
 import org.ackmark.bench.objective.Requirement;
-import org.ackmark.bench.replicas.Placement;
+import org.ackmark.bench.replicas.spec.Placement;
 import org.ackmark.bench.run.PlainFileProvider;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.wal.Level;

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.ackmark.bench.objective.ReplicaTerms;
 import org.ackmark.bench.objective.Requirement;
-import org.ackmark.bench.replicas.Placement;
+import org.ackmark.bench.replicas.spec.Placement;
 import org.ackmark.bench.tune.SyncProbe.Sync;
 import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.crash.Losses;

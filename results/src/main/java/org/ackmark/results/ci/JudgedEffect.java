@@ -12,7 +12,7 @@ import org.ackmark.results.compare.Effect;
 import org.ackmark.results.compare.Margin;
 import org.ackmark.results.compare.Outcome;
 import org.ackmark.results.compare.Verdict;
-import org.ackmark.results.table.EffectCells;
+import org.ackmark.results.compare.EffectCells;
 
 /**
  * The change in one benchmark's primary metric, with its CI outcome. A regression counts as

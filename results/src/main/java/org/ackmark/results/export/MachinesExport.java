@@ -9,8 +9,8 @@ import java.util.stream.Stream;
 import org.ackmark.results.json.JsonText;
 import org.ackmark.results.machines.Machines;
 import org.ackmark.results.machines.RankedDisk;
-import org.ackmark.results.table.DiskColumn;
-import org.ackmark.results.table.DiskWords;
+import org.ackmark.results.machines.DiskColumn;
+import org.ackmark.results.machines.DiskWords;
 import org.ackmark.results.text.Markdown;
 
 /**

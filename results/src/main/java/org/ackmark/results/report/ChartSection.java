@@ -1,5 +1,10 @@
 package org.ackmark.results.report;
 
+import org.ackmark.results.report.chart.Charts;
+import org.ackmark.results.report.chart.Chart;
+import org.ackmark.results.report.svg.Element;
+import org.ackmark.results.report.svg.Canvas;
+import org.ackmark.results.report.view.RunView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,5 +1,6 @@
 package org.ackmark.results.report;
 
+import org.ackmark.results.report.svg.Element;
 import java.util.ArrayList;
 import java.util.List;
 import org.ackmark.results.Quantities;

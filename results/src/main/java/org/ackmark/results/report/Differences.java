@@ -1,5 +1,7 @@
 package org.ackmark.results.report;
 
+import org.ackmark.results.report.svg.Element;
+import org.ackmark.results.report.view.RunView;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,5 +1,8 @@
 package org.ackmark.results.report;
 
+import org.ackmark.results.report.svg.Element;
+import org.ackmark.results.report.svg.Canvas;
+import org.ackmark.results.report.chart.TimelineDrawing;
 import java.util.ArrayList;
 import java.util.List;
 import org.ackmark.results.crash.BrokenPromise;

@@ -1,5 +1,11 @@
 package org.ackmark.results.report;
 
+import org.ackmark.results.report.chart.Charts;
+import org.ackmark.results.report.chart.Chart;
+import org.ackmark.results.report.svg.Element;
+import org.ackmark.results.report.view.Measured;
+import org.ackmark.results.report.view.Words;
+import org.ackmark.results.report.view.RunView;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -1,5 +1,6 @@
 package org.ackmark.results.report;
 
+import org.ackmark.results.report.svg.Element;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

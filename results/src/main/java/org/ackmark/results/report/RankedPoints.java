@@ -1,5 +1,8 @@
 package org.ackmark.results.report;
 
+import org.ackmark.results.report.view.Measured;
+import org.ackmark.results.report.view.Words;
+import org.ackmark.results.report.view.RunView;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -18,14 +21,14 @@ import org.ackmark.results.summary.Work;
  * @param points the measured points: strongest guarantee first, then by load, then fastest first;
  *     within a guarantee, those that are struck out come last
  */
-record RankedPoints(Work work, List<Measured> points, RunView run) {
+public record RankedPoints(Work work, List<Measured> points, RunView run) {
   /** From this ratio on, "times as fast" reads better than a percentage. */
   private static final double TIMES = 2;
 
   /**
    * Returns one ranking for each workload. Points with an offered rate or a fault are not ranked.
    */
-  static List<RankedPoints> of(RunView view) {
+  public static List<RankedPoints> of(RunView view) {
     List<Measured> points = view.withoutFaults().stream().filter(p -> !p.offered()).toList();
     return Groups.by(points, point -> Work.of(point.summary())).entrySet().stream()
         .map(entry -> new RankedPoints(entry.getKey(), ranked(entry.getValue(), view), view))
@@ -49,7 +52,7 @@ record RankedPoints(Work work, List<Measured> points, RunView run) {
   }
 
   /** Returns one sentence that compares the fastest and the slowest of the same guarantee. */
-  String message() {
+  public String message() {
     return byGuarantee().values().stream()
         .map(all -> rivals(all.stream().filter(this::counts).toList()))
         .filter(rivals -> rivals.size() > 1)

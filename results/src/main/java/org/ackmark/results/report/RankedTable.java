@@ -1,5 +1,12 @@
 package org.ackmark.results.report;
 
+import org.ackmark.results.report.svg.Element;
+import org.ackmark.results.report.svg.LogScale;
+import org.ackmark.results.report.svg.Frame;
+import org.ackmark.results.report.view.Measured;
+import org.ackmark.results.report.svg.Canvas;
+import org.ackmark.results.report.view.Words;
+import org.ackmark.results.report.svg.Outline;
 import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;

@@ -1,5 +1,6 @@
 package org.ackmark.results.report;
 
+import org.ackmark.results.report.view.RunReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,5 +1,7 @@
 package org.ackmark.results.report;
 
+import org.ackmark.results.report.svg.Element;
+import org.ackmark.results.report.view.RunView;
 import java.util.Optional;
 import org.ackmark.results.answer.Engines;
 import org.ackmark.results.answer.Rivals;

@@ -1,5 +1,8 @@
 package org.ackmark.results.report;
 
+import org.ackmark.results.report.view.Measured;
+import org.ackmark.results.report.view.Words;
+import org.ackmark.results.report.view.RunView;
 import java.time.Duration;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;

@@ -1,5 +1,8 @@
 package org.ackmark.results.report;
 
+import org.ackmark.results.report.svg.Element;
+import org.ackmark.results.report.view.Words;
+import org.ackmark.results.report.view.RunView;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.ackmark.results.Finding;

@@ -1,5 +1,14 @@
 package org.ackmark.results.report;
 
+import org.ackmark.results.report.svg.SeriesStyle;
+import org.ackmark.results.report.svg.Element;
+import org.ackmark.results.report.svg.LogScale;
+import org.ackmark.results.report.svg.LinearScale;
+import org.ackmark.results.report.svg.Frame;
+import org.ackmark.results.report.svg.Canvas;
+import org.ackmark.results.report.view.Words;
+import org.ackmark.results.report.svg.Outline;
+import org.ackmark.results.report.svg.Labels;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -37,13 +37,7 @@ final class Cells {
     this.brief = brief;
   }
 
-  /** Describes the writers. The thread kind is omitted for platform threads, the default. */
-  static String writers(Point point) {
-    if (point.threadKind() == ThreadKind.PLATFORM) {
-      return Integer.toString(point.writers());
-    }
-    return point.writers() + " " + point.threadKind().label();
-  }
+
 
   /**
    * The laid-out rows.
@@ -94,7 +88,7 @@ final class Cells {
       boolean allSimulated = known.stream().allMatch(Cells::simulated);
       columns.number(allSimulated ? "simulated" : "", "loss", row -> loss(row, !allSimulated));
     }
-    columns.text(WRITERS, row -> writers(row.point()));
+    columns.text(WRITERS, row -> row.point().writersLabel());
     boolean narrow = !known.isEmpty() || !leftOut.isEmpty();
     for (MetricColumn column : MetricColumn.of(rows)) {
       boolean whole = column.above().endsWith("-") && !narrow;

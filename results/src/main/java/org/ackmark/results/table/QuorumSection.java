@@ -97,7 +97,7 @@ final class QuorumSection {
           replication.readQuorum(),
           replication.writeQuorum(),
           summary.point().variant(),
-          Cells.writers(summary.point()),
+          summary.point().writersLabel(),
           summary.arm() == null ? "" : summary.arm(),
           Zoning.of(summary.point()).map(Zoning::leader).orElse(""),
           Zoning.of(summary.point()).map(Zoning::down).orElse(""));

@@ -49,7 +49,7 @@ final class Remarks {
         Groups.by(
             summaries.stream().filter(summary -> summary.mark() != Status.OK).toList(),
             Remarks::remark,
-            summary -> Cells.writers(summary.point()));
+            summary -> summary.point().writersLabel());
     List<String> lines = new ArrayList<>();
     Map<Remark, List<Remark>> alike = Groups.by(writersOf.keySet(), Remark::unnamed);
     writersOf.forEach((remark, writers) -> {
@@ -79,7 +79,7 @@ final class Remarks {
           "%s (writers %s) writes %s per commit to the device, %s"
               .formatted(
                   name(row),
-                  Cells.writers(row.point()),
+                  row.point().writersLabel(),
                   Quantities.size(found.deviceBytes()),
                   found.factor());
       lines.addAll(style.wrapped(text, 4));
@@ -97,7 +97,7 @@ final class Remarks {
       if (row.limit() != null) {
         String text =
             "bottleneck of %s (writers %s): %s"
-                .formatted(name(row), Cells.writers(row.point()), row.limit().details());
+                .formatted(name(row), row.point().writersLabel(), row.limit().details());
         lines.addAll(style.wrapped(text, 4));
       }
     }
@@ -114,7 +114,7 @@ final class Remarks {
     Groups.by(
             fewerBlocks,
             summary -> summary.used() + " of " + summary.observations() + " blocks",
-            summary -> name(summary) + " (writers " + Cells.writers(summary.point()) + ")")
+            summary -> name(summary) + " (writers " + summary.point().writersLabel() + ")")
         .forEach((blocks, names) ->
             lines.addAll(
                 style.wrapped(

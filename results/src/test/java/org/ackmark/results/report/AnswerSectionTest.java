@@ -1,5 +1,7 @@
 package org.ackmark.results.report;
 
+import org.ackmark.results.report.view.Measured;
+import org.ackmark.results.report.view.RunView;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 

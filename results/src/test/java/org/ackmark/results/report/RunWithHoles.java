@@ -1,5 +1,9 @@
 package org.ackmark.results.report;
 
+import org.ackmark.results.report.view.Course;
+import org.ackmark.results.report.view.Measured;
+import org.ackmark.results.report.view.Distribution;
+import org.ackmark.results.report.view.RunView;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Path;
@@ -30,7 +34,7 @@ import org.ackmark.results.latency.Timing;
 import org.ackmark.results.summary.Summary;
 
 /** A run in memory that lacks whatever a real one can lack. For one thread. */
-final class RunWithHoles {
+public final class RunWithHoles {
   private static final long[] DELAYS_NS = {0, 200_000, 1_000_000};
   private static final Map<String, Guarantee> LOGS = new LinkedHashMap<>();
 
@@ -50,13 +54,13 @@ final class RunWithHoles {
 
   private final double trouble;
 
-  RunWithHoles(Random random) {
+  public RunWithHoles(Random random) {
     this.random = random;
     this.blocks = 1 + random.nextInt(3);
     this.trouble = random.nextInt(3) * 0.15;
   }
 
-  RunView view() {
+  public RunView view() {
     for (int writers : new int[] {1, 64}) {
       LOGS.forEach((log, guarantee) -> {
         if (!chance(trouble)) {

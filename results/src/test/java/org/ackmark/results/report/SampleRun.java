@@ -95,7 +95,7 @@ public final class SampleRun {
     return run.written(RunStatus.COMPLETE, null);
   }
 
-  static Effect effect(String variant, Double percent, Double low, Double high, Verdict verdict) {
+  public static Effect effect(String variant, Double percent, Double low, Double high, Verdict verdict) {
     return new Effect(
         point(variant, Guarantee.POWER_LOSS, 64),
         "commitsPerSecond",
@@ -120,7 +120,7 @@ public final class SampleRun {
   }
 
   /** Writes the result of a comparison of builds. */
-  SampleRun compared(Effect... effects) {
+  public SampleRun compared(Effect... effects) {
     Comparison comparison =
         new Comparison(
             Comparison.SCHEMA,
@@ -160,14 +160,14 @@ public final class SampleRun {
     return Samples.point(variant, guarantee, writers);
   }
 
-  SampleRun probe(int block, long p50Ns) {
+  public SampleRun probe(int block, long p50Ns) {
     Latency latency = new Latency(p50Ns, p50Ns * 2, null, p50Ns * 9, "p99.9 needs 10,000");
     ProbePoint point = ProbePoint.measured("fdatasync", 4096, 1, 1e9 / p50Ns, latency, 1.0);
     probe.add(point.inRun(block, START.plusSeconds(block)));
     return this;
   }
 
-  SampleRun add(Observation observation) {
+  public SampleRun add(Observation observation) {
     observations.add(observation);
     return this;
   }
@@ -226,7 +226,7 @@ public final class SampleRun {
             .ok());
   }
 
-  SampleRun offered(String variant, Guarantee guarantee, int rate, int capacity) {
+  public SampleRun offered(String variant, Guarantee guarantee, int rate, int capacity) {
     Parameters params = Parameters.of(Map.of("ratePerSecond", (double) rate, "arrival", "poisson"));
     Point point = new Point("load", variant, guarantee, 256, ThreadKind.CALLBACKS, 256, params);
     double room = Math.max(0.02, 1 - (double) rate / capacity);
@@ -270,7 +270,7 @@ public final class SampleRun {
     return new LatencyInterval(timing, start, start.plusSeconds(1), histogram);
   }
 
-  Path written(RunStatus status, String reason) {
+  public Path written(RunStatus status, String reason) {
     directory.writeProbe(probe);
     try (ObservationLog log = directory.observationLog()) {
       observations.forEach(log::append);

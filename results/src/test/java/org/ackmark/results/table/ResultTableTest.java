@@ -23,7 +23,7 @@ import org.ackmark.results.crash.Losses;
 import org.ackmark.results.text.TableStyle;
 import org.junit.jupiter.api.Test;
 
-class ResultTableTest {
+public class ResultTableTest {
   @Test
   void shouldMatchTheExpectedText() {
     String text =
@@ -261,7 +261,7 @@ class ResultTableTest {
     assertEquals("No observations.\n", ResultTable.of(List.of()).render(TableStyle.plain()));
   }
 
-  static List<Observation> quick() {
+  public static List<Observation> quick() {
     List<Observation> all = new ArrayList<>();
     for (int block = 0; block < 2; block++) {
       all.add(row("memory", Guarantee.NOTHING, 1, 9_100_000, 95, 0, null));

@@ -13,7 +13,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import org.ackmark.bench.replicas.Protocol;
+import org.ackmark.bench.replicas.spec.Protocol;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.quorum.Quorum;
 import org.ackmark.results.crash.ReplicaLoss;

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import java.util.Set;
 import org.ackmark.bench.crash.simulated.ReplicaCutLab.Case;
-import org.ackmark.bench.replicas.Replication;
+import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.crash.ReplicaLoss;
 import org.ackmark.results.crash.ReplicaLoss.Fate;

@@ -1,0 +1,50 @@
+package org.ackmark.bench.replicas.node;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+
+/** Closes several resources, even if some of them fail. */
+public final class Closing {
+  private Closing() {}
+
+  /** Closes them in parallel, which is faster if they mostly wait. Fails like {@link #all}. */
+  public static void together(Iterable<? extends AutoCloseable> things) throws IOException {
+    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      List<Future<Void>> closings = new ArrayList<>();
+      for (AutoCloseable one : things) {
+        closings.add(
+            threads.submit(() -> {
+              one.close();
+              return null;
+            }));
+      }
+      all(closings.stream().<AutoCloseable>map(closing -> closing::get).toList());
+    }
+  }
+
+  /** Closes them one after another, and throws after all are closed if one has failed. */
+  public static void all(Iterable<? extends AutoCloseable> things) throws IOException {
+    IOException failure = null;
+    for (AutoCloseable one : things) {
+      try {
+        one.close();
+      } catch (Exception e) {
+        if (e instanceof InterruptedException) {
+          Thread.currentThread().interrupt();
+        }
+        if (failure == null) {
+          failure = new IOException("a replica could not be closed: " + e.getMessage(), e);
+        } else {
+          failure.addSuppressed(e);
+        }
+      }
+    }
+    if (failure != null) {
+      throw failure;
+    }
+  }
+}

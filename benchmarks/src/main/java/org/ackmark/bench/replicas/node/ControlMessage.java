@@ -1,0 +1,103 @@
+package org.ackmark.bench.replicas.node;
+
+import com.fasterxml.jackson.annotation.JsonSubTypes;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import java.nio.ByteBuffer;
+import org.ackmark.bench.machine.CompilerTime;
+import org.ackmark.quorum.net.Message;
+import org.ackmark.wal.WalCounters;
+
+/**
+ * Management requests from the measuring process to a replica node (such as open, read counters and
+ * close), and their replies. They are separate from the replication protocol. Immutable.
+ */
+@JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "kind")
+@JsonSubTypes({
+  @JsonSubTypes.Type(value = ControlMessage.Describe.class, name = "describe"),
+  @JsonSubTypes.Type(value = ControlMessage.Description.class, name = "description"),
+  @JsonSubTypes.Type(value = ControlMessage.Open.class, name = "open"),
+  @JsonSubTypes.Type(value = ControlMessage.Count.class, name = "count"),
+  @JsonSubTypes.Type(value = ControlMessage.Counted.class, name = "counted"),
+  @JsonSubTypes.Type(value = ControlMessage.TimeCompiler.class, name = "timeCompiler"),
+  @JsonSubTypes.Type(value = ControlMessage.Compiled.class, name = "compiled"),
+  @JsonSubTypes.Type(value = ControlMessage.SyncAll.class, name = "syncAll"),
+  @JsonSubTypes.Type(value = ControlMessage.Probed.class, name = "probed"),
+  @JsonSubTypes.Type(value = ControlMessage.Slow.class, name = "slow"),
+  @JsonSubTypes.Type(value = ControlMessage.Release.class, name = "release"),
+  @JsonSubTypes.Type(value = ControlMessage.End.class, name = "end"),
+  @JsonSubTypes.Type(value = ControlMessage.Done.class, name = "done"),
+  @JsonSubTypes.Type(value = ControlMessage.Failed.class, name = "failed")
+})
+public sealed interface ControlMessage extends Message {
+
+  /** Casts a message. Throws IllegalArgumentException if it belongs to another protocol. */
+  static ControlMessage of(Message message) {
+    if (message instanceof ControlMessage control) {
+      return control;
+    }
+    throw new IllegalArgumentException("message=" + message);
+  }
+
+  /** Asks for the node's description. Answered by {@link Description}. */
+  record Describe() implements ControlMessage {}
+
+  /**
+   * The description of a node.
+   *
+   * @param identity identity of its directory, created when the directory was first used
+   * @param device device of its directory; two nodes that share a disk have the same text
+   * @param wallMicros time of its clock, in microseconds since 1970
+   * @param environment environment of its machine, as the JSON of results
+   */
+  record Description(
+      String version, String identity, String device, long wallMicros, String environment)
+      implements ControlMessage {}
+
+  /** Opens a replica from the files in the session's directory. Answered by {@link Done}. */
+  record Open(ReplicaPart part) implements ControlMessage {}
+
+  record Count() implements ControlMessage {}
+
+  /** The counters of the log since it was opened. */
+  record Counted(WalCounters counters) implements ControlMessage {}
+
+  /** Asks how long the node's JIT compiler has worked. Answered by {@link Compiled}. */
+  record TimeCompiler() implements ControlMessage {}
+
+  record Compiled(CompilerTime time) implements ControlMessage {}
+
+  /**
+   * Writes these bytes beside the log and syncs them, which shows the cost of a record of this size
+   * without a log. Answered by {@link Probed}.
+   *
+   * @param payload as long as a record, because it must cross the network too
+   * @param synced whether to write and sync it; otherwise it is only received
+   */
+  record Probe(ByteBuffer payload, boolean synced) implements ControlMessage {}
+
+  /**
+   * Writes and syncs this many bytes beside the log repeatedly for a time, which shows the cost
+   * while others sync too. Answered by {@link Probed} with the mean time.
+   */
+  record SyncAll(int bytes, long durationNs) implements ControlMessage {}
+
+  /** The time that the node took, without the network. */
+  record Probed(long syncNs) implements ControlMessage {}
+
+  /**
+   * Delays each sync of the log from now on. For registers it delays each answer, because reads
+   * need no sync. Answered by {@link Done}.
+   */
+  record Slow(long delayNs) implements ControlMessage {}
+
+  /** Closes the session's replica, and keeps its files for reuse. Answered by {@link Done}. */
+  record Release() implements ControlMessage {}
+
+  /** Closes the session's replica and deletes its files. Answered by {@link Done}. */
+  record End() implements ControlMessage {}
+
+  record Done() implements ControlMessage {}
+
+  /** The request failed; the reason is one sentence. */
+  record Failed(String reason) implements ControlMessage {}
+}

@@ -1,0 +1,79 @@
+package org.ackmark.bench.replicas.spec;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The contents of a hosts file such as {@code hosts.yaml}, which lists the remote or local nodes
+ * that serve replicas. Replica 0 is not listed, because it runs in the measuring process.
+ * Immutable.
+ *
+ * @param hosts the nodes in the order of their numbers
+ * @param secretFile file with the secret that all nodes share, at the same path on each host; null
+ *     if the environment holds the secret
+ * @param tls keys of the replica in this process; null for unencrypted connections
+ * @param patienceNs the connection timeout; the name is part of the JSON that other builds read
+ * @param zone zone of the measuring machine; null if the hosts have no zones
+ */
+public record Hosts(List<Host> hosts, String secretFile, Keys tls, long patienceNs, String zone) {
+  private static final Pattern LOOPBACK =
+      Pattern.compile("(?i)localhost|127(?:\\.[0-9]+){3}|\\[?::1]?");
+
+  /** PEM files on the measuring machine: see {@link org.ackmark.quorum.tcp.Tls}. */
+  public record Keys(String certificate, String key, String authority) {}
+
+  /**
+   * A node.
+   *
+   * @param ssh user and host, as ssh takes them, for starting the node; null if it runs already
+   * @param command path of the launcher on that host
+   * @param directory directory on the disk to measure
+   * @param zone its zone; null if the hosts have no zones
+   */
+  public record Host(
+      int id, String host, int port, String ssh, String command, String directory, String zone) {
+    /** Creates a node without a zone. */
+    public Host(int id, String host, int port, String ssh, String command, String directory) {
+      this(id, host, port, ssh, command, directory, null);
+    }
+  }
+
+  public Hosts {
+    hosts = List.copyOf(hosts);
+  }
+
+  /** Creates hosts without zones. */
+  public Hosts(List<Host> hosts, String secretFile, Keys tls, long patienceNs) {
+    this(hosts, secretFile, tls, patienceNs, null);
+  }
+
+  /** Returns the zones of this machine and of the hosts, without routes; empty for none. */
+  public Optional<Zones> zones() {
+    return Optional.ofNullable(zone)
+        .map(own -> Stream.concat(Stream.of(own), hosts.stream().map(Host::zone)).toList())
+        .map(all -> new Zones(all, Map.of(), false));
+  }
+
+  /**
+   * Reads a hosts file.
+   *
+   * @throws org.ackmark.bench.input.UsageException with the position of the error, if it is invalid
+   */
+  public static Hosts read(Path file) {
+    return HostsReader.read(file);
+  }
+
+  /** Returns whether a node has a non-loopback address. */
+  public boolean anyRemote() {
+    return !hosts.stream().allMatch(node -> LOOPBACK.matcher(node.host()).matches());
+  }
+
+  /** Returns the nodes that a quorum of this many replicas uses. */
+  public List<Host> first(int replicas) {
+    return hosts.subList(0, replicas - 1);
+  }
+}

@@ -1,0 +1,18 @@
+package org.ackmark.bench.replicas.spec;
+
+import org.ackmark.bench.input.Label;
+
+/** The deployment of replicas: one process, separate processes, network namespaces or hosts. */
+public enum Placement implements Label {
+  /** All in the writing process, connected by queues. */
+  ONE_PROCESS,
+  /** Each in its own process on this machine, connected by TCP over loopback. */
+  PROCESSES,
+  /**
+   * Each but the first in its own process and network namespace on this machine, connected by TCP
+   * over virtual interfaces.
+   */
+  NAMESPACES,
+  /** All but the first are nodes that were started separately, on other hosts or on this one. */
+  HOSTS;
+}

@@ -1,0 +1,90 @@
+package org.ackmark.results.compare;
+
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.ackmark.results.Point;
+import org.ackmark.results.Quantities;
+import org.ackmark.results.text.Columns;
+import org.ackmark.results.text.Grid;
+import org.ackmark.results.text.TableStyle;
+
+/**
+ * Formats the table cells of a performance comparison, for the terminal and for CI reports. Pure.
+ */
+public final class EffectCells {
+  private static final int MARGIN = 0;
+
+  private EffectCells() {}
+
+  /** Sorts the effects by point, with each point's primary metric first. */
+  static List<Effect> ordered(List<Effect> effects) {
+    Map<Point, Integer> places = new HashMap<>();
+    effects.stream()
+        .filter(Effect::primary)
+        .forEach(e -> places.putIfAbsent(e.point(), places.size()));
+    return effects.stream()
+        .sorted(
+            Comparator.comparingInt((Effect e) -> places.getOrDefault(e.point(), -1))
+                .thenComparing(e -> !e.primary()))
+        .toList();
+  }
+
+  static String title(Effect effect) {
+    return effect.point().variant() + " " + effect.point().writersLabel();
+  }
+
+  /**
+   * Lays out the effects as rows.
+   *
+   * @param folded whether variant, writers and verdict go on a line above their rows instead
+   */
+  static Grid grid(List<Effect> effects, boolean folded, TableStyle style) {
+    Columns<Effect> columns = Columns.of(effects);
+    if (!folded) {
+      columns
+          .text("variant", e -> e.primary() ? e.point().variant() : "")
+          .text("writers", e -> e.primary() ? e.point().writersLabel() : "");
+    }
+    columns
+        .text("metric", Effect::metric)
+        .number("base", e -> value(e, e.base()))
+        .number("candidate", e -> value(e, e.candidate()))
+        .number("effect", EffectCells::effect)
+        .text("95 % interval", EffectCells::interval)
+        .number("n", e -> Integer.toString(e.samples()));
+    return (folded ? columns : columns.text("verdict", EffectCells::verdict)).grid(MARGIN, style);
+  }
+
+  static String verdict(Effect effect) {
+    return effect.failure() == null && effect.verdict() == null ? "" : effect.outcome().name();
+  }
+
+  /** Formats the median of one side with the unit in the metric's name. */
+  public static String value(Effect effect, Double value) {
+    return Quantities.metricValue(effect.metric(), value);
+  }
+
+  /** Formats the estimated change, such as {@code -18.2 %}. */
+  public static String effect(Effect effect) {
+    return Quantities.change(effect.effectPercent());
+  }
+
+  /** Formats the interval, such as {@code -21.0 to -15.3 %}; empty if there is no estimate. */
+  public static String interval(Effect effect) {
+    if (effect.effectPercent() == null) {
+      return "";
+    }
+    if (effect.lowPercent() == null && effect.highPercent() == null) {
+      return "unbounded";
+    }
+    String low = effect.lowPercent() == null ? "below" : end(effect.lowPercent());
+    String high = effect.highPercent() == null ? "above" : end(effect.highPercent());
+    return low + " to " + high + " %";
+  }
+
+  private static String end(double percent) {
+    return Quantities.change(percent).replace(" %", "");
+  }
+}

@@ -1,0 +1,168 @@
+package org.ackmark.results.machines;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.ackmark.results.Quantities;
+import org.ackmark.results.crash.CrashClass;
+import org.ackmark.results.crash.LossWords;
+import org.ackmark.results.environment.Device;
+import org.ackmark.results.summary.Work;
+import org.ackmark.results.text.Columns;
+
+/**
+ * The columns of the disk ranking table, in display order. Some are only displayed, some only
+ * exported.
+ */
+public enum DiskColumn {
+  HOST("host", "", "host", row -> row.disk().host()),
+  VERDICT("verdict", "", "verdict", RankedDisk::verdict),
+  ONE_WRITER("commitsPerSecond1Writer", "commits/s", "at 1", row -> rate(row.disk().oneWriter())),
+  MANY_WRITERS(
+      "commitsPerSecond64Writers", "commits/s", "at 64", row -> rate(row.disk().manyWriters())),
+  LOST("lost", "", "lost", row -> lost(row.disk())),
+  PER_PRICE(
+      "commitsPerSecondPerPrice", "commits/s", "per price", RankedDisk::commitsPerSecondPerPrice),
+  PRICE("price", "", "price", row -> row.price() == null ? null : row.price().text()),
+  LOGS(null, "", "logs", row -> logs(row.disk())),
+  SYNC_P50("fdatasyncP50Ns", "fdatasync", "p50", row -> row.disk().fdatasync().p50Ns()),
+  SYNC_P99("fdatasyncP99Ns", "fdatasync", "p99", row -> row.disk().fdatasync().p99Ns()),
+  SYNC_MAX("fdatasyncMaxNs", "fdatasync", "max", row -> row.disk().fdatasync().maxNs()),
+  FLUSHES("deviceFlushesPerSync", "flushes", "per sync", row -> row.disk().deviceFlushesPerSync()),
+  FILE_SYSTEM(
+      "fileSystem",
+      "",
+      "file system",
+      row -> row.disk().target() == null ? null : row.disk().target().fileSystem()),
+  DISK("disk", "", "disk", row -> model(row.disk())),
+  WRITE_CACHE("writeCache", "", "write cache", row -> of(row.disk(), Device::writeCache)),
+  FUA("fua", "", "FUA", row -> of(row.disk(), Device::fua)),
+  ONE_WRITER_LOG("variant1Writer", "", null, row -> variant(row.disk().oneWriter())),
+  MANY_WRITERS_LOG("variant64Writers", "", null, row -> variant(row.disk().manyWriters())),
+  RUN("run", "", null, row -> row.disk().run().id()),
+  STARTED("startedAt", "", null, row -> row.disk().run().startedAt().toString()),
+  VERSION("version", "", null, row -> row.disk().version()),
+  METHOD("methodVersion", "", null, row -> row.disk().method().methodVersion()),
+  PROFILE("profileName", "", null, row -> row.disk().method().profileName()),
+  RECORD("recordBytes", "", null, row -> recordBytes(row.disk().method().work())),
+  OBSERVATION("observationNs", "", null, row -> row.disk().method().observationNs()),
+  REMARKS(
+      "remarks",
+      "",
+      null,
+      row -> row.remarks().isEmpty() ? null : String.join("; ", row.remarks()));
+
+  private final String field;
+  private final String above;
+  private final String head;
+
+  @SuppressWarnings("ImmutableEnumChecker") // stateless functions
+  private final Function<RankedDisk, Object> value;
+
+  DiskColumn(String field, String above, String head, Function<RankedDisk, Object> value) {
+    this.field = field;
+    this.above = above;
+    this.head = head;
+    this.value = value;
+  }
+
+  /** Returns the columns to display, without those that would be empty. */
+  public static List<DiskColumn> shown(List<RankedDisk> rows) {
+    return List.of(values()).stream()
+        .filter(column -> column.head != null)
+        .filter(column -> rows.stream().map(column.value).anyMatch(Objects::nonNull))
+        .toList();
+  }
+
+  /** Returns the columns of exported files, including empty ones. */
+  public static List<DiskColumn> recorded() {
+    return List.of(values()).stream().filter(column -> column.field != null).toList();
+  }
+
+  public String field() {
+    return field;
+  }
+
+  public String title() {
+    return (above + " " + head).strip();
+  }
+
+  /** Returns the text, number or boolean in a row; null if it is unknown. */
+  public Object value(RankedDisk row) {
+    return value.apply(row);
+  }
+
+  /** Returns the value in a row, formatted for people. */
+  public String text(RankedDisk row) {
+    return switch (value.apply(row)) {
+      case null -> Quantities.NONE;
+      case Number number -> Quantities.metricValue(field, number);
+      case Boolean yes -> yes ? "yes" : "no";
+      case Object text -> text.toString();
+    };
+  }
+
+  /** Returns whether the column holds numbers; exactly those columns have a two-line heading. */
+  public boolean numbers() {
+    return !above.isEmpty();
+  }
+
+  void addTo(Columns<RankedDisk> columns) {
+    if (numbers()) {
+      columns.number(above, head, row -> text(row));
+    } else {
+      columns.text(head, row -> text(row));
+    }
+  }
+
+  private static Double rate(DurableLog log) {
+    return log == null ? null : (Double) log.commitsPerSecond();
+  }
+
+  private static String variant(DurableLog log) {
+    return log == null ? null : log.variant();
+  }
+
+  private static Integer recordBytes(Work work) {
+    return work == null ? null : (Integer) work.recordBytes();
+  }
+
+  private static String logs(MeasuredDisk disk) {
+    List<String> names =
+        Stream.of(disk.oneWriter(), disk.manyWriters())
+            .filter(Objects::nonNull)
+            .map(DurableLog::variant)
+            .distinct()
+            .toList();
+    return names.isEmpty() ? null : String.join(", ", names);
+  }
+
+  private static String lost(MeasuredDisk disk) {
+    DurableLog log = disk.log();
+    if (log == null) {
+      return disk.losesData() ? LossWords.BROKEN : null;
+    }
+    if (log.loss() == null) {
+      return "none (promised)";
+    }
+    boolean simulated = log.loss().crashClass() == CrashClass.SIMULATED;
+    return LossWords.lost(log.loss()) + (simulated ? " (simulated)" : "");
+  }
+
+  private static <T> T of(MeasuredDisk disk, Function<Device, T> fact) {
+    return disk.device() == null ? null : fact.apply(disk.device());
+  }
+
+  /** Describes the device by its model or, as virtual disks have none, by kind and size. */
+  private static String model(MeasuredDisk disk) {
+    Device device = disk.device();
+    if (device == null) {
+      return null;
+    }
+    boolean file = disk.target().devices().stream().anyMatch(each -> each.kind().equals("loop"));
+    String size = device.sizeBytes() == null ? "" : ", " + Quantities.size(device.sizeBytes());
+    String name = device.model() == null ? device.kind() + size : device.model();
+    return file ? "file on " + name : name;
+  }
+}

@@ -1,0 +1,62 @@
+package org.ackmark.results.report.chart;
+
+import org.ackmark.results.report.svg.Canvas;
+import org.ackmark.results.report.view.RunView;
+import java.util.List;
+import org.ackmark.results.text.Columns;
+
+/**
+ * Base class for the charts in the HTML report. Charts are immutable and render deterministically.
+ *
+ * @param <P> the data of one panel
+ */
+public abstract class Chart<P> {
+  /** The HTML anchor id, unique among charts. */
+  public final String id;
+
+  /** The short section heading. */
+  public final String heading;
+
+  /** The caption that explains the axes and markers. */
+  public final String reading;
+
+  Chart(String id, String heading, String reading) {
+    this.id = id;
+    this.heading = heading;
+    this.reading = reading;
+  }
+
+  /** Returns all panels that a run has data for, which may be none. */
+  public abstract List<P> panels(RunView run);
+
+  /** Selects the panels to show. */
+  public List<P> shown(List<P> all) {
+    return all;
+  }
+
+  /** Returns the main finding of the panels in one sentence. */
+  public abstract String message(List<P> panels);
+
+  /** Returns an additional note, such as which panels are not shown; empty if there is none. */
+  public String remark(List<P> panels, List<P> all) {
+    return "";
+  }
+
+  /** Returns a sentence that says how many panels are shown; empty if all are. */
+  static String shownOnly(List<?> shown, String which, List<?> all) {
+    return shown.size() == all.size()
+        ? ""
+        : "Showing the %s of %s measurements %s.".formatted(shown.size(), all.size(), which);
+  }
+
+  /** Returns whether a drawing adds anything to the message. */
+  public boolean drawable(List<P> panels) {
+    return true;
+  }
+
+  /** Returns the data of a panel as a table. All panels must have the same headings. */
+  public abstract Columns<?> numbers(P panel);
+
+  /** Draws the panels of one run, on axes that cover the panels of all runs. */
+  public abstract void draw(List<P> panels, List<P> ofAllRuns, Canvas canvas);
+}

@@ -1,0 +1,68 @@
+package org.ackmark.results.report.chart;
+
+import org.ackmark.results.report.view.Measured;
+import org.ackmark.results.report.view.RunView;
+import java.util.Optional;
+
+import java.util.List;
+import java.util.Set;
+
+/** Lists the charts of the HTML report and selects the charts that apply to a benchmark run. */
+public final class Charts {
+  /** All charts in report order. A comparison comes first, since the run was made for it. */
+  public static final List<Chart<?>> ALL =
+      List.of(
+          new ForestChart(),
+          new KnobChart(),
+          new TuneChart(),
+          new LossChart(),
+          new SurvivalChart(),
+          new QuorumChart(),
+          new ForecastChart(),
+          new FaultChart(),
+          new ParetoChart(),
+          new LoadChart(),
+          new PercentileChart(),
+          new HeatChart(),
+          new ThroughputChart(),
+          new SurfaceChart(),
+          new CostChart(),
+          new DriftChart());
+
+  /**
+   * The charts for a tuning run. Tuning tests each setting at one rate, so the load charts would
+   * show single points.
+   */
+  private static final Set<String> OF_A_SEARCH = Set.of("knobs", "tune", "loss");
+
+  private Charts() {}
+
+  /** Returns the charts that suit these runs. */
+  public static List<Chart<?>> of(List<RunView> runs) {
+    boolean searches = runs.stream().allMatch(run -> run.tuned().isPresent());
+    return ALL.stream().filter(chart -> !searches || OF_A_SEARCH.contains(chart.id)).toList();
+  }
+
+  /** Returns the most relevant chart for which the run has data; empty if it reports no figures. */
+  public static Optional<Chart<?>> lead(RunView run) {
+    if (!run.run().claimsFigures()) {
+      return Optional.empty();
+    }
+    return of(List.of(run)).stream().filter(chart -> isDrawn(chart, run)).findFirst();
+  }
+
+  private static <P> boolean isDrawn(Chart<P> chart, RunView run) {
+    List<P> panels = chart.shown(chart.panels(run));
+    return !panels.isEmpty() && chart.drawable(panels);
+  }
+
+  /** Returns the series names of the runs, so that each series looks the same in every chart. */
+  public static List<String> names(List<RunView> runs) {
+    return runs.stream()
+        .flatMap(run -> run.points().stream())
+        .map(Measured::name)
+        .distinct()
+        .sorted()
+        .toList();
+  }
+}

@@ -1,0 +1,186 @@
+package org.ackmark.results.report.chart;
+
+import org.ackmark.results.report.svg.Lanes;
+import org.ackmark.results.report.svg.LinearScale;
+import org.ackmark.results.report.svg.Frame;
+import org.ackmark.results.report.view.Measured;
+import org.ackmark.results.report.svg.Canvas;
+import org.ackmark.results.report.view.Words;
+import org.ackmark.results.report.svg.Labels;
+import org.ackmark.results.report.view.RunView;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.ackmark.results.Cost;
+import org.ackmark.results.Guarantee;
+import org.ackmark.results.Quantities;
+import org.ackmark.results.report.svg.Lanes.Lane;
+import org.ackmark.results.summary.Summary;
+import org.ackmark.results.text.Columns;
+
+/** Draws bar charts of the I/O cost of a commit: syncs, bytes written and device flushes. */
+final class CostChart extends Chart<CostChart.Row> {
+  private static final double NAMES = 190;
+  private static final double NARROW_NAMES = 132;
+  private static final double GAP = 26;
+  private static final double VALUE = 46;
+  private static final double HEAD = 28;
+  private static final double BAR = 11;
+
+  /** Below this many syncs per commit, several commits share a sync. */
+  private static final double SHARED = 0.95;
+
+  /** Further rows appear only in the table. */
+  private static final int MAX_ROWS = 60;
+
+  private record Bars(String title, Function<Row, Double> value) {}
+
+  private static final List<Bars> KINDS =
+      List.of(
+          new Bars("syncs per commit", Row::syncs),
+          new Bars("bytes per byte of record", Row::bytes),
+          new Bars("device flushes per sync", row -> row.cost().deviceFlushesPerSync()));
+
+  record Row(Measured point, String load) {
+    Cost cost() {
+      return point.summary().cost();
+    }
+
+    Double syncs() {
+      return cost().syncsPerCommit();
+    }
+
+    Double bytes() {
+      Double bytes = cost().bytesPerCommit();
+      int recordBytes = point.point().recordBytes();
+      return bytes == null || recordBytes == 0 ? null : Double.valueOf(bytes / recordBytes);
+    }
+
+    /** Returns whether the point writes or syncs at all. */
+    boolean writes() {
+      return Stream.of(syncs(), bytes()).anyMatch(value -> value != null && value > 0);
+    }
+  }
+
+  CostChart() {
+    super(
+        "costs",
+        "Device work per commit",
+        "Shorter bars mean less I/O. Below 1 sync per commit, several commits share a sync. Above 1"
+            + " byte written per record byte, the excess is headers and padding. Above 1 flush per"
+            + " sync, the file system adds flushes; below 1, concurrent syncs were merged or did"
+            + " not reach the device.");
+  }
+
+  @Override
+  public List<Row> panels(RunView run) {
+    var groups = SharedLoad.groups(run.ofSingleLogs());
+    List<Row> rows = new ArrayList<>();
+    groups.forEach((load, points) ->
+        points.stream()
+            .sorted(Comparator.comparing(Measured::summary, Summary.ORDER))
+            .map(point -> new Row(point, load.among(groups.keySet())))
+            .filter(Row::writes)
+            .forEach(rows::add));
+    return rows;
+  }
+
+  @Override
+  public String message(List<Row> rows) {
+    Guarantee strongest =
+        rows.stream().map(row -> row.point.guarantee()).max(Guarantee::compareTo).orElseThrow();
+    Optional<Row> fewest =
+        rows.stream()
+            .filter(row -> row.point.guarantee() == strongest)
+            .filter(row -> row.syncs() != null && row.syncs() > 0)
+            .min(Comparator.comparingDouble(Row::syncs));
+    if (fewest.isPresent() && fewest.get().syncs() < SHARED) {
+      Row row = fewest.get();
+      return "One sync of %s covers %s commits with %s"
+          .formatted(row.point.name(), Quantities.times(1 / row.syncs()), row.load);
+    }
+    if (rows.stream().anyMatch(row -> row.syncs() == null)) {
+      return "Sync counts are missing for some measurements";
+    }
+    return "No commit that survives %s %s"
+        .formatted(
+            Words.survived(strongest),
+            fewest.isPresent() ? "shares a sync with other commits" : "waits for a sync");
+  }
+
+  @Override
+  public String remark(List<Row> rows, List<Row> all) {
+    return rows.size() <= MAX_ROWS
+        ? ""
+        : "The chart shows the first %s of %s rows. The table lists all rows."
+            .formatted(MAX_ROWS, rows.size());
+  }
+
+  @Override
+  public Columns<Row> numbers(Row row) {
+    Columns<Row> columns =
+        Columns.of(List.of(row))
+            .text("variant", _ -> row.point.name())
+            .text("load", Row::load)
+            .text("guarantee", _ -> row.point.guarantee().label());
+    KINDS.forEach(kind -> columns.number(kind.title, _ -> Quantities.ratio(kind.value.apply(row))));
+    return columns;
+  }
+
+  @Override
+  public void draw(List<Row> all, List<Row> ofAllRuns, Canvas canvas) {
+    List<Row> rows = all.subList(0, Math.min(MAX_ROWS, all.size()));
+    Lanes<Row> lanes = new Lanes<>(Lanes.bands(rows, Row::load), false);
+    List<Bars> kinds =
+        KINDS.stream()
+            .filter(kind -> all.stream().map(kind.value).anyMatch(Objects::nonNull))
+            .toList();
+    int across = canvas.broad() ? kinds.size() : 1;
+    for (int i = 0; i < kinds.size(); i += across) {
+      draw(kinds.subList(i, i + across), lanes, ofAllRuns, canvas);
+    }
+  }
+
+  private static void draw(List<Bars> kinds, Lanes<Row> lanes, List<Row> ofAllRuns, Canvas canvas) {
+    Frame bands = canvas.strip(HEAD + lanes.height()).between(HEAD, 0);
+    double names = kinds.size() > 1 ? NAMES : NARROW_NAMES;
+    List<Frame> frames = bands.within(names, VALUE).columns(kinds.size(), VALUE + GAP);
+    lanes.grounds(canvas, bands);
+    List<Lane<Row>> rows = lanes.rows(bands);
+    for (int i = 0; i < kinds.size(); i++) {
+      Bars kind = kinds.get(i);
+      Frame frame = frames.get(i);
+      LinearScale scale =
+          LinearScale.upTo(
+              ofAllRuns.stream().map(kind.value).filter(Objects::nonNull).reduce(1.0, Math::max));
+      double one = frame.x(scale, 1);
+      canvas.text("panel", frame.left(), frame.top() - HEAD + 14, kind.title);
+      canvas.line("axis", frame.left(), frame.top(), frame.left(), frame.bottom());
+      canvas.line("grid", one, frame.top(), one, frame.bottom());
+      rows.stream()
+          .filter(lane -> kind.value.apply(lane.row()) != null)
+          .forEach(lane -> bar(kind, lane, frame, scale, canvas));
+    }
+    lanes.names(canvas, bands);
+    for (Lane<Row> lane : rows) {
+      String name = Labels.fitted(lane.row().point.name(), names - 2 * Lanes.INSET);
+      canvas.text("label inband", Lanes.INSET, lane.words(), name);
+    }
+  }
+
+  private static void bar(
+      Bars kind, Lane<Row> lane, Frame frame, LinearScale scale, Canvas canvas) {
+    Row row = lane.row();
+    double value = kind.value.apply(row);
+    double end = frame.x(scale, value);
+    String text = Quantities.ratio(value);
+    canvas
+        .box("bar", frame.left(), lane.y() - BAR / 2, end - frame.left(), BAR)
+        .tooltip(row.point.name() + ", " + row.load + ": " + text + " " + kind.title);
+    canvas.text("value", end + 6, lane.y() + 4, text);
+  }
+}

@@ -1,0 +1,210 @@
+package org.ackmark.results.report.chart;
+
+import org.ackmark.results.report.svg.LogScale;
+import org.ackmark.results.report.svg.LinearScale;
+import org.ackmark.results.report.view.Measured;
+import org.ackmark.results.report.svg.Canvas;
+import org.ackmark.results.report.view.Words;
+import org.ackmark.results.report.svg.Scale;
+import org.ackmark.results.report.svg.Plot;
+import org.ackmark.results.report.view.RunView;
+import java.util.Comparator;
+import java.util.DoubleSummaryStatistics;
+import java.util.List;
+import java.util.Optional;
+import org.ackmark.results.Guarantee;
+import org.ackmark.results.Point;
+import org.ackmark.results.Quantities;
+import org.ackmark.results.Status;
+import org.ackmark.results.report.svg.Plot.Spot;
+import org.ackmark.results.summary.Groups;
+import org.ackmark.results.text.Columns;
+import org.ackmark.results.text.Phrases;
+
+/** Draws response time against the offered rate, and marks the rates that were not sustained. */
+final class LoadChart extends Chart<LoadChart.Sweep> {
+  /** Rates that span more than this factor get a logarithmic axis. */
+  private static final double WIDE = 12;
+
+  private static final double HEIGHT = 300;
+  private static final double NAMES = 58;
+
+  /** A percentile, the name of its metric, and the dash style of its line. */
+  private record Line(String name, String metric, String dash) {
+    Double ns(Measured step) {
+      return step.summary().metrics().get(metric);
+    }
+  }
+
+  private static final Line P99 = new Line("p99", "responseP99Ns", "");
+  private static final List<Line> LINES =
+      List.of(
+          new Line("p99.9", "responseP999Ns", " dotted"),
+          P99,
+          new Line("p50", "responseP50Ns", " dashed"));
+
+  /** The points of one variant, by rising rate. */
+  record Sweep(String title, List<Measured> steps) {
+    String name() {
+      return steps.getFirst().name();
+    }
+
+    Guarantee guarantee() {
+      return steps.getFirst().guarantee();
+    }
+
+    /**
+     * Returns the last step before the first that was not sustained; any later success was luck.
+     */
+    Optional<Measured> highestHeld() {
+      return steps.stream().takeWhile(LoadChart::held).reduce((_, later) -> later);
+    }
+
+    String fate() {
+      Optional<String> held =
+          highestHeld()
+              .map(step ->
+                  "sustains %s commits/s%s%s"
+                      .formatted(
+                          Quantities.rate(step.offeredPerSecond()),
+                          P99.ns(step) == null
+                              ? ""
+                              : " with a 99th percentile of " + Quantities.time(P99.ns(step)),
+                          status(step) == Status.DISTURBED ? " on a disturbed machine" : ""));
+      Optional<String> missed =
+          steps.stream()
+              .filter(step -> status(step) == Status.MISSED)
+              .findFirst()
+              .map(step -> "cannot sustain " + Quantities.rate(step.offeredPerSecond()) + "/s");
+      return held.isEmpty() && missed.isEmpty()
+          ? "failed at the lowest offered rate"
+          : Phrases.joined(", and ", held.orElse(""), missed.orElse(""));
+    }
+  }
+
+  LoadChart() {
+    super(
+        "load",
+        "Response time under an offered rate",
+        "Each marker is one offered rate. Response time is measured from the scheduled start, so it"
+            + " includes any delay in sending. The lines bend upwards where the log saturates."
+            + " Hollow markers show rates that were not sustained.");
+  }
+
+  private static Status status(Measured step) {
+    return step.count(Status.MISSED) > 0 ? Status.MISSED : step.summary().worst();
+  }
+
+  private static boolean held(Measured step) {
+    return status(step) == Status.OK || status(step) == Status.DISTURBED;
+  }
+
+  @Override
+  public List<Sweep> panels(RunView run) {
+    List<Measured> offered =
+        run.withoutFaults().stream()
+            .filter(point -> point.offered() && point.offeredPerSecond() > 0)
+            .filter(point -> point.summary().measured())
+            .sorted(Comparator.comparingDouble(Measured::offeredPerSecond))
+            .toList();
+    var groups = Groups.by(offered, LoadChart::key);
+    return groups.values().stream()
+        .map(steps -> new Sweep(title(steps.getFirst(), groups.size() > 1), steps))
+        .filter(sweep -> sweep.steps.stream().anyMatch(step -> P99.ns(step) != null))
+        .sorted(
+            Comparator.comparing(Sweep::guarantee, Comparator.reverseOrder())
+                .thenComparing(Sweep::title))
+        .toList();
+  }
+
+  /** Returns a key that is equal for points that differ only in their rate. */
+  private static List<Object> key(Measured measured) {
+    Point p = measured.point();
+    return List.of(
+        measured.name(),
+        Words.load(p),
+        p.recordBytes(),
+        p.params().without(List.of(Measured.OFFERED_RATE)));
+  }
+
+  private static String title(Measured measured, boolean amongOthers) {
+    String arrival = measured.point().params().value("arrival").orElse("").toString();
+    String records = "records of " + Quantities.size(measured.point().recordBytes());
+    return amongOthers
+        ? measured.name() + " · " + Phrases.joined(", ", arrival, records)
+        : measured.name();
+  }
+
+  @Override
+  public String message(List<Sweep> sweeps) {
+    Sweep best =
+        sweeps.stream()
+            .filter(sweep -> sweep.guarantee() == sweeps.getFirst().guarantee())
+            .max(
+                Comparator.comparingDouble(
+                    s -> s.highestHeld().map(Measured::offeredPerSecond).orElse(0.0)))
+            .orElseThrow();
+    return best.name() + " " + best.fate();
+  }
+
+  @Override
+  public Columns<Measured> numbers(Sweep sweep) {
+    Columns<Measured> columns =
+        Columns.of(sweep.steps)
+            .text("variant", _ -> sweep.title)
+            .text("guarantee", _ -> sweep.guarantee().label())
+            .number("offered/s", step -> Quantities.rate(step.offeredPerSecond()))
+            .number(
+                "achieved/s",
+                step -> Quantities.rate(step.summary().metrics().get("achievedPerSecond")));
+    LINES.reversed().forEach(line -> columns.number(line.name, s -> Quantities.time(line.ns(s))));
+    return columns
+        .number("longest", s -> Quantities.time(s.summary().metrics().get("responseMaxNs")))
+        .text("status", step -> Words.status(status(step)));
+  }
+
+  @Override
+  public void draw(List<Sweep> sweeps, List<Sweep> ofAllRuns, Canvas canvas) {
+    List<Measured> steps = ofAllRuns.stream().flatMap(sweep -> sweep.steps.stream()).toList();
+    DoubleSummaryStatistics offered =
+        steps.stream().mapToDouble(Measured::offeredPerSecond).summaryStatistics();
+    Scale rates =
+        offered.getMax() > WIDE * offered.getMin()
+            ? LogScale.around(steps.stream().map(Measured::offeredPerSecond))
+            : LinearScale.upTo(offered.getMax());
+    LogScale times =
+        LogScale.around(steps.stream().flatMap(step -> LINES.stream().map(line -> line.ns(step))));
+    canvas.panels(
+        Math.min(2, sweeps.size()),
+        sweeps,
+        _ -> HEIGHT,
+        (sweep, place) -> {
+          String below = "survives " + sweep.guarantee().label();
+          Plot plot =
+              new Plot(canvas, place, sweep.title, below, NAMES, rates, times)
+                  .up(Quantities::exactTime)
+                  .across(Quantities::roundRate, "offered commits/s");
+          for (Line line : LINES) {
+            List<Spot> spots =
+                sweep.steps.stream()
+                    .filter(step -> line.ns(step) != null)
+                    .map(step -> spot(line, step))
+                    .toList();
+            plot.line(line.name, canvas.style(sweep.name()), line.dash, spots);
+          }
+          plot.names();
+        });
+  }
+
+  private static Spot spot(Line line, Measured step) {
+    String tooltip =
+        "%s at %s/s: %s %s%s"
+            .formatted(
+                step.name(),
+                Quantities.rate(step.offeredPerSecond()),
+                line.name,
+                Quantities.time(line.ns(step)),
+                held(step) ? "" : ", " + Words.status(status(step)));
+    return new Spot(step.offeredPerSecond(), line.ns(step), !held(step), tooltip);
+  }
+}

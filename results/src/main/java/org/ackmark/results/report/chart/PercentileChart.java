@@ -1,0 +1,224 @@
+package org.ackmark.results.report.chart;
+
+import org.ackmark.results.report.svg.LogScale;
+import org.ackmark.results.report.view.Measured;
+import org.ackmark.results.report.svg.Canvas;
+import org.ackmark.results.report.view.Words;
+import org.ackmark.results.report.svg.Plot;
+import org.ackmark.results.report.view.Distribution;
+import org.ackmark.results.report.view.RunView;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.OptionalDouble;
+import java.util.stream.Stream;
+import org.ackmark.results.Guarantee;
+import org.ackmark.results.Quantities;
+import org.ackmark.results.Status;
+import org.ackmark.results.latency.Timing;
+import org.ackmark.results.report.svg.Plot.Spot;
+import org.ackmark.results.summary.Groups;
+import org.ackmark.results.text.Columns;
+
+/**
+ * Plots latency by percentile on a logarithmic axis, so that p90, p99 and p99.9 are evenly spaced.
+ */
+final class PercentileChart extends Chart<PercentileChart.Panel> {
+  /** The quantiles that the message can cite, as one commit in this many, rarest first. */
+  private static final List<Double> SHARES = List.of(1000.0, 100.0, 10.0);
+
+  private static final double HEIGHT = 284;
+  private static final double MIN_NAMES_WIDTH = 104;
+  private static final double MAX_NAMES_WIDTH = 190;
+
+  record Curve(Measured point, Timing timing, Distribution distribution) {
+    String name() {
+      return point.name();
+    }
+
+    String load() {
+      return Words.load(point.point());
+    }
+
+    boolean fromIntendedStart() {
+      return timing == Timing.RESPONSE;
+    }
+
+    /** Returns the points of the curve, with a mark at each nine. */
+    List<Spot> spots() {
+      return distribution.steps().stream()
+          .map(step -> {
+            double nines = Math.log10(step.oneIn());
+            boolean marked = nines > 0.5 && Math.abs(nines - Math.rint(nines)) < 1e-9;
+            String tooltip =
+                "%s, %s: %s %% within %s"
+                    .formatted(
+                        name(), timing.label(), nine(step.oneIn()), Quantities.time(step.ns()));
+            return new Spot(step.oneIn(), step.ns(), point.unreliable(), marked ? tooltip : null);
+          })
+          .toList();
+    }
+
+    Double ns(double oneIn) {
+      OptionalDouble ns = distribution.nsOf(oneIn);
+      return ns.isEmpty() ? null : ns.getAsDouble();
+    }
+  }
+
+  record Panel(String title, Guarantee guarantee, List<Curve> curves) {}
+
+  private static List<Curve> curves(List<Panel> panels) {
+    return panels.stream().flatMap(panel -> panel.curves.stream()).toList();
+  }
+
+  private static boolean anyFromIntendedStart(List<Panel> panels) {
+    return curves(panels).stream().anyMatch(Curve::fromIntendedStart);
+  }
+
+  PercentileChart() {
+    super(
+        "percentiles",
+        "Tail latency",
+        "Commit latency by percentile, for all measurement blocks combined. A flat line means"
+            + " consistent latency. Each line ends at the highest percentile that at least ten"
+            + " commits exceed.");
+  }
+
+  @Override
+  public List<Panel> panels(RunView run) {
+    List<Panel> panels = new ArrayList<>();
+    var groups = SharedLoad.groups(run.ofSingleLogs());
+    groups.forEach((load, points) -> panels.addAll(panels(load.among(groups.keySet()), points)));
+    List<Measured> held =
+        run.withoutFaults().stream()
+            .filter(point -> point.offered() && point.summary().worst() == Status.OK)
+            .toList();
+    List<Measured> highestHeld =
+        Groups.by(held, Measured::name).values().stream()
+            .map(rates ->
+                Collections.max(rates, Comparator.comparingDouble(Measured::offeredPerSecond)))
+            .toList();
+    panels.addAll(panels("highest sustained rate", highestHeld));
+    return panels;
+  }
+
+  private static List<Panel> panels(String title, List<Measured> points) {
+    List<Curve> curves =
+        points.stream()
+            .sorted(Comparator.comparing(Measured::guarantee, Comparator.reverseOrder()))
+            .flatMap(point ->
+                Stream.of(Timing.values())
+                    .flatMap(timing ->
+                        point.distribution(timing).stream()
+                            .map(found -> new Curve(point, timing, found))))
+            .toList();
+    return Groups.by(curves, curve -> curve.point.guarantee()).entrySet().stream()
+        .map(e -> new Panel(title, e.getKey(), e.getValue()))
+        .toList();
+  }
+
+  @Override
+  public String message(List<Panel> panels) {
+    Guarantee strongest =
+        panels.stream().map(Panel::guarantee).max(Comparator.naturalOrder()).orElseThrow();
+    List<Curve> all =
+        curves(panels).stream().filter(curve -> curve.point.guarantee() == strongest).toList();
+    List<Curve> valid = all.stream().filter(curve -> !curve.point.unreliable()).toList();
+    if (valid.isEmpty()) {
+      return "None of these latency measurements is reliable";
+    }
+    return SHARES.stream()
+        .filter(oneIn -> valid.stream().allMatch(curve -> curve.ns(oneIn) != null))
+        .findFirst()
+        .map(oneIn ->
+            "Among the %svariants that survive %s, %s"
+                .formatted(
+                    valid.size() < all.size() ? "reliably measured " : "",
+                    Words.survived(strongest),
+                    longest(valid, oneIn)))
+        .orElse("There are too few commits to compare tail latencies");
+  }
+
+  /** Names the curve with the longest tail, at a quantile that all curves reach. */
+  private static String longest(List<Curve> curves, double oneIn) {
+    Curve longest = curves.stream().max(Comparator.comparingDouble(c -> c.ns(oneIn))).orElseThrow();
+    return "%s with %s has the longest tail: 1 commit in %s takes %s, %s times its median"
+        .formatted(
+            longest.name(),
+            longest.load(),
+            Quantities.number(Math.round(oneIn)),
+            Quantities.time(longest.ns(oneIn)),
+            Quantities.times(longest.ns(oneIn) / longest.ns(Distribution.MEDIAN)));
+  }
+
+  @Override
+  public String remark(List<Panel> panels, List<Panel> all) {
+    return anyFromIntendedStart(panels)
+        ? "Dashed lines show service time (from submission). Solid lines show response time (from"
+            + " the scheduled start)."
+        : "";
+  }
+
+  /** Formats a quantile as a percentile without its unit. */
+  private static String nine(double oneIn) {
+    return Quantities.plain(100 - 100 / oneIn);
+  }
+
+  @Override
+  public Columns<Curve> numbers(Panel panel) {
+    Columns<Curve> columns =
+        Columns.of(panel.curves)
+            .text("variant", Curve::name)
+            .text("load", Curve::load)
+            .text("guarantee", _ -> panel.guarantee.label())
+            .text("from", curve -> curve.fromIntendedStart() ? "intended start" : "submit");
+    for (double oneIn : List.of(Distribution.MEDIAN, 10.0, 100.0, 1000.0, 10_000.0)) {
+      columns.number(nine(oneIn) + " %", curve -> Quantities.time(curve.ns(oneIn)));
+    }
+    return columns
+        .number("longest", curve -> Quantities.time(curve.distribution.maxNs()))
+        .number("commits", curve -> Quantities.number(curve.distribution.count()));
+  }
+
+  @Override
+  public void draw(List<Panel> panels, List<Panel> ofAllRuns, Canvas canvas) {
+    List<Distribution.Step> steps =
+        curves(ofAllRuns).stream().flatMap(curve -> curve.distribution.steps().stream()).toList();
+    double rarest = steps.stream().mapToDouble(Distribution.Step::oneIn).max().orElse(100);
+    LogScale rarity = new LogScale(Distribution.MEDIAN, Math.max(100, rarest));
+    LogScale times = LogScale.around(steps.stream().map(Distribution.Step::ns));
+    List<Double> shares = new ArrayList<>(List.of(Distribution.MEDIAN));
+    for (double oneIn = 10; oneIn < rarity.max() * 1.001; oneIn *= 10) {
+      shares.add(oneIn);
+    }
+    int across = Math.max(2, Groups.by(panels, Panel::guarantee).size());
+    double names = canvas.broad() && across == 2 ? MAX_NAMES_WIDTH : MIN_NAMES_WIDTH;
+    boolean twofold = anyFromIntendedStart(panels);
+    for (List<Panel> row : Groups.by(panels, Panel::title).values()) {
+      canvas.panels(
+          across,
+          row,
+          _ -> HEIGHT,
+          (panel, place) -> {
+            String below = "survives " + panel.guarantee.label();
+            Plot plot =
+                new Plot(canvas, place, panel.title, below, names, rarity, times)
+                    .up(Quantities::exactTime)
+                    .across(shares, PercentileChart::nine, "% of commits");
+            panel.curves.forEach(curve -> draw(curve, panel, twofold, plot, canvas));
+            plot.names();
+          });
+    }
+  }
+
+  /** Draws a curve. If both timings are shown, service time is dashed and only one is named. */
+  private static void draw(Curve curve, Panel panel, boolean twofold, Plot plot, Canvas canvas) {
+    boolean named =
+        curve.fromIntendedStart()
+            || panel.curves.stream()
+                .noneMatch(c -> c.name().equals(curve.name()) && c.fromIntendedStart());
+    String dash = twofold && !curve.fromIntendedStart() ? " dashed" : "";
+    plot.line(named ? curve.name() : "", canvas.style(curve.name()), dash, curve.spots());
+  }
+}

@@ -1,0 +1,103 @@
+package org.ackmark.results.report.chart;
+
+import org.ackmark.results.report.view.Measured;
+import org.ackmark.results.report.view.Words;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.ackmark.results.Fault;
+import org.ackmark.results.Replication;
+import org.ackmark.results.summary.Groups;
+import org.ackmark.results.summary.Work;
+import org.ackmark.results.text.Phrases;
+
+/** Sorts, groups and labels quorum benchmark results for the report's charts. */
+final class Quorums {
+  /** The order of the table: by replicas, then by write quorum. */
+  static final Comparator<Measured> ORDER =
+      Comparator.comparing(
+          Quorums::of,
+          Comparator.comparingInt(Replication::replicas)
+              .thenComparingInt(Replication::writeQuorum)
+              .thenComparingInt(Replication::readQuorum)
+              .thenComparingInt(quorum -> Replication.LEVELS.indexOf(quorum.level())));
+
+  private Quorums() {}
+
+  static Replication of(Measured point) {
+    return Replication.of(point.point()).orElseThrow();
+  }
+
+  /** Groups the points by work and load, each group under a distinct title. */
+  static Map<String, List<Measured>> groups(List<Measured> replicated) {
+    List<Function<Measured, String>> parts = new ArrayList<>(work(replicated));
+    parts.add(Quorums::place);
+    parts.addAll(distinguishing(replicated, List.of(Quorums::protocol)));
+    parts.add(point -> point.point().variant());
+    parts.addAll(distinguishing(replicated, List.of(point -> point.summary().arm())));
+    parts.add(point -> Words.load(point.point()));
+    Map<String, List<Measured>> groups = Groups.by(replicated, point -> joined(parts, point));
+    groups.values().forEach(group -> group.sort(ORDER));
+    return groups;
+  }
+
+  /**
+   * Returns a function that names how the points differ apart from quorum and fault, if they do.
+   */
+  static Function<Measured, String> apart(List<Measured> replicated) {
+    List<Function<Measured, String>> parts =
+        new ArrayList<>(
+            distinguishing(
+                replicated,
+                List.of(
+                    Quorums::place,
+                    Quorums::protocol,
+                    point -> point.point().variant(),
+                    point -> point.summary().arm(),
+                    point -> Words.load(point.point()))));
+    parts.addAll(work(replicated));
+    return point -> joined(parts, point);
+  }
+
+  /** Returns the parts in which the points differ. */
+  private static List<Function<Measured, String>> distinguishing(
+      List<Measured> points, List<Function<Measured, String>> parts) {
+    return parts.stream().filter(part -> Groups.by(points, part).size() > 1).toList();
+  }
+
+  private static String joined(List<Function<Measured, String>> parts, Measured point) {
+    return Phrases.joined(
+        " · ", parts.stream().map(part -> part.apply(point)).toArray(String[]::new));
+  }
+
+  private static List<Function<Measured, String>> work(List<Measured> points) {
+    return distinguishing(
+        points,
+        List.of(
+            point -> work(point).benchmark(),
+            point -> work(point).records(),
+            point -> work(point).settings()));
+  }
+
+  private static Work work(Measured point) {
+    Work work = Work.of(point.summary());
+    List<String> shownElsewhere = List.of(Replication.PLACEMENT, Fault.PARAMETER);
+    return new Work(work.benchmark(), work.recordBytes(), work.params().without(shownElsewhere));
+  }
+
+  private static String protocol(Measured point) {
+    return Replication.protocolOf(point.point());
+  }
+
+  private static String place(Measured point) {
+    return of(point).placement().replace('-', ' ');
+  }
+
+  /** Returns a prefix such as {@code R1 } if R is not N - W + 1; otherwise an empty string. */
+  static String reads(Replication quorum) {
+    boolean meeting = quorum.readQuorum() == quorum.replicas() - quorum.writeQuorum() + 1;
+    return meeting ? "" : "R" + quorum.readQuorum() + " ";
+  }
+}

@@ -1,0 +1,190 @@
+package org.ackmark.results.report.chart;
+
+import org.ackmark.results.report.view.Course;
+import org.ackmark.results.report.svg.LinearScale;
+import org.ackmark.results.report.svg.Canvas;
+import org.ackmark.results.report.view.Words;
+import org.ackmark.results.report.svg.Outline;
+import org.ackmark.results.report.svg.Plot;
+import org.ackmark.results.report.view.RunView;
+import java.util.Comparator;
+import java.util.DoubleSummaryStatistics;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.DoubleStream;
+import org.ackmark.results.Quantities;
+import org.ackmark.results.Status;
+import org.ackmark.results.report.view.Course.Interval;
+import org.ackmark.results.text.Columns;
+
+/** Draws throughput over time: the acknowledgements per second in each interval. */
+final class ThroughputChart extends Chart<ThroughputChart.Panel> {
+  private static final int MAX_PANELS = 8;
+
+  /** A relative range below this counts as steady. */
+  private static final double STEADY = 0.2;
+
+  private static final double HEIGHT = 206;
+
+  /** The two levels of a run in which throughput changed from one to the other. */
+  private record Plateaus(double firstPerSecond, double secondPerSecond, double changeSeconds) {
+    static Optional<Plateaus> of(Course block) {
+      Map<String, Double> metrics = block.observation().metrics();
+      Double first = metrics.get("plateau1PerSecond");
+      Double second = metrics.get("plateau2PerSecond");
+      Double change = metrics.get("plateauChangeAtSeconds");
+      return first == null || second == null || change == null
+          ? Optional.empty()
+          : Optional.of(new Plateaus(first, second, change));
+    }
+  }
+
+  /** One point, block by block. */
+  record Panel(String name, String title, List<Course> blocks) {
+    DoubleStream rates() {
+      return blocks.stream().flatMap(b -> b.intervals().stream()).mapToDouble(Interval::perSecond);
+    }
+
+    /** Returns the range of the rates as a share of their median. */
+    double unrest() {
+      double[] sorted = rates().sorted().toArray();
+      double middle = sorted[sorted.length / 2];
+      return middle == 0 ? Double.MAX_VALUE : (sorted[sorted.length - 1] - sorted[0]) / middle;
+    }
+  }
+
+  ThroughputChart() {
+    super(
+        "throughput",
+        "Throughput over time",
+        "Acknowledged commits per second in each interval. Each line is one measurement block,"
+            + " dashed if unreliable. A flat line means that the average is representative. If"
+            + " throughput shifted between two plateaus, both are drawn.");
+  }
+
+  @Override
+  public List<Panel> panels(RunView run) {
+    return run.watched().stream()
+        .map(point ->
+            new Panel(
+                point.name(),
+                Words.title(point),
+                point.blocks().stream().map(ThroughputChart::whole).toList()))
+        .filter(panel -> panel.rates().findAny().isPresent())
+        .sorted(Comparator.comparingDouble(Panel::unrest).reversed())
+        .toList();
+  }
+
+  /** Drops intervals that were cut short at the end, since their rate is mostly noise. */
+  private static Course whole(Course block) {
+    double longest =
+        block.intervals().stream().mapToDouble(Interval::lengthSeconds).max().orElse(0);
+    return new Course(
+        block.observation(),
+        block.timing(),
+        block.beginSeconds(),
+        block.intervals().stream().filter(i -> i.lengthSeconds() > longest / 2).toList());
+  }
+
+  @Override
+  public List<Panel> shown(List<Panel> all) {
+    return all.subList(0, Math.min(MAX_PANELS, all.size()));
+  }
+
+  @Override
+  public String remark(List<Panel> shown, List<Panel> all) {
+    return shownOnly(shown, "with the most variable throughput", all);
+  }
+
+  @Override
+  public String message(List<Panel> panels) {
+    for (Panel panel : panels) {
+      for (Course block : panel.blocks) {
+        if (Plateaus.of(block).isPresent()) {
+          Plateaus plateaus = Plateaus.of(block).get();
+          return "%s has two throughput plateaus: %s commits/s, then %s after %s"
+              .formatted(
+                  panel.title,
+                  Quantities.rate(plateaus.firstPerSecond),
+                  Quantities.rate(plateaus.secondPerSecond),
+                  Course.seconds(plateaus.changeSeconds));
+        }
+      }
+    }
+    Panel worst = panels.getFirst();
+    if (worst.unrest() < STEADY) {
+      return String.format(
+          Locale.ROOT,
+          "Throughput is steady: no measurement varies by more than %.0f %%",
+          Math.max(1, 100 * worst.unrest()));
+    }
+    DoubleSummaryStatistics rates = worst.rates().summaryStatistics();
+    return "Least stable throughput: %s varies between %s and %s commits/s"
+        .formatted(worst.title, Quantities.rate(rates.getMin()), Quantities.rate(rates.getMax()));
+  }
+
+  @Override
+  public Columns<?> numbers(Panel panel) {
+    List<Map.Entry<Course, Interval>> all =
+        panel.blocks.stream()
+            .flatMap(block -> block.intervals().stream().map(i -> Map.entry(block, i)))
+            .toList();
+    return Columns.of(all)
+        .text("point", _ -> panel.title)
+        .number("block", e -> Integer.toString(e.getKey().observation().block() + 1))
+        .number("from", e -> Course.seconds(e.getValue().startSeconds()))
+        .number("to", e -> Course.seconds(e.getValue().endSeconds()))
+        .number("commits/s", e -> Quantities.rate(e.getValue().perSecond()));
+  }
+
+  @Override
+  public void draw(List<Panel> panels, List<Panel> ofAllRuns, Canvas canvas) {
+    List<Course> all = ofAllRuns.stream().flatMap(panel -> panel.blocks.stream()).toList();
+    LinearScale time = new LinearScale(0, Course.end(all));
+    canvas.panels(
+        Math.min(2, panels.size()),
+        panels,
+        _ -> HEIGHT,
+        (panel, place) -> {
+          Plot plot =
+              new Plot(canvas, place, panel.title, "", 8, time, rates(panel, ofAllRuns))
+                  .up(Quantities::roundRate)
+                  .across(Quantities::plain, "seconds");
+          panel.blocks.forEach(block -> draw(block, panel, plot, canvas));
+        });
+  }
+
+  /**
+   * Returns a scale from zero to this point's maximum in all runs, so that sides are comparable.
+   */
+  private static LinearScale rates(Panel panel, List<Panel> ofAllRuns) {
+    return LinearScale.upTo(
+        ofAllRuns.stream()
+            .filter(other -> other.title.equals(panel.title))
+            .flatMapToDouble(Panel::rates)
+            .max()
+            .orElse(1));
+  }
+
+  private static void draw(Course block, Panel panel, Plot plot, Canvas canvas) {
+    Outline path = new Outline();
+    block
+        .intervals()
+        .forEach(each -> path.through(plot.x(each.middle()), plot.y(each.perSecond())));
+    String dashed = block.observation().status() == Status.OK ? "" : " dashed";
+    canvas
+        .path("line thin " + canvas.style(panel.name).colour() + dashed, path)
+        .tooltip(panel.title + ", block " + (block.observation().block() + 1));
+    Plateaus.of(block)
+        .ifPresent(levels -> {
+          double first = plot.y(levels.firstPerSecond);
+          double second = plot.y(levels.secondPerSecond);
+          double change = plot.x(levels.changeSeconds);
+          canvas.line("level", plot.x(0), first, change, first);
+          canvas.line("level", change, second, plot.x(Course.end(List.of(block))), second);
+          canvas.line("zero", change, plot.frame().top(), change, plot.frame().bottom());
+        });
+  }
+}

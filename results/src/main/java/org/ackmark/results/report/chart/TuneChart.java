@@ -1,0 +1,173 @@
+package org.ackmark.results.report.chart;
+
+import org.ackmark.results.report.svg.Lanes;
+import org.ackmark.results.report.svg.LogScale;
+import org.ackmark.results.report.svg.Frame;
+import org.ackmark.results.report.svg.Canvas;
+import org.ackmark.results.report.svg.Outline;
+import org.ackmark.results.report.view.RunView;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+import org.ackmark.results.Quantities;
+import org.ackmark.results.report.svg.Lanes.Lane;
+import org.ackmark.results.text.Columns;
+import org.ackmark.results.text.Phrases;
+import org.ackmark.results.tune.TuneResult;
+import org.ackmark.results.tune.TuneWords;
+import org.ackmark.results.tune.TunedSetting;
+import org.ackmark.results.tune.TunedSetting.Place;
+
+/**
+ * Plots p99 response time against possible data loss for the settings that {@code ackmark tune}
+ * tested, and outlines the region that meets the user's requirement.
+ */
+final class TuneChart extends Chart<TuneResult> {
+  private static final double INSET = 16;
+  private static final double RADIUS = 6;
+
+  /** The distance from the middle of a lane to the gap below its band. */
+  private static final double ROOM = 20;
+
+  TuneChart() {
+    super(
+        "tune",
+        "Response time and possible data loss",
+        "Further left is faster, and higher loses less data. Settings above and to the left of the"
+            + " line meet the requirement. Bars show the 90 % confidence interval of the p99."
+            + " Hollow markers were measured only in short trials.");
+  }
+
+  @Override
+  public List<TuneResult> panels(RunView run) {
+    return run.tuned().stream().toList();
+  }
+
+  @Override
+  public String message(List<TuneResult> panels) {
+    return new TuneWords(panels.getFirst()).headline();
+  }
+
+  @Override
+  public boolean drawable(List<TuneResult> panels) {
+    return panels.getFirst().settings().stream().anyMatch(setting -> setting.p99Ns() != null);
+  }
+
+  /** Returns the measured settings, by smallest allowed loss and then fastest first. */
+  private static Lanes<TunedSetting> lanes(TuneResult result) {
+    List<TunedSetting> measured =
+        result.notable().stream()
+            .filter(setting -> setting.p99Ns() != null)
+            .sorted(
+                Comparator.comparing(TunedSetting::mayLoseNs, SMALLEST_FIRST)
+                    .thenComparing(TunedSetting::mayLoseBytes, SMALLEST_FIRST)
+                    .thenComparing(TunedSetting::p99Ns))
+            .toList();
+    return new Lanes<>(Lanes.bands(measured, s -> "may lose " + loss(s)), false);
+  }
+
+  /** Orders bounds, with null as unbounded. */
+  private static final Comparator<Long> SMALLEST_FIRST =
+      Comparator.nullsLast(Comparator.naturalOrder());
+
+  private static String loss(TunedSetting setting) {
+    return setting.mayLose().inWords();
+  }
+
+  @Override
+  public Columns<TunedSetting> numbers(TuneResult result) {
+    return Columns.of(result.settings())
+        .text("setting", TunedSetting::setting)
+        .number("p99", setting -> Quantities.time(setting.p99Ns()))
+        .number("90 % interval", TuneChart::interval)
+        .number("blocks", setting -> Integer.toString(setting.blocks()))
+        .text("may lose", setting -> loss(setting))
+        .text(
+            "remark",
+            s -> Phrases.joined("; ", s.place().inWords(), s.inUse() ? "in use" : "", s.reason()));
+  }
+
+  private static String interval(TunedSetting setting) {
+    return setting.p99LowNs() == null
+        ? Quantities.NONE
+        : Quantities.time(setting.p99LowNs()) + " to " + Quantities.time(setting.p99HighNs());
+  }
+
+  @Override
+  public void draw(List<TuneResult> panels, List<TuneResult> ofAllRuns, Canvas canvas) {
+    LogScale times =
+        LogScale.around(
+            ofAllRuns.stream()
+                .flatMap(result ->
+                    Stream.concat(
+                        Stream.of(result.p99LimitNs()),
+                        result.notable().stream()
+                            .flatMap(s -> Stream.of(s.p99Ns(), s.p99LowNs(), s.p99HighNs())))));
+    for (TuneResult result : panels) {
+      Lanes<TunedSetting> lanes = lanes(result);
+      Frame bands = canvas.strip(lanes.panelHeight()).between(Lanes.HEAD, Lanes.AXIS);
+      Frame frame = bands.within(INSET, INSET);
+      lanes.grounds(canvas, bands);
+      canvas.axisBelow(frame, times, Quantities::exactTime, "p99 response time");
+      List<Lane<TunedSetting>> rows = lanes.rows(bands);
+      double lowest =
+          rows.stream()
+              .filter(lane -> result.allows(lane.row()))
+              .mapToDouble(lane -> lane.y() + ROOM)
+              .max()
+              .orElse(bands.top());
+      asked(result, lowest, times, frame, canvas);
+      lanes.names(canvas, bands);
+      rows.forEach(lane ->
+          draw(lane.row(), lane.row().equals(result.best()), lane.y(), frame, times, canvas));
+    }
+  }
+
+  /** Outlines the region that meets the requirement: left of the p99 bound and within the loss. */
+  private static void asked(
+      TuneResult result, double bottom, LogScale times, Frame frame, Canvas canvas) {
+    if (result.p99LimitNs() == null) {
+      canvas.line("promise", frame.left(), bottom, frame.right(), bottom);
+      return;
+    }
+    double x = frame.x(times, result.p99LimitNs());
+    double top = frame.top() - 18;
+    canvas.path("promise", Outline.from(x, top).to(x, bottom).to(frame.left() - INSET, bottom));
+    Lanes.beside(canvas, "best", frame, x, x, frame.top() - 12, "required: " + result.bounds(), "");
+  }
+
+  private static void draw(
+      TunedSetting setting, boolean best, double y, Frame frame, LogScale times, Canvas canvas) {
+    double x = frame.x(times, setting.p99Ns());
+    boolean verified = best || setting.place() == Place.RUNNER_UP;
+    double radius = best ? RADIUS + 2 : RADIUS;
+    double left = x - radius;
+    double right = x + radius;
+    if (setting.p99LowNs() != null) {
+      left = Math.min(left, frame.x(times, setting.p99LowNs()));
+      right = Math.max(right, frame.x(times, setting.p99HighNs()));
+      canvas.line("interval", left, y, right, y);
+    }
+    String cssClass = "mark c0" + (verified ? "" : " hollow") + (best ? " chosen" : "");
+    canvas
+        .circle(cssClass, x, y, radius)
+        .tooltip(
+            "%s: p99 %s in %s"
+                .formatted(
+                    setting.setting(),
+                    Quantities.time(setting.p99Ns()),
+                    Quantities.count(setting.blocks(), "load test")));
+    String label = best ? "best label inband" : "label inband";
+    Lanes.beside(
+        canvas, label, frame, left, right, y, setting.setting() + remark(setting, best), "");
+  }
+
+  /** Returns a label for what a mark's position does not show: the fastest need not be the best. */
+  private static String remark(TunedSetting setting, boolean best) {
+    if (best) {
+      return " · " + setting.place().inWords();
+    }
+    boolean troubled = setting.place() == Place.RUNNER_UP && setting.reason() != null;
+    return troubled ? " · " + setting.reason().replaceFirst(":.*", "") : "";
+  }
+}

@@ -1,0 +1,135 @@
+package org.ackmark.results.report.svg;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.DoubleFunction;
+
+/**
+ * An x-y line plot that labels each line at its end, without overlapping labels. Not thread-safe.
+ */
+public final class Plot {
+  private static final double HEAD = 26;
+  private static final double HIGH_HEAD = 42;
+  private static final double AXIS = 52;
+  private static final double LEFT = 58;
+  private static final double LINE = 14;
+  private static final double BIG = 3.5;
+  private static final double SMALL = 2.6;
+
+  /** A line with more marks than this gets small ones. */
+  private static final int MANY = 12;
+
+  private final Canvas canvas;
+  private final Frame frame;
+  private final double names;
+  private final Scale across;
+  private final Scale up;
+  private final List<End> ends = new ArrayList<>();
+
+  /**
+   * A point of a line.
+   *
+   * @param hollow whether it did not run as intended
+   * @param tooltip the tooltip of its mark; null if it has no mark
+   */
+  public record Spot(double x, double y, boolean hollow, String tooltip) {}
+
+  private record End(String name, SeriesStyle style, double x, double y) {}
+
+  /** Creates a plot below its title, with {@code names} pixels for the names on the right. */
+  public Plot(
+      Canvas canvas,
+      Frame place,
+      String title,
+      String below,
+      double names,
+      Scale across,
+      Scale up) {
+    this(
+        canvas,
+        place.within(LEFT, names).between(below.isEmpty() ? HEAD : HIGH_HEAD, AXIS),
+        names,
+        across,
+        up);
+    canvas.title(place, title);
+    canvas.text("quiet", place.left(), place.top() + 30, below);
+  }
+
+  private Plot(Canvas canvas, Frame frame, double names, Scale across, Scale up) {
+    this.canvas = canvas;
+    this.frame = frame;
+    this.names = names;
+    this.across = across;
+    this.up = up;
+  }
+
+  /** Returns another plot below this one, with the same x axis. */
+  public Plot below(double top, double height, Scale other) {
+    Frame place = new Frame(frame.left(), top, frame.width(), height);
+    return new Plot(canvas, place, names, across, other);
+  }
+
+  public Frame frame() {
+    return frame;
+  }
+
+  public double x(double value) {
+    return frame.x(across, value);
+  }
+
+  public double y(double value) {
+    return frame.y(up, value);
+  }
+
+  public Plot up(DoubleFunction<String> words) {
+    canvas.axisLeft(frame, up, words);
+    return this;
+  }
+
+  public Plot across(DoubleFunction<String> words, String name) {
+    canvas.axisBelow(frame, across, words, name);
+    return this;
+  }
+
+  public Plot across(List<Double> ticks, DoubleFunction<String> words, String name) {
+    canvas.axisBelow(frame, across, ticks, words, name);
+    return this;
+  }
+
+  /** Draws a line with its marks; an empty name is not shown. */
+  public void line(String name, SeriesStyle style, String dash, List<Spot> spots) {
+    if (spots.isEmpty()) {
+      return;
+    }
+    Outline path = new Outline();
+    spots.forEach(spot -> path.through(x(spot.x), y(spot.y)));
+    canvas.path("line " + style.colour() + dash, path);
+    List<Spot> marked = spots.stream().filter(spot -> spot.tooltip != null).toList();
+    double radius = marked.size() > MANY ? SMALL : BIG;
+    marked.forEach(spot ->
+        style.mark(canvas, x(spot.x), y(spot.y), radius, spot.hollow).tooltip(spot.tooltip));
+    if (!name.isEmpty()) {
+      ends.add(new End(name, style, x(spots.getLast().x), y(spots.getLast().y)));
+    }
+  }
+
+  /** Writes the names of the lines. If not all fit, the lines that end highest get them. */
+  public void names() {
+    List<End> named =
+        ends.stream()
+            .sorted(Comparator.comparingDouble(End::y))
+            .limit((int) (frame.height() / LINE))
+            .toList();
+    List<Double> wished = named.stream().map(End::y).toList();
+    List<Double> places = Labels.apart(wished, LINE, frame.top() + 4, frame.bottom() - 2);
+    double right = named.stream().mapToDouble(End::x).max().orElse(0) + 6;
+    for (int i = 0; i < named.size(); i++) {
+      End end = named.get(i);
+      Outline leader = Outline.from(end.x + 3, end.y).to(right, end.y).to(right + 9, places.get(i));
+      canvas.path("leader " + end.style.colour(), leader);
+      String name = Labels.fitted(end.name, frame.right() + names - right - 14);
+      canvas.text("label", right + 12, places.get(i) + 4, name);
+    }
+  }
+}

@@ -1,0 +1,111 @@
+package org.ackmark.results.report.view;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.ackmark.results.Finding;
+import org.ackmark.results.Observation;
+import org.ackmark.results.ProbePoint;
+import org.ackmark.results.Run;
+import org.ackmark.results.Status;
+import org.ackmark.results.answer.Answers;
+import org.ackmark.results.compare.Comparison;
+import org.ackmark.results.crash.CrashRow;
+import org.ackmark.results.crash.Losses;
+import org.ackmark.results.crash.ReplicaLosses;
+import org.ackmark.results.environment.Environment;
+import org.ackmark.results.tune.TuneResult;
+
+/**
+ * All data from one benchmark run that the HTML report needs. Immutable.
+ *
+ * @param environment the machine; empty if that file is missing
+ * @param findings the doctor's findings; empty if that file is missing
+ * @param probe the device probes before, between and after the blocks
+ * @param points the observations, aggregated by point and arm
+ * @param files names of the files of the run, sorted
+ * @param comparisons the comparisons of its builds, if it measured several
+ * @param losses the known losses of its logs
+ * @param replicaLosses what its replicated logs lost
+ * @param tuned the tuning result; empty if it is not a tuning run
+ * @param gaps one sentence for each missing or damaged file
+ */
+public record RunView(
+    Path path,
+    Run run,
+    Optional<Environment> environment,
+    List<Finding> findings,
+    List<ProbePoint> probe,
+    List<Observation> observations,
+    List<Measured> points,
+    List<String> files,
+    List<Comparison> comparisons,
+    Losses losses,
+    ReplicaLosses replicaLosses,
+    Optional<TuneResult> tuned,
+    List<String> gaps) {
+
+  /** Returns the most relevant crash result of a log; empty if unknown or if it is replicated. */
+  public Optional<CrashRow> lossOf(Measured measured) {
+    return measured.replicated() ? Optional.empty() : losses.of(measured.point().variant());
+  }
+
+  public Answers answers() {
+    return Answers.of(run, observations, losses, replicaLosses).on(findings);
+  }
+
+  /** Returns whether the log violates its guarantee, which makes its results meaningless. */
+  public boolean struckOut(Measured measured) {
+    return lossOf(measured).filter(CrashRow::broken).isPresent();
+  }
+
+  public long count(Status status) {
+    return observations.stream().filter(o -> o.status() == status).count();
+  }
+
+  /** Returns the points without an injected fault. */
+  public List<Measured> withoutFaults() {
+    return points.stream().filter(point -> point.fault().isEmpty()).toList();
+  }
+
+  /** Returns the closed-loop points of unreplicated logs, except those that are struck out. */
+  public List<Measured> ofSingleLogs() {
+    return ofAllSingleLogs().stream().filter(point -> !struckOut(point)).toList();
+  }
+
+  /** Returns the closed-loop points of unreplicated logs, including those that are struck out. */
+  public List<Measured> ofAllSingleLogs() {
+    return points.stream().filter(point -> !point.offered() && !point.replicated()).toList();
+  }
+
+  public int blocks() {
+    return observations.stream().mapToInt(Observation::block).max().orElse(-1) + 1;
+  }
+
+  /** Returns the largest number of observations of any point. */
+  public int repetitions() {
+    return points.stream().mapToInt(point -> point.all().size()).max().orElse(0);
+  }
+
+  /** Returns whether all points have an offered rate; each rate is then a block of its own. */
+  public boolean offered() {
+    return points.stream().allMatch(Measured::offered);
+  }
+
+  /** Returns the variant behind a label of the profile, or the label itself if there is none. */
+  public String variantOf(String label) {
+    for (var setup : run.profile().path("variants")) {
+      if (setup.path("label").asText().equals(label)) {
+        return setup.path("variant").asText(label);
+      }
+    }
+    return label;
+  }
+
+  /** Returns the unreplicated points that have time series. */
+  public List<Measured> watched() {
+    return points.stream()
+        .filter(point -> !point.replicated() && !point.courses().isEmpty())
+        .toList();
+  }
+}

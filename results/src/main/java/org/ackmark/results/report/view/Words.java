@@ -1,0 +1,67 @@
+package org.ackmark.results.report.view;
+
+import java.util.Locale;
+import org.ackmark.results.Guarantee;
+import org.ackmark.results.Point;
+import org.ackmark.results.Quantities;
+import org.ackmark.results.Status;
+import org.ackmark.results.ThreadKind;
+
+/**
+ * Formats workload, guarantee and status labels consistently for the report's charts, messages and
+ * tables.
+ */
+public final class Words {
+  private Words() {}
+
+  /** Describes the number and kind of writers: {@code 64 callbacks}. */
+  public static String load(Point point) {
+    return load(point.writers(), point.threadKind());
+  }
+
+  /** Describes the load for a column headed "writers": {@code 64 callbacks}, but {@code 8}. */
+  public static String writers(Point point) {
+    return point.threadKind() == ThreadKind.PLATFORM
+        ? Integer.toString(point.writers())
+        : load(point);
+  }
+
+  public static String load(int writers, ThreadKind threadKind) {
+    String noun =
+        switch (threadKind) {
+          case PLATFORM -> "writer";
+          case VIRTUAL -> "virtual thread";
+          case CALLBACKS -> "callback";
+          case EVENT_LOOP -> "event-loop writer";
+        };
+    return Quantities.count(writers, noun);
+  }
+
+  /** Returns the name of a point with its offered rate or its load. */
+  public static String title(Measured measured) {
+    return measured.offered() && measured.offeredPerSecond() > 0
+        ? "%s at %s/s".formatted(measured.name(), Quantities.rate(measured.offeredPerSecond()))
+        : "%s, %s".formatted(measured.name(), load(measured.point()));
+  }
+
+  /** Puts a non-breaking space between each number and its unit. */
+  public static String unbroken(String text) {
+    return text.replaceAll("(?<=\\d) (?=(ns|µs|ms|s|min|h|B|KiB|MiB|GiB|%)(?!\\w))", "\u00a0");
+  }
+
+  /** Returns the object of "survives": {@code a power loss}. */
+  public static String survived(Guarantee guarantee) {
+    String article = guarantee == Guarantee.OS_CRASH ? "an " : "a ";
+    return (guarantee == Guarantee.NOTHING ? "" : article) + guarantee.label();
+  }
+
+  /** Capitalizes the first letter. */
+  public static String sentence(String text) {
+    return text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1);
+  }
+
+  /** Describes the status of an observation. */
+  public static String status(Status status) {
+    return status == Status.MISSED ? "missed its rate" : status.label();
+  }
+}

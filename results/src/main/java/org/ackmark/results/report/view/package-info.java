@@ -1,0 +1,2 @@
+/** Reads the files of a benchmark run into the immutable model from which the HTML report is rendered. */
+package org.ackmark.results.report.view;

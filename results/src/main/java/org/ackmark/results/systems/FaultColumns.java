@@ -1,0 +1,60 @@
+package org.ackmark.results.systems;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import org.ackmark.results.crash.CrashClass;
+import org.ackmark.results.text.Columns;
+import org.ackmark.results.text.TableStyle;
+
+/**
+ * The columns of {@link SystemsTable} that show data loss after a full disk, an I/O error or a
+ * device stall. Pure.
+ */
+final class FaultColumns {
+  static final List<CrashClass> FAULTS = List.of(CrashClass.FULL, CrashClass.EIO, CrashClass.STALL);
+  private static final String NOT_TRIED = "not tried";
+
+  private FaultColumns() {}
+
+  /**
+   * Returns a table of the settings that met a fault. The terminal has no room for these columns
+   * beside the others.
+   */
+  static List<String> lines(
+      List<MeasuredSetting> settings,
+      Function<MeasuredSetting, String> name,
+      Function<SettingLoss, String> cell,
+      TableStyle style) {
+    List<MeasuredSetting> tried = settings.stream().filter(s -> !s.faults().isEmpty()).toList();
+    if (tried.isEmpty()) {
+      return List.of("A full disk, a failed write or flush, and a stall: " + NOT_TRIED + ".");
+    }
+    Columns<MeasuredSetting> columns = Columns.of(tried).text("lost after a fault", name);
+    FAULTS.forEach(fault ->
+        columns.number(fault.label(), each -> each.after(fault).map(cell).orElse(NOT_TRIED)));
+    List<String> lines = new ArrayList<>(columns.lines(style));
+    if (tried.size() < settings.size()) {
+      lines.add("The other settings: " + NOT_TRIED + ".");
+    }
+    return lines;
+  }
+
+  /** Returns a cell with its runs and file systems: {@code none (30 runs) on ext4}. */
+  static String withRuns(MeasuredSetting setting, CrashClass fault) {
+    return setting
+        .after(fault)
+        .map(loss -> loss.shortly() + " on " + loss.fileSystem())
+        .orElse(NOT_TRIED);
+  }
+
+  /** Returns the losses that the documentation rules out, by setting and fault. */
+  static List<List<SettingLoss>> beyondDocumented(MeasuredSetting setting) {
+    return FAULTS.stream()
+        .map(fault ->
+            setting.faults().stream()
+                .filter(loss -> loss.fault() == fault && loss.isBeyondDocumented())
+                .toList())
+        .toList();
+  }
+}

@@ -1,0 +1,51 @@
+package org.ackmark.results.compare;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import org.ackmark.results.compare.Runs.Change;
+import org.ackmark.results.files.StoredRun;
+import org.ackmark.results.text.TableStyle;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ComparisonTableTest {
+  private static final Margins TEN = Margins.all(new Margin(10, "test"));
+
+  @ParameterizedTest
+  @ValueSource(ints = {72, 80, 100, 120})
+  void shouldNotBeWiderThanTheTerminal(int width) {
+    String text = rendered(0.8, width);
+    text.lines().forEach(line -> assertTrue(line.length() <= width, line));
+    assertTrue(text.contains("REGRESSED") && text.contains("commitsPerSecond"), text);
+  }
+
+  @Test
+  void shouldPrintBothBoundsOfTheMargin() {
+    String text = rendered(0.8, 120).replaceAll("\\s+", " ");
+    assertTrue(text.contains("margin -9.1 to +10.0 % (test)"), text);
+  }
+
+  @Test
+  void shouldSayWhyItIsInconclusiveAndWhatWouldDecide() {
+    String text = rendered(0.93, 120).replaceAll("\\s+", " ");
+    assertTrue(text.contains("partly within the margin of -9.1 to +10.0 %"), text);
+    assertTrue(text.contains(" more blocks needed for a verdict"), text);
+    assertFalse(text.contains("SAME"), text);
+  }
+
+  private static String rendered(double factor, int width) {
+    StoredRun run =
+        Runs.paired(
+            List.of(Runs.GROUP, Runs.SYNC),
+            3,
+            12,
+            0.1,
+            new Change(Runs.BASE, 1),
+            new Change(Runs.CANDIDATE, factor));
+    Comparison comparison = PairedComparison.of(run, Runs.CANDIDATE, TEN);
+    return ComparisonTable.render(comparison, new TableStyle(false, true, width));
+  }
+}

@@ -1,0 +1,252 @@
+package org.ackmark.results.crash;
+
+import org.ackmark.results.table.ResultTableTest;
+import org.ackmark.results.table.ResultTable;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.ackmark.results.Guarantee;
+import org.ackmark.results.Observation;
+import org.ackmark.results.Samples;
+import org.ackmark.results.text.TableStyle;
+import org.junit.jupiter.api.Test;
+
+class LossTableTest {
+  private static final CrashedLog SYNC = CrashSamples.log("sync", Guarantee.POWER_LOSS);
+  private static final CrashedLog GROUP = CrashSamples.log("group", Guarantee.POWER_LOSS);
+  private static final CrashedLog BUFFERED = CrashSamples.log("buffered", Guarantee.PROCESS_CRASH);
+
+  @Test
+  void shouldNotCallASlowRecoveryARefusedOne() {
+    Spread none = Spread.ZERO;
+    Spread recoveryNs = new Spread(1, 1, 30_000_000_000L);
+    CrashOutcome slow =
+        new CrashOutcome(
+            4, 40, 40, none, 0, none, none, none, none, 0, 0, 0, 3, 3L, 0L, recoveryNs, null);
+    CrashRow row = CrashRow.of(GROUP, CrashClass.POWER, "ext4", slow);
+    String text = LossTable.render(CrashSamples.result(row), TableStyle.plain());
+    assertTrue(text.matches("(?s).*not recovered\\n.* in 30.0 s\\n.*BROKEN +3 states\\n.*"), text);
+    assertFalse(text.contains("failed recovery"), text);
+  }
+
+  @Test
+  void shouldNotShowTheLengthOfARunAsItsLoss() {
+    String text = afterRunsLostWhole(4);
+    assertTrue(text.matches("(?s).*anything +all of run\\n.*  all of run  At least.*"), text);
+    assertFalse(text.contains("150 ms"), text);
+    assertTrue(afterRunsLostWhole(0).matches("(?s).*anything +150 ms\\n.*"));
+  }
+
+  private static String afterRunsLostWhole(int runs) {
+    Spread some = new Spread(0, 1, 600);
+    Spread ns = new Spread(0, 1, 150_000_000);
+    CrashOutcome lost =
+        new CrashOutcome(4, 40, 40, some, 30, some, some, ns, ns, 0, 0, 0, 0, 0L, 0L, ns, runs);
+    CrashRow row = CrashRow.of(BUFFERED, CrashClass.POWER, "ext4", lost);
+    return LossTable.render(CrashSamples.result(row), TableStyle.plain());
+  }
+
+  @Test
+  void shouldMatchTheExpectedText() {
+    String text =
+        """
+        x group, power lost on ext4: lost up to 3 acknowledged records, but guarantees no loss
+          Found     record 4711 was acknowledged and is missing
+          ackmark crash --replay crash/group-ext4-4711.replay
+
+        acknowledged writes lost in a crash · 106,830 crash states
+                                    kill      power   power
+          variant   may lose        ext4       ext4     xfs
+          ── survives power loss ──────────────────────────
+          sync      nothing         none       none  n/a[1]
+        x group     nothing         none     BROKEN       -
+          ── survives process crash ───────────────────────
+          async     20 ms, 4 MiB    none    18.0 ms       -
+          buffered  anything        none  unbounded       -
+          ─────────────────────────────────────────────────
+          runs      each              60         24      24
+          states    each          11,870     11,870  11,870
+
+        [1] no control test shows that this device loses unflushed writes
+
+        Control tests (cases with a known result):
+        ✓ lying flush on ext4: lost 412 records
+
+        Each cell is the worst of its crash states:
+          none        Every acknowledged record survived, in at least 30 states from 2 runs.
+          a time      The span from the oldest lost acknowledgement to the newest.
+          unbounded   The loss has no limit: a longer run would have lost more.
+          BROKEN      The log lost more than allowed, or did not recover correctly.
+          runs        The recorded runs that the states come from. After n runs without loss, the chance of
+                      loss per run is below 3/n, with 95 % confidence.
+        """;
+    assertEquals(text, LossTable.render(result(), TableStyle.plain()));
+  }
+
+  @Test
+  void shouldBeginWithTheCauseAndKeepWhatIsUnprovedApart() {
+    String text =
+        """
+        x app, kernel died on ext4: lost up to 1 acknowledged record, but guarantees no
+          loss
+          Found     record 4711 was acknowledged and is missing
+          Cause     `ack 41` came before any sync of `wal/0.log`
+          Dropped   512 bytes of `wal/0.log`
+          Unproved  the folder `wal` was not synced after a rename
+          ackmark crash --replay kernel.gz
+
+        x app, power lost on ext4: lost up to 1 acknowledged record, but guarantees no
+          loss; the cause is the same
+          ackmark crash --replay power.gz
+
+        """;
+    String all =
+        LossTable.render(CrashSamples.diagnosed("wal/0.log"), TableStyle.plain().withWidth(80));
+    assertEquals(text, all.substring(0, all.indexOf("acknowledged writes lost")));
+  }
+
+  @Test
+  void shouldNotBuryABrokenPromiseUnderControlsUnlessOneFailed() {
+    List<CrashRow> rows =
+        List.of(CrashRow.of(SYNC, CrashClass.POWER, "ext4", CrashSamples.lost(3, 2)));
+    for (boolean seen : List.of(true, false)) {
+      CrashResult result =
+          CrashSamples.result(
+              Samples.START,
+              rows,
+              List.of(CrashSamples.lyingFlush("ext4", true), CrashSamples.lyingFlush("xfs", seen)));
+      String text = LossTable.render(result, TableStyle.plain());
+      assertEquals(seen, text.contains("All 2 controls"), text);
+      assertEquals(!seen, text.contains("lying flush on xfs"), text);
+    }
+  }
+
+  @Test
+  void shouldShowWhatCommitsCostBesideWhatWasLost() {
+    CrashResult costing =
+        CrashSamples.costing(
+            CrashSamples.result(
+                CrashRow.of(SYNC, CrashClass.POWER, "ext4", CrashSamples.nothingLost(24))),
+            Samples.ok(Samples.point("sync", Guarantee.POWER_LOSS, 1), 0, 2_710, 360_000));
+    String text =
+        """
+                                                 power
+          variant  may lose  commits/s     p99    ext4
+          ── survives power loss ─────────────────────
+          sync     nothing       2,710  720 µs    none
+          ────────────────────────────────────────────
+          runs     each                             24
+        """;
+    String shown = LossTable.render(costing, TableStyle.plain());
+    assertTrue(shown.contains(text), shown);
+    assertTrue(shown.contains("  p99         The 99th percentile of commit latency"), shown);
+  }
+
+  @Test
+  void shouldFitIntoAHundredColumnsHoweverManyFileSystemsWereTried() {
+    List<CrashRow> rows = new ArrayList<>();
+    for (CrashClass crashClass : CrashClass.values()) {
+      for (String fileSystem : List.of("ext4", "xfs", "btrfs", "posix-worst")) {
+        rows.add(CrashRow.of(BUFFERED, crashClass, fileSystem, CrashSamples.lost(900, 1_500)));
+      }
+    }
+    CrashResult result = CrashSamples.result(rows.toArray(CrashRow[]::new));
+    for (TableStyle style : List.of(TableStyle.plain(), TableStyle.plain().ascii())) {
+      LossTable.render(result, style)
+          .lines()
+          .forEach(line -> assertTrue(line.length() <= 100, line));
+    }
+  }
+
+  @Test
+  void shouldNeedNothingButAsciiIfSoAsked() {
+    String text = LossTable.render(result(), TableStyle.plain().ascii());
+    assertTrue(text.chars().allMatch(c -> c == '\n' || (c >= ' ' && c <= '~')), text);
+  }
+
+  @Test
+  void shouldShowLossesBesideCostsAndStrikeOutWhatBreaksItsPromise() {
+    String text =
+        """
+        commit · records of 256 B · one block
+                                                                                             syncs/
+          variant   guarantee           loss  writers  commits/s      p50      p99    p99.9  commit
+          ─────────────────────────────────────────────────────────────────────────────────────────
+          sync      power loss          none  1            2,710   360 µs   720 µs  1.08 ms    1.00
+        x group     power loss        BROKEN  1        ─────── loses more than it promises ────────
+          ─────────────────────────────────────────────────────────────────────────────────────────
+          mmap      process crash     n/a[1]  1          610,000   900 ns  1.80 µs  2.70 µs    1.00
+          buffered  process crash  unbounded  1          410,000  2.10 µs  4.20 µs  6.30 µs    1.00
+          async     process crash    18.0 ms  1          398,000  2.25 µs  4.50 µs  6.75 µs    1.00
+          ─────────────────────────────────────────────────────────────────────────────────────────
+          memory    nothing              all  1        9,100,000    95 ns   190 ns   285 ns    1.00
+
+        x group (power loss) struck out: power lost on ext4: lost up to 3 acknowledged records, but
+            guarantees no loss
+
+        [1] loss was not measured with this code and these settings: run ackmark crash
+        """;
+    String shown =
+        ResultTable.of(costs(), new Losses(List.of(result()))).render(TableStyle.plain());
+    assertEquals(text, shown.substring(0, shown.indexOf("\n\nEach group")) + "\n");
+  }
+
+  /** The same log with the same values, except for one lost record. */
+  @Test
+  void shouldShowTheValuesOfALogThatKeepsItsPromise() {
+    assertTrue(groupRow(CrashSamples.nothingLost(24)).contains("2,702"));
+    assertFalse(groupRow(CrashSamples.lost(1, 0)).contains("2,702"));
+  }
+
+  /** Without root there is no other disk; the table is as narrow as with one. */
+  @Test
+  void shouldSayOnceThatAllLossesAreSimulated() {
+    CrashResult result =
+        CrashSamples.result(
+            CrashRow.of(GROUP, CrashClass.SIMULATED, "posix-worst", CrashSamples.nothingLost(900)));
+    String shown =
+        ResultTable.of(ResultTableTest.quick(), new Losses(List.of(result)))
+            .render(TableStyle.plain());
+    assertTrue(shown.contains("simulated"), shown);
+    assertTrue(shown.contains("  group-direct  power loss"), shown);
+    assertFalse(shown.contains("none["), shown);
+    shown.lines().forEach(line -> assertTrue(line.length() <= 100, line));
+  }
+
+  private static String groupRow(CrashOutcome outcome) {
+    CrashResult result = CrashSamples.result(CrashRow.of(GROUP, CrashClass.POWER, "ext4", outcome));
+    return ResultTable.of(costs(), new Losses(List.of(result)))
+        .render(TableStyle.plain())
+        .lines()
+        .filter(line -> line.substring(Math.min(2, line.length())).startsWith("group "))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private static List<Observation> costs() {
+    return List.of(
+        Samples.ok(Samples.point("sync", Guarantee.POWER_LOSS, 1), 0, 2_710, 360_000),
+        Samples.ok(Samples.point("group", Guarantee.POWER_LOSS, 1), 0, 2_702, 361_000),
+        Samples.ok(Samples.point("async", Guarantee.PROCESS_CRASH, 1), 0, 398_000, 2_250),
+        Samples.ok(Samples.point("buffered", Guarantee.PROCESS_CRASH, 1), 0, 410_000, 2_100),
+        Samples.ok(Samples.point("mmap", Guarantee.PROCESS_CRASH, 1), 0, 610_000, 900),
+        Samples.ok(Samples.point("memory", Guarantee.NOTHING, 1), 0, 9_100_000, 95));
+  }
+
+  private static CrashResult result() {
+    CrashedLog async = CrashSamples.async();
+    return CrashSamples.result(
+        CrashRow.of(SYNC, CrashClass.KILL, "ext4", CrashSamples.nothingLost(60)),
+        CrashRow.of(SYNC, CrashClass.POWER, "ext4", CrashSamples.nothingLost(24)),
+        CrashRow.of(SYNC, CrashClass.POWER, "xfs", CrashSamples.nothingLost(24)),
+        CrashRow.of(GROUP, CrashClass.KILL, "ext4", CrashSamples.nothingLost(60)),
+        CrashRow.of(GROUP, CrashClass.POWER, "ext4", CrashSamples.lost(3, 2)),
+        CrashRow.of(async, CrashClass.KILL, "ext4", CrashSamples.nothingLost(60)),
+        CrashRow.of(async, CrashClass.POWER, "ext4", CrashSamples.lost(900, 18)),
+        CrashRow.of(BUFFERED, CrashClass.KILL, "ext4", CrashSamples.nothingLost(60)),
+        CrashRow.of(BUFFERED, CrashClass.POWER, "ext4", CrashSamples.lost(9_000, 1_210)));
+  }
+}

@@ -1,0 +1,274 @@
+package org.ackmark.results.report.chart;
+
+import org.ackmark.results.report.view.Course;
+import org.ackmark.results.report.RunWithHoles;
+import org.ackmark.results.report.view.Measured;
+import org.ackmark.results.report.view.Words;
+import org.ackmark.results.report.RankedPoints;
+import org.ackmark.results.report.view.Distribution;
+import org.ackmark.results.report.view.RunView;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.DoubleStream;
+import java.util.stream.Stream;
+import org.ackmark.results.Guarantee;
+import org.ackmark.results.Quantities;
+import org.ackmark.results.Status;
+import org.ackmark.results.latency.Timing;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Checks the headline of each chart against the data of generated runs that lack percentiles,
+ * blocks, counts and whole points. Each claim is read from its words and checked without the
+ * chart's code.
+ */
+class HeadlineTest {
+  private static final int RUNS = 400;
+
+  /** Counts the checked claims, so that a reworded sentence cannot go unchecked. */
+  private final Map<String, Integer> checked = new TreeMap<>();
+
+  @Test
+  void shouldClaimNothingThatItsOwnDataRefute() {
+    for (int seed = 0; seed < RUNS; seed++) {
+      RunView run = new RunWithHoles(new Random(seed)).view();
+      String where = "seed=" + seed + ": ";
+      for (Chart<?> chart : Charts.ALL) {
+        message(chart, run).ifPresent(says -> check(chart.id, says, run, where + says));
+      }
+      for (RankedPoints ranking : RankedPoints.of(run)) {
+        check("ranking", ranking.message(), run, where + ranking.message());
+      }
+    }
+    for (String claim :
+        List.of("ranking", "pareto", "percentiles", "load", "costs", "surface", "stalls", "loss")) {
+      assertTrue(checked.getOrDefault(claim, 0) > 20, claim + " was hardly checked: " + checked);
+    }
+  }
+
+  private static <P> Optional<String> message(Chart<P> chart, RunView run) {
+    List<P> panels = chart.shown(chart.panels(run));
+    return panels.isEmpty() ? Optional.empty() : Optional.of(chart.message(panels));
+  }
+
+  private void check(String chart, String says, RunView run, String where) {
+    assertFalse(says.matches(".*(NaN|Infinity|null|–|n/a|  ).*"), where);
+    switch (chart) {
+      case "ranking" -> claim(chart, FASTER, says, run, where, this::faster);
+      case "pareto" -> claim(chart, PRICE, says, run, where, this::price);
+      case "loss" -> claim(chart, PRICE, says, ofKnownLoss(run), where, this::price);
+      case "percentiles" -> claim(chart, TAIL, says, run, where, this::tail);
+      case "load" -> claim(chart, HELD, says, run, where, this::held);
+      case "costs" -> claim(chart, SHARED, says, run, where, this::shared);
+      case "surface" -> claim(chart, WAITING, says, run, where, this::waiting);
+      case "stalls" -> claim(chart, STALL, says, run, where, this::stall);
+      default -> assertFalse(says.isBlank(), where);
+    }
+  }
+
+  /** The loss chart covers only logs whose loss was measured, and names the others. */
+  private static RunView ofKnownLoss(RunView run) {
+    return new RunView(
+        run.path(),
+        run.run(),
+        run.environment(),
+        run.findings(),
+        run.probe(),
+        run.observations(),
+        run.points().stream().filter(point -> run.lossOf(point).isPresent()).toList(),
+        run.files(),
+        run.comparisons(),
+        run.losses(),
+        run.replicaLosses(),
+        run.tuned(),
+        run.gaps());
+  }
+
+  private interface Check {
+    void of(Matcher claim, RunView run, String where);
+  }
+
+  private void claim(
+      String chart, Pattern pattern, String says, RunView run, String where, Check check) {
+    Matcher claim = pattern.matcher(says);
+    while (claim.find()) {
+      check.of(claim, run, where);
+      checked.merge(chart, 1, Integer::sum);
+    }
+  }
+
+  private static final Pattern FASTER =
+      Pattern.compile("With (.+?), (\\S+) commits .* (?:as|than) (\\S+), at the same guarantee");
+
+  private void faster(Matcher claim, RunView run, String where) {
+    Measured fast = point(run, claim.group(2), claim.group(1));
+    Measured slow = point(run, claim.group(3), claim.group(1));
+    assertEquals(fast.point().guarantee(), slow.point().guarantee(), where);
+    double least = rates(fast).min().orElseThrow();
+    assertTrue(least > rates(slow).max().orElseThrow(), where);
+    valid(run, fast.point().guarantee(), claim.group(1))
+        .forEach(rival -> {
+          assertTrue(median(rival) <= median(fast), where + " beaten by " + rival.name());
+          assertTrue(median(rival) >= median(slow), where + " slower is " + rival.name());
+        });
+  }
+
+  private static final Pattern PRICE =
+      Pattern.compile("(\\d[\\d.,]* (?:ns|µs|ms|s)\\b)[^()]*\\((\\S+)\\)");
+  private static final Pattern LOAD = Pattern.compile("With ([^,]+),");
+
+  /** The named log is valid, and no other of its guarantee is known to be faster. */
+  private void price(Matcher claim, RunView run, String where) {
+    Matcher load = LOAD.matcher(where);
+    assertTrue(load.find(), where);
+    Measured named = point(run, claim.group(2), load.group(1));
+    Long p99Ns = named.summary().latency().p99Ns();
+    assertEquals(claim.group(1), Quantities.time(p99Ns), where);
+    Guarantee guarantee = named.point().guarantee();
+    assertTrue(valid(run, guarantee, load.group(1)).anyMatch(named::equals), where);
+    Stream.of(Guarantee.values())
+        .filter(other -> other.compareTo(guarantee) > 0)
+        .flatMap(stronger -> valid(run, stronger, load.group(1)))
+        .forEach(rival -> assertFalse(quicker(rival, p99Ns), where + " beaten by " + rival.name()));
+  }
+
+  private static boolean quicker(Measured rival, long p99Ns) {
+    Long own = rival.summary().latency().p99Ns();
+    return own != null && own <= p99Ns;
+  }
+
+  private static final Pattern TAIL =
+      Pattern.compile("(\\S+) with (.+?) has the longest tail: 1 commit in ([\\d,]+) takes (.+?),");
+
+  private void tail(Matcher claim, RunView run, String where) {
+    double oneIn = Double.parseDouble(claim.group(3).replace(",", ""));
+    Measured named = point(run, claim.group(1), claim.group(2));
+    double longest = beyond(named, oneIn);
+    assertEquals(claim.group(4), Quantities.time(longest), where);
+    run.ofSingleLogs().stream()
+        .filter(rival -> rival.point().guarantee() == named.point().guarantee())
+        .filter(rival -> isValid(rival) && !rival.distributions().isEmpty())
+        .forEach(rival -> assertTrue(beyond(rival, oneIn) <= longest, where + rival.name()));
+  }
+
+  private static double beyond(Measured measured, double oneIn) {
+    Distribution times = measured.distribution(Timing.SERVICE).orElseThrow();
+    return times.steps().stream()
+        .filter(step -> step.oneIn() == oneIn)
+        .mapToDouble(Distribution.Step::ns)
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private static final Pattern HELD =
+      Pattern.compile("(\\S+) sustains ([\\d,]+) commits/s(?:.*cannot sustain ([\\d,]+)/s)?");
+
+  private void held(Matcher claim, RunView run, String where) {
+    double held = Double.parseDouble(claim.group(2).replace(",", ""));
+    boolean missedBelow =
+        run.points().stream()
+            .filter(point -> point.offered() && point.name().equals(claim.group(1)))
+            .filter(point -> point.offeredPerSecond() <= held)
+            .anyMatch(point -> point.count(Status.MISSED) > 0);
+    assertFalse(missedBelow, where);
+    if (claim.group(3) != null) {
+      assertTrue(Double.parseDouble(claim.group(3).replace(",", "")) > held, where);
+    }
+  }
+
+  private static final Pattern SHARED =
+      Pattern.compile("One sync of (\\S+) covers (\\S+) commits with (.+)|No commit that survives");
+
+  private void shared(Matcher claim, RunView run, String where) {
+    if (claim.group(1) != null) {
+      Double syncs = point(run, claim.group(1), claim.group(3)).summary().cost().syncsPerCommit();
+      assertEquals(claim.group(2), Quantities.times(1 / syncs), where);
+      return;
+    }
+    run.ofSingleLogs().stream()
+        .filter(point -> point.summary().measured())
+        .filter(point -> point.point().guarantee() == Guarantee.POWER_LOSS)
+        .map(point -> point.summary().cost().syncsPerCommit())
+        .forEach(syncs -> assertTrue(syncs != null && (syncs == 0 || syncs >= 0.95), where));
+  }
+
+  private static final Pattern WAITING =
+      Pattern.compile(
+          "A longer delay does not help: with (.+?), no delay|With (.+?), a delay of (.+?)"
+              + " reduces");
+
+  private void waiting(Matcher claim, RunView run, String where) {
+    String load = claim.group(1) == null ? claim.group(2) : claim.group(1);
+    List<Measured> delayed =
+        run.ofSingleLogs().stream()
+            .filter(point -> point.name().startsWith("wait-"))
+            .filter(point -> Words.load(point.point()).equals(load))
+            .filter(point -> point.summary().measured())
+            .toList();
+    assertTrue(delayed.stream().allMatch(HeadlineTest::isValid), where);
+    List<Long> p99Ns = delayed.stream().map(point -> point.summary().latency().p99Ns()).toList();
+    assertFalse(p99Ns.contains(null), where);
+    long least = p99Ns.stream().mapToLong(Long::longValue).min().orElseThrow();
+    assertEquals(claim.group(1) == null, least * 1.05 <= p99Ns.getFirst(), where);
+  }
+
+  private static final Pattern STALL =
+      Pattern.compile("No stall stands out: no latency spike exceeds (\\S+) times");
+
+  private void stall(Matcher claim, RunView run, String where) {
+    double most = Double.parseDouble(claim.group(1).replace(",", ""));
+    for (Measured point : run.points()) {
+      for (Course course : point.courses()) {
+        long[] longest =
+            course.intervals().stream()
+                .mapToLong(Course.Interval::maxNs)
+                .filter(ns -> ns > 0)
+                .sorted()
+                .toArray();
+        if (longest.length > 0) {
+          double usual = longest[longest.length / 2];
+          assertTrue(longest[longest.length - 1] / usual <= most + 0.06, where + point.name());
+        }
+      }
+    }
+  }
+
+  private static Measured point(RunView run, String name, String load) {
+    return run.ofSingleLogs().stream()
+        .filter(point -> point.name().equals(name) && Words.load(point.point()).equals(load))
+        .findFirst()
+        .orElseThrow(() -> new AssertionError(name + " with " + load + " was not measured"));
+  }
+
+  private static Stream<Measured> valid(RunView run, Guarantee guarantee, String load) {
+    return run.ofSingleLogs().stream()
+        .filter(point -> point.point().guarantee() == guarantee)
+        .filter(point -> Words.load(point.point()).equals(load))
+        .filter(HeadlineTest::isValid);
+  }
+
+  private static boolean isValid(Measured point) {
+    return point.all().stream().anyMatch(o -> o.status() == Status.OK)
+        && point.all().stream().noneMatch(o -> o.status() == Status.FAILED);
+  }
+
+  private static DoubleStream rates(Measured point) {
+    return point.all().stream()
+        .filter(o -> o.status() == Status.OK)
+        .mapToDouble(o -> o.cost().commitsPerSecond());
+  }
+
+  private static double median(Measured point) {
+    double[] sorted = rates(point).sorted().toArray();
+    return (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;
+  }
+}

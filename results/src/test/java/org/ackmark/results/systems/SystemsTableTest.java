@@ -1,0 +1,106 @@
+package org.ackmark.results.systems;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.ackmark.results.Latency;
+import org.ackmark.results.text.TableStyle;
+import org.junit.jupiter.api.Test;
+
+class SystemsTableTest {
+  private static final TableStyle NARROW = TableStyle.plain().withWidth(80);
+
+  private static List<MeasuredSetting> measured(SettingLoss... losses) {
+    return new MeasuredSystems(List.of(losses), List.of(), Map.of()).settings(List.of());
+  }
+
+  private static String line(String text, String begin) {
+    return text.lines().filter(line -> line.startsWith(begin)).findFirst().orElse(text);
+  }
+
+  @Test
+  void shouldShowWhatIsMeasuredInEightyColumns() {
+    String text =
+        SystemsTable.render(
+            measured(
+                SystemsSamples.without("journal_mode = DELETE, synchronous = FULL", 30),
+                SystemsSamples.without("journal_mode = WAL, synchronous = FULL", 3)),
+            NARROW);
+    assertTrue(text.contains("Ledger 2.1 (journal_mode, synchronous)"), text);
+    assertTrue(line(text, "  DELETE, FULL").matches(".* nothing +none +- +-"), text);
+    assertTrue(line(text, "  WAL, FULL").matches(".* nothing +none\\* +- +-"), text);
+    assertEquals(List.of(), text.lines().filter(line -> line.length() > 80).toList());
+  }
+
+  @Test
+  void shouldMarkALossThatTheDocumentationRulesOut() {
+    SettingLoss loss =
+        SystemsSamples.loss(
+            "flush = always", SystemsSamples.NOTHING, List.of(SystemsSamples.run(1, 0)));
+    String text = SystemsTable.render(measured(loss), NARROW);
+    assertTrue(line(text, "x always").matches(".* nothing +1 commit\\* .*"), text);
+    assertTrue(text.contains("ackmark crash --exec './ledger'"), text);
+  }
+
+  @Test
+  void shouldWriteMarkdownWithTheNumberOfRuns() {
+    String text = SystemsTable.markdown(measured(SystemsSamples.without("flush = always", 3)));
+    assertTrue(text.contains("| none (3 runs) |"), text);
+  }
+
+  private static List<MeasuredSetting> withCost(Setup ofCost) {
+    SettingCost cost =
+        new SettingCost(
+            "Ledger",
+            "a = b",
+            "ext4",
+            "2.1",
+            "ackmark run",
+            Instant.EPOCH,
+            1,
+            5_000,
+            new Latency(1L, 2L, 3L, 4L, null),
+            ofCost,
+            "1 KiB over a socket");
+    return new MeasuredSystems(
+            List.of(SystemsSamples.without("a = b", 30)), List.of(cost), Map.of())
+        .settings(List.of());
+  }
+
+  @Test
+  void shouldSayHowARowWasRun() {
+    List<MeasuredSetting> rows = withCost(SystemsSamples.SETUP);
+    String how =
+        "A commit: 1 KiB over a socket. Other settings: pages = 20. Added by Ackmark: groups.";
+    String text = SystemsTable.render(rows, NARROW);
+    assertTrue(text.replaceAll("\\s+", " ").contains("Ledger. " + how), text);
+    assertTrue(SystemsTable.markdown(rows).contains("| " + how + " |"));
+    assertFalse(text.contains("?"), text);
+  }
+
+  @Test
+  void shouldNotMixOlderResultsIntoARowSilently() {
+    String text = SystemsTable.render(withCost(null), NARROW);
+    assertTrue(line(text, "? b").contains("5,000"), text);
+    String how =
+        "For commits/s: version 2.1. Its setup was not recorded. For ext4: version 2.1. Other";
+    assertTrue(text.replaceAll("\\s+", " ").contains(how), text);
+  }
+
+  @Test
+  void shouldNotLetALongSettingPushOutTheValues() {
+    String setting =
+        "journal-datasync = true, journal-sync-transactional = true, journal-sync-others = true";
+    String text =
+        SystemsTable.render(
+            measured(SystemsSamples.without(setting, 30), SystemsSamples.without("a = b", 3)),
+            NARROW);
+    assertTrue(
+        text.matches("(?s).*journal-sync-others=true\\n +- +- +nothing +none +- +-\\n.*"), text);
+    assertEquals(List.of(), text.lines().filter(line -> line.length() > 80).toList());
+  }
+}
